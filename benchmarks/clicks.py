@@ -13,7 +13,7 @@ import tempfile
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PROJECT, describe_machine, name_commit
 from benchmarks.speed.report import format_cells
 
 _TASKS = {
@@ -56,11 +56,11 @@ def _count_task(test: str) -> list[str]:
 
 
 def main() -> int:
-    """Plays the tasks, and writes the section."""
+    """Plays the tasks, and prints the counts."""
     commit = name_commit()
     rows = [(task, *_count_task(test)) for task, test in _TASKS.items()]
     table = format_cells([("task", *_WAYS), *rows])
-    write_section(PAGE, _TEXT.format(table=table, commit=commit, machine=describe_machine()))
+    print(_TEXT.format(table=table, commit=commit, machine=describe_machine()))
     return 0
 
 

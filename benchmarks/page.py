@@ -13,32 +13,33 @@ PROJECT = Path(__file__).resolve().parents[1]
 PAGE = PROJECT / "docs" / "benchmarks.md"
 SECTIONS = (
     "A whole case",
-    "A case that grows",
-    "The table and the board",
+    "Typed PDFs",
     "Decisions and questions",
-    "Clicks and keystrokes",
     "Scans",
-    "A long scan",
-    "A changed decision",
     "The name model",
     "Redaction",
-    "Workbench",
     "The workbench during reading",
-    "Reader",
-    "Chronology",
     "Vault",
 )
+"""Those of the manual. Other benchmarks print their figures, or write them to another page."""
 _HEAD = """\
 # Benchmarks
 
-Written by `make bench`; do not edit. Each section says on which commit it was measured. `QUICK=1`
+Written by `make bench`; do not edit. The command prints further figures, and `QUICK=1`
 measures on less. Compare figures by their ratios within one section. [Load](load.md) has the
 services under many people.
 """
 _DETAILS = re.compile(
     r"^\| (limit:|SHA-256|\w+ a buffer|open a file|log (entries in|written|verified)|consistency"
     r"|presses of Next|page loads|pages shown|documents approved|search, (three|a phrase)"
-    r"|all marks and|its marks|a register of|detection, \w+, 60 .*default).*\n",
+    r"|all marks and|its marks|a register of|detection, \w+, 60 .*default"
+    r"|typed PDF to|the same (with|scan)"
+    r"|DOCX|e-mail|scan, read|a typed PDF|a further|a scan of|a workbook|peak memory, |one text of"
+    r"|log entries, (1,|one by one,)|inclusion|1 MiB|sealed into a \w+  "
+    r"|seal a file(,|.*(Rust|AWS))"
+    r"|fsck over|memory beyond|the same words|eight scans|of them|marks undec"
+    r"|with the rows|all three, (m|9)).*\n"
+    r"|^The rows of editions.*\n|^Rows beside (.+\n)+\n|^The share of each stage.*\n\n(.+\n)+",
     re.MULTILINE,
 )
 """Rows that a run prints, but that help nobody to choose or size an installation."""
@@ -50,7 +51,12 @@ def write_section(page: Path, section: str) -> None:
     before = page.read_text(encoding="utf-8") if page.exists() else ""
     parts = [*re.split(r"^(?=## )", before, flags=re.MULTILINE), section]
     found = {part.partition("\n")[0]: part.rstrip() + "\n" for part in parts}
-    kept = [_DETAILS.sub("", found[f"## {name}"]) for name in SECTIONS if f"## {name}" in found]
+    names = SECTIONS if page == PAGE else sorted(one[3:] for one in found if one[:3] == "## ")
+    kept = [
+        _DETAILS.sub("", found[f"## {name}"]).rstrip() + "\n"
+        for name in names
+        if f"## {name}" in found
+    ]
     page.write_text("\n".join([_HEAD, *kept]), encoding="utf-8")
 
 

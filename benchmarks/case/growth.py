@@ -12,7 +12,7 @@ from collections.abc import Sequence
 from benchmarks.case.measure import _count_served, _serve, wait_until_idle
 from benchmarks.case.papers import Family, Paper
 from benchmarks.case.review import Review
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PROJECT, describe_machine, name_commit
 from benchmarks.speed.report import format_cells
 
 _EARLY, _LATE, _MEASURED, _LOT = 20, 240, 20, 5
@@ -65,9 +65,7 @@ def main() -> int:
     ]
     table = format_cells([("document", "CPU seconds", "ratio"), *rows])
     machine = describe_machine()
-    write_section(
-        PAGE, _TEXT.format(table=table, commit=commit, machine=machine, measured=_MEASURED)
-    )
+    print(_TEXT.format(table=table, commit=commit, machine=machine, measured=_MEASURED))
     return 0
 
 

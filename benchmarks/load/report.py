@@ -22,7 +22,21 @@ details.
 
 Machine: {cores} cores, Python {python}.
 """
-_DETAILS = ("CPU seconds, ", "of these, ", "requests to ", "transactions", "disk waits", "stored ")
+_DETAILS = (
+    "CPU seconds, ",
+    "of these, ",
+    "requests to ",
+    "transactions",
+    "disk waits",
+    "stored ",
+    "Today ",
+    "case page ",
+    "database ",
+    "answer p50",
+    "p99",
+    "pages",
+    "published ",
+)
 """How the figures begin that only explain a total; load.json has them, and the page the totals."""
 _CALLED = {
     "cost": "What one file of 500 KB costs, without reading it",
@@ -41,8 +55,6 @@ After the first third, its memory without the file cache is sampled every 10 s. 
 each minute's lowest sample rises by more than three standard errors; a slower leak would be missed.
 Files and pages that failed meanwhile: {failed}.
 
-| process | first minute, MB | last minute, MB | bytes a second | standard error | grows |
-|---|---|---|---|---|---|
 """
 
 
@@ -64,11 +76,11 @@ def _section(name: str, found: dict[str, Any]) -> str:
         )
         return head + _SOAK.format(failed=found["failed"]) + "".join(lines)
     rows = (
-        f"| {what} | {_number(value)} |\n"
+        f"{what} **{_number(value)}**"
         for what, value in found.items()
         if what not in {OBJECTS, COMMIT} and not what.startswith(_DETAILS)
     )
-    return head + "| what | figure |\n|---|---|\n" + "".join(rows)
+    return head + "; ".join(rows) + ".\n"
 
 
 def _number(value: float) -> str:
@@ -76,6 +88,5 @@ def _number(value: float) -> str:
 
 
 def _line(process: str, lows: list[float], line: Slope) -> str:
-    grows = "yes" if line.grows else "no"
-    held = f"{lows[0] / 1e6:.1f} | {lows[-1] / 1e6:.1f}"
-    return f"| {process} | {held} | {line.each:,.0f} | {line.error:,.0f} | {grows} |\n"
+    grows = f", growing by {line.each:,.0f} bytes a second" if line.grows else ""
+    return f"- {process}: {lows[0] / 1e6:.1f} to {lows[-1] / 1e6:.1f} MB{grows}\n"

@@ -24,13 +24,13 @@ _PAGE = """\
 {run}
 Libraries: {libraries}.
 
-Figures are medians of CPU time on one core, child processes included. Only the row of `--jobs` is
-by the clock. The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
+Figures are medians of CPU time on one core, child processes included.
+The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
 
 {table}
 
-Presidio has no trained pipeline: *uk* is its six British and seven general recognisers, and
-*default* its English set. Lockgate runs all its rules, and *entries* are those of its register.
+Presidio has no trained pipeline: *uk* is its six British and seven general recognisers.
+Lockgate runs all its rules, and *entries* are those of its register.
 The rows of editions run without OCR unless they name it.
 
 Rows beside {release} (commit {commit}) use tesseract and 16 entries. A further letter is the mean

@@ -101,9 +101,14 @@ def _event(
 _FACTS = ("redaction.facts", "storage.facts", "notification.facts")
 
 # --- intake -----------------------------------------------------------------------------------
+# A case and its key exist.
 _event("case.opened", "intake", _FACTS, reference=_id())
+# The cases that a national review is about. Their registers apply to it; until this is heard,
+# nothing of it is read or proved.
 _event("case.linked", "intake", ("redaction.facts",), cases=_ids())
+# The sealed object has people and the day of the incident, for the register.
 _event("case.details-entered", "intake", ("redaction.facts",), object=_id(), by=_id())
+# `people`, and whoever holds one of `roles` on the case, are sent the email that `notice` names.
 _event(
     "case.notice",
     "intake",
@@ -114,6 +119,7 @@ _event(
     people=_ids(),
     due_on=_day(),
 )
+# Older access tokens are stale. `person` may be a revoked API token's id.
 _event(
     "person.access-changed",
     "intake",
@@ -122,6 +128,8 @@ _event(
     revision=_count(),
     active=_flag(),
 )
+# Somebody's sealed address has a new version. An id that begins with `was-` is their address
+# before.
 _event(
     "person.contact-changed",
     "intake",
@@ -130,6 +138,7 @@ _event(
     contact=_id(),
     revision=_count(),
 )
+# Something was done to an account or an API token; `people` are sent the email that `notice` names.
 _event(
     "account.changed",
     "intake",
@@ -138,6 +147,7 @@ _event(
     notice=_code(),
     people=_ids(),
 )
+# A person holds a role on a case; a reviewer and a relative with an audience.
 _event(
     "membership.granted",
     "intake",
@@ -148,7 +158,9 @@ _event(
     agency=_maybe_id(),
     audience=_audience(),
 )
+# The role was removed.
 _event("membership.revoked", "intake", _FACTS, membership=_id(), person=_id())
+# An agency is asked for records.
 _event(
     "request.issued",
     "intake",
@@ -158,6 +170,8 @@ _event(
     due_on=_day(),
     people=_ids(),
 )
+# Whether a relative is emailed about the case. The highest `number` holds; without this event they
+# are.
 _event(
     "emails.chosen",
     "intake",
@@ -166,8 +180,12 @@ _event(
     wanted=_flag(),
     number=_count(),
 )
+# Codes of the services that the case's requests cover; sent once it has a chronology.
 _event("services.asked", "intake", ("redaction.facts",), services=_ids())
+# Whether the case's manager and partners read its documents with names. The highest `number` holds;
+# without this event a case is restricted.
 _event("reading.chosen", "intake", ("redaction.facts",), names=_flag(), number=_count())
+# An answer or another typed text is to be checked for one audience.
 _event(
     "answer.written",
     "intake",
@@ -177,10 +195,16 @@ _event(
     audience=_audience(),
 )
 _QUESTION: dict[str, fields.Field[Any]] = {"message": _id(), "person": _id(), "passage": _id()}
+# A reviewer has a question for the agency that wrote a passage.
 _event("question.asked", "intake", ("storage.facts",), **_QUESTION)
+# A document answers that question.
 _event("question.answered", "intake", ("storage.facts",), **_QUESTION, document=_id())
+# A review was first published: retention starts, and the case cannot be destroyed as expired before
+# `keep_until`.
 _event("review.published", "intake", ("storage.facts",), published_on=_day(), keep_until=_day())
+# Every byte of an upload is sealed; it waits to be checked.
 _event("upload.received", "intake", ("intake.work",), upload=_id())
+# An upload was checked and is a document now.
 _event(
     "document.accepted",
     "intake",
@@ -195,6 +219,8 @@ _event(
     person=_id(),
     replaces=_maybe_id(),
 )
+# What a document is called on pages, such as H-03; for one of the partnership's own or an answer to
+# a question, whom it is for.
 _event(
     "document.named",
     "intake",
@@ -204,6 +230,7 @@ _event(
     purpose=_code(),
     audience=_audience(),
 )
+# Who wrote a document and may not approve it; for a letter, its only audience.
 _event(
     "document.written",
     "intake",
@@ -212,6 +239,7 @@ _event(
     people=_ids(),
     audience=_audience(),
 )
+# An upload was refused.
 _event(
     "document.refused",
     "intake",
@@ -221,6 +249,7 @@ _event(
     agency=_id(),
     person=_id(),
 )
+# A letter is not in English.
 _event(
     "document.translated",
     "intake",
@@ -228,10 +257,15 @@ _event(
     document=_id(),
     language=_code(),
 )
+# A report is the final one, so it is to be read as the public.
 _event("report.finished", "intake", ("redaction.facts",), document=_id())
+# After signing: whether the notification disagrees with the register, which holds an unsent pack.
 _event("register.compared", "intake", ("notification.work",), differs=_flag())
+# Two people agreed to delete a wrong child's file.
 _event("deletion.agreed", "intake", ("storage.facts",), document=_id(), first=_id(), second=_id())
+# A correction was accepted, so this version may not be used.
 _event("document.replaced", "intake", ("redaction.facts", "storage.facts"), document=_id())
+# The document may not be used.
 _event(
     "document.withdrawn",
     "intake",
@@ -240,6 +274,7 @@ _event(
     reason=_code(),
     person=_id(),
 )
+# An agency signed that it holds nothing.
 _event(
     "nil-return.signed",
     "intake",
@@ -248,7 +283,10 @@ _event(
     agency=_id(),
     person=_id(),
 )
+# When the rapid review or the local review is due, for the redaction queue; empty once its clock
+# has stopped.
 _event("deadline.changed", "intake", ("redaction.facts",), clock=_id(), code=_id(), due_on=_day())
+# A clock moved, or a reminder is due.
 _event(
     "clock.changed",
     "intake",
@@ -259,6 +297,7 @@ _event(
     due_on=_day(),
     owners=_ids(),
 )
+# A decision's text, or the reasons of a dissent, is to be checked for identifiers.
 _event(
     "decision.prepared",
     "intake",
@@ -268,6 +307,7 @@ _event(
     object=_id(),
     content_hash=_hash(),
 )
+# The text identifies nobody, or the reasons of a dissent identify somebody: these people may sign.
 _event(
     "decision.opened-for-signature",
     "intake",
@@ -277,6 +317,7 @@ _event(
     content_hash=_hash(),
     people=_ids(),
 )
+# One seat signed, or dissented with reasons that were cleared.
 _event(
     "decision.signed",
     "intake",
@@ -286,6 +327,7 @@ _event(
     seat=_code(),
     person=_id(),
 )
+# A second reader found that these marked words identify nobody; the text is to be checked again.
 _event(
     "decision.passed",
     "intake",
@@ -297,6 +339,9 @@ _event(
     person=_id(),
     marks=_ids(),
 )
+# Drafted: a version opened for signature, or its seats or signatories changed; `signatures` holds
+# the cover and no signature. Completed: every seat has signed one version. In both,
+# `sin_reference` is `_in-cover`: the reference is in the sealed cover.
 for _of_a_pack in ("pack.drafted", "decision.completed"):
     _event(
         _of_a_pack,
@@ -310,6 +355,7 @@ for _of_a_pack in ("pack.drafted", "decision.completed"):
         sin_reference=_id(),
         annexes=_ids(),
     )
+# The manager recorded that a pack went another way, or that the Panel acknowledged it.
 _event(
     "panel.pack-noted",
     "intake",
@@ -319,6 +365,7 @@ _event(
     acknowledged=_flag(),
     at=_instant(),
 )
+# A sealed notice is to be emailed to a national body, with these editions attached.
 _event(
     "dispatch.requested",
     "intake",
@@ -328,7 +375,9 @@ _event(
     object=_id(),
     editions=_ids(),
 )
+# The notice went another way or is out of date, and is not sent.
 _event("dispatch.closed", "intake", ("notification.facts",), dispatch=_id(), reason=_code())
+# Something that a restore closed was reopened or ended.
 _event(
     "restore-hold.decided",
     "intake",
@@ -339,7 +388,9 @@ _event(
     actor=_id(),
     reopened=_flag(),
 )
+# The relative's release limits this guest's.
 _event("advocate.admitted", "intake", ("storage.facts",), person=_id(), relative=_id())
+# A guest's address and link, sealed under the case's key, have a new version.
 _event(
     "guest.contact-changed",
     "intake",
@@ -348,9 +399,14 @@ _event(
     contact=_id(),
     revision=_count(),
 )
+# A guest stored by 0.2.0 was moved to the case's key; their contact details are to follow.
 _event("guest.resealed", "intake", ("notification.work",), person=_id(), revision=_count())
+# Whether parallel proceedings keep anything new from the relatives' releases.
 _event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
+# Whether an open subject access or freedom of information request forbids destruction.
 _event("request-hold.changed", "intake", ("storage.facts",), held=_flag())
+# Which documents a subject access requester may not get yet: the `harmful` and `waiting` references
+# and, while `open`, every health record. `cleared` gives the last day for a document.
 _event(
     "health-hold.changed",
     "intake",
@@ -363,6 +419,8 @@ _event(
     harmful=fields.List(_id(), required=True),
     cleared=fields.Dict(_id(), _day(), required=True),
 )
+# Whose copies answer a subject access request, and whether it is open. It is repeated after each
+# start.
 _event(
     "requester.changed",
     "intake",
@@ -372,9 +430,13 @@ _event(
     open=_flag(),
 )
 # --- redaction --------------------------------------------------------------------------------
+# A document's tables are to be searched for a chronology, and its rows proved for each edition's
+# audience.
 _event(
     "chronology.requested", "redaction", ("redaction.work",), document=_id(), request=_maybe_id()
 )
+# How many rows a document's chronology has, how many need mending, and whether its columns are
+# confirmed.
 _event(
     "chronology.read",
     "redaction",
@@ -384,6 +446,8 @@ _event(
     flagged=_count(),
     confirmed=_flag(),
 )
+# Progress of reading; or, with `stage` `submitted`, `sent-back` or `approved`, what people have
+# done with the document; with `wanted` or `not-wanted`, whether a chosen recipient still lacks it.
 _event(
     "document.progress",
     "redaction",
@@ -393,6 +457,7 @@ _event(
     done=_count(),
     total=_count(),
 )
+# A document cannot be read and is held back.
 _event(
     "document.quarantined",
     "redaction",
@@ -400,6 +465,7 @@ _event(
     document=_id(),
     reason=_code(),
 )
+# A document was read and its proposals wait for decisions.
 _event(
     "document.proposed",
     "redaction",
@@ -408,6 +474,7 @@ _event(
     version=_count(),
     proposals=_count(),
 )
+# A decided document waits for the second reader.
 _event(
     "review.submitted",
     "redaction",
@@ -416,9 +483,14 @@ _event(
     version=_count(),
     person=_id(),
 )
+# Documents wait for this officer or second reader.
 _event("review.waiting", "redaction", ("notification.work",), membership=_id(), person=_id())
+# Work came after this person's email of an earlier day. Today's goes only if some still waits.
 _event("work.asked", "notification", ("redaction.facts",), person=_id())
+# The answer to `work.asked`: how many documents of the case wait for the person now.
 _event("work.counted", "redaction", ("notification.work",), person=_id(), documents=_count())
+# Where the answer identifies somebody, each as `field.start.end.category`. Without marks its reader
+# may see it.
 _event(
     "answer.checked",
     "redaction",
@@ -437,7 +509,10 @@ _SCHEDULE: dict[str, fields.Field[Any]] = {
     "wholly_withheld": fields.List(_id(), required=True),
     "left_out": fields.List(_id(), required=True),
 }
+# The same without the ways, from a worker of 0.3.0.
 _event("schedule.prepared", "redaction", ("intake.work",), **_SCHEDULE)
+# The copies that answer an information request, the documents that are withheld or left out, and
+# each `document.way` in which a copy differs from its original.
 _event(
     "schedule.listed",
     "redaction",
@@ -445,14 +520,25 @@ _event(
     **_SCHEDULE,
     taken_out=fields.List(_id(), required=True),
 )
+# The case's files are to be searched for this document's names.
 _event("names.changed", "redaction", ("redaction.work",), document=_id())
+# An officer has a document read again from the same original, as this version.
 _event("reading.requested", "redaction", ("redaction.work",), document=_id(), version=_count())
+# A confirmed role, a label, the register or a secret changed. No key has roles until this version
+# is listed.
 _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), version=_count())
+# The sealed roles that each audience may read.
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
+# The case identity register has a new version; documents are read again.
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+# An earlier release changed dates or ages in so many papers unasked.
 _event("papers.altered", "redaction", ("intake.facts",), papers=_count())
+# Copies that show hidden words were closed by an upgrade, or after their sources were destroyed.
 _event("copies.closed", "redaction", ("intake.facts",), copies=_count())
+# The secrets of this or a linked case changed; documents and typed text are searched again.
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
+# The labels of up to 300 people on this version of the register, children first, and the sealed
+# register that holds their details.
 _event(
     "register.people-listed",
     "redaction",
@@ -466,6 +552,7 @@ _event(
         validate=validate.Length(max=300),
     ),
 )
+# One file is to be built and proved for one audience. A picture's may come twice.
 _event(
     "edition.approved",
     "redaction",
@@ -476,6 +563,7 @@ _event(
     audience=_audience(),
     approver=_id(),
 )
+# An edition was built, verified and sealed.
 _event(
     "edition.proved",
     "redaction",
@@ -490,6 +578,7 @@ _event(
     approver=_id(),
     file_type=_code(),
 )
+# Every readable file of a document is proved for one audience.
 _event(
     "document.proved",
     "redaction",
@@ -499,6 +588,7 @@ _event(
     audience=_audience(),
     editions=_ids(),
 )
+# An edition was stopped and discarded.
 _event(
     "edition.blocked",
     "redaction",
@@ -508,6 +598,7 @@ _event(
     audience=_audience(),
     reason=_code(),
 )
+# An edition is no longer valid.
 _event(
     "edition.withdrawn",
     "redaction",
@@ -517,6 +608,7 @@ _event(
     audience=_audience(),
     reason=_code(),
 )
+# A text for signature identifies nobody.
 _event(
     "decision.cleared",
     "redaction",
@@ -525,6 +617,7 @@ _event(
     version=_count(),
     content_hash=_hash(),
 )
+# A text for signature contains identifiers; `places` counts them.
 _event(
     "decision.blocked",
     "redaction",
@@ -533,10 +626,12 @@ _event(
     version=_count(),
     places=_count(),
 )
+# Where those places are, each as `field.start.end.category`.
 _event(
     "decision.marked", "redaction", ("intake.work",), decision=_id(), version=_count(), marks=_ids()
 )
 # --- storage ----------------------------------------------------------------------------------
+# A recipient may read from now on.
 _event(
     "release.opened",
     "storage",
@@ -547,6 +642,7 @@ _event(
     items=_count(),
     expires_at=_instant(),
 )
+# The recipient's access was revoked.
 _event(
     "release.recalled",
     "storage",
@@ -556,6 +652,8 @@ _event(
     person=_id(),
     reason=_code(),
 )
+# A document left a release because the register or a label changed (`release-correcting`), or is
+# back (`release-corrected`).
 _event(
     "release.changed",
     "storage",
@@ -564,6 +662,7 @@ _event(
     person=_id(),
     notice=_code(),
 )
+# A document was approved for somebody whose release has ended: they cannot read it.
 _event(
     "release.joined-late",
     "storage",
@@ -572,12 +671,18 @@ _event(
     audience=_audience(),
     person=_id(),
 )
+# A hold forbids deleting the file.
 _event("deletion.stopped", "storage", ("intake.facts",), document=_id())
+# An export that this person proposed was confirmed.
 _event("export.agreed", "storage", ("intake.facts",), person=_id())
+# A wrong child's file left live storage.
 _event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
+# The agencies' files are destroyed, so their word hashes go.
 _event("sources.destroyed", "storage", ("redaction.work",), key=_id())
+# Two people destroyed the whole case: its clocks stop and it accepts nothing more.
 _event("case.destroyed", "storage", ("intake.facts",), key=_id())
 # --- notification -----------------------------------------------------------------------------
+# The Panel's receipt for a pack was verified and is on record.
 _event(
     "panel.receipt-recorded",
     "notification",
@@ -588,6 +693,7 @@ _event(
     receipt=_id(),
     received_at=_instant(),
 )
+# A delivery needs a person.
 _event(
     "delivery.failed",
     "notification",
@@ -596,11 +702,15 @@ _event(
     reason=_code(),
     attempts=_count(),
 )
+# The mail server took an email about a request, or the first attempt failed.
 _event(
     "request.emailed", "notification", ("intake.facts",), request=_id(), person=_id(), sent=_flag()
 )
+# This guest's contact details under the directory's key can be deleted.
 _event("contact.resealed", "notification", ("storage.work",), person=_id())
+# A pack is ready, so the Panel's secretariat may read these annexes; none once it is held back.
 _event("pack.readable", "notification", ("storage.facts",), pack=_id(), documents=_ids())
+# A notice was sent or rehearsed, is stuck, is tried again, or was stopped.
 _event(
     "dispatch.changed",
     "notification",
@@ -611,7 +721,9 @@ _event(
     hashes=_ids(),
     at=_instant(),
 )
+# A failed delivery arrived, or was restarted or cancelled.
 _event("delivery.settled", "notification", ("intake.facts",), delivery=_id())
+# The mail server took the email to the Panel's mailbox.
 _event(
     "panel.pack-sent",
     "notification",

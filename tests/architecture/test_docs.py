@@ -94,29 +94,10 @@ def test_every_setting_has_its_row() -> None:
     assert {name for name in rows("settings.md") if name.startswith("LOCKGATE_")} == known
 
 
-def test_every_event_has_its_row() -> None:
-    """The page of events names version, queues and body of each event, and no other event."""
-    found = {name: row for name, row in rows("events.md").items() if name not in events.QUEUES}
-    assert found.keys() == {spec.type for spec in events.specs()}
-    for spec in events.specs():
-        version, queues, body = (cell.strip() for cell in found[spec.type].split("|")[1:4])
-        assert version == ", ".join(str(o.version) for o in events.specs() if o.type == spec.type)
-        assert tuple(_CODE.findall(queues)) == spec.queues
-        assert _CODE.findall(body) == list(spec.schema.fields)
-
-
-def test_every_event_stands_under_its_producer() -> None:
-    """An event is listed in the section of the service that may send it."""
-    sections = re.split(r"^## From ", text_of("events.md"), flags=re.MULTILINE)[1:]
-    listed = {part.split("\n", 1)[0]: part for part in sections}
-    assert tuple(listed) == events.SERVICES
-    for spec in events.specs():
-        assert f"| `{spec.type}` |" in listed[spec.producer]
-
-
-def test_every_queue_has_its_row() -> None:
-    """The page of events lists every queue."""
-    assert set(events.QUEUES) <= rows("events.md").keys()
+def test_every_event_has_its_meaning() -> None:
+    """The page of events refers to their definitions, each of which has a comment above it."""
+    source = Path(events.__file__).read_text(encoding="utf-8")
+    assert not re.findall(r"^(?!# [^-]).*\n_event\(.*", source, re.MULTILINE)
 
 
 def test_every_role_has_its_row() -> None:

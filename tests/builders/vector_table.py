@@ -3,11 +3,8 @@
 from __future__ import annotations
 
 import sys
-from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
-
-from tests.builders.vector_plants import NEEDLES
 
 CASE = "tests/security/test_leak_vectors.py::test_the_needle_does_not_come_out"
 _LEAKS = "tests/security/test_leaks_editions.py::"
@@ -100,26 +97,19 @@ def references() -> Iterator[str]:
 
 def table() -> str:
     """The whole page."""
-    planted = Counter(one.plant.vector for one in NEEDLES.values())
-    rows = (
-        f"| {number}. {vector.name} | {vector.closes} | {planted[number] + len(vector.tests)} |\n"
-        for number, vector in VECTORS.items()
-    )
-    still_open = (f"- **{n}.** {vector.open}\n" for n, vector in VECTORS.items() if vector.open)
-    return "".join([_HEAD, *rows, "\n## What is still open\n\n", *still_open])
+    still_open = (f"- **{one.name}.** {one.open}\n" for one in VECTORS.values() if one.open)
+    return "".join([_HEAD, "## What is still open\n\n", *still_open])
 
 
 _HEAD = f"""# Leak vectors
 
-Where a name can hide in a file, and what stops it. `python -m tests.builders.vector_table` prints
-this page, and its source names the tests. Most are cases of `{CASE}`,
+`tests/builders/vector_table.py`, which prints this page, lists {len(VECTORS)} places where a name can
+hide, with what stops it and its tests. Most are cases of `{CASE}`,
 which plants a value in a real file, runs `lockgate redact` and searches everything that it writes.
 
 Every copy is rebuilt from what was read, so no object of the source is carried over. Hidden text
 that is read stands under a heading of its own, and is searched like the rest.
 
-| Where | What stops it | Tests |
-|---|---|--:|
 """
 
 

@@ -85,7 +85,7 @@ def main() -> int:
                  "PYTHONDONTWRITEBYTECODE": ""},
         ).returncode  # fmt: skip
     rows = read_rows(ROWS)
-    page = "\n".join([HEAD, f"Last run: {_machine()}.\n", _table(rows), CONTROLS + _controls(rows)])
+    page = "\n".join([HEAD, f"Last run: {_machine()}.\n", _summarise(rows)])
     PAGE.write_text(page + "\n", encoding="utf-8")
     FIGURES.write_text(_figures(rows), encoding="utf-8")
     sys.stdout.write(f"{_table(rows)}\n{CONTROLS}{_controls(rows)}\n")
@@ -97,6 +97,24 @@ def _list_files() -> list[str]:
     first = [f"tests/faults/test_{name}.py" for name in LONGEST]
     found = {str(path.relative_to(PROJECT)) for path in PROJECT.glob("tests/faults/test_*.py")}
     return [*first, *sorted(found - set(first)), *ELSEWHERE]
+
+
+def _summarise(rows: list[Row]) -> str:
+    """For the page: the total, each fault that did harm, and which controls were noticed."""
+
+    def did_harm(row: Row) -> bool:
+        return bool(row.outcome.lost or row.outcome.doubled or row.outcome.stuck)
+
+    tried, controls = ([row for row in rows if bool(row.removed) is one] for one in (False, True))
+    kinds = dict.fromkeys(re.split("[:,]", row.fault)[0] for row in tried)
+    removed = dict.fromkeys(row.removed for row in controls)
+    return "\n".join([
+        _line("fault", "tried", "lost", "doubled", "stuck"), "|---|--:|--:|--:|--:|",
+        *(_add_up(row.fault, [row]) for row in tried if did_harm(row)),
+        _add_up(f"all {len(tried)}", tried), f"\nThe kinds: {'; '.join(kinds)}.",
+        (f"{CONTROLS}It was in {sum(map(did_harm, controls))} of {len(controls)} runs, "
+        f"without: {', '.join(removed)}."),
+    ])  # fmt: skip
 
 
 def _table(rows: list[Row]) -> str:

@@ -3,7 +3,7 @@
 For a family called Small, "Small round bruise" is plain words to detection and a name to the
 verifier, which has its own and stricter idea; so is "cooperative" for the Coopers, and "wall is"
 for a Wallis. Left at that, the edition is refused and there is no proposal that a person could
-keep. Where the two differ there is doubt, and doubt is a proposal (decision 0025). The verifier
+keep. Where the two differ there is doubt, and doubt is a proposal (decision 0009). The verifier
 learns nothing from this, and looks at every edition as before.
 """
 

@@ -95,7 +95,7 @@ def test_what_waits_is_read_from_a_workers_figures():
 
 
 def test_the_page_shows_every_scenario():
-    """A figure stands beside what it should be; memory has a table of its own."""
+    """Totals stand there without their details; memory has a list of its own."""
     level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
     found = {
         "uploads": {"sent": 12, "lost": 0, "receipt p99": 0.8125, OBJECTS: "SeaweedFS"},
@@ -109,10 +109,10 @@ def test_the_page_shows_every_scenario():
     }
     written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
     assert "`uploads` on commit 0123abcd, objects in SeaweedFS." in written
-    assert "| receipt p99 | 0.812 |" in written
-    assert "| CPU seconds | 0.200 |" in written
+    assert "receipt p99 **0.812**" in written
+    assert "CPU seconds **0.200**" in written
     assert "proxy" not in written
-    assert "| intake web | 80.0 | 81.0 | 0 | 0 | no |" in written
+    assert "- intake web: 80.0 to 81.0 MB\n" in written
 
 
 def test_people_open_pages_while_a_scenario_is_prepared():
