@@ -14,6 +14,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Any
 
+from benchmarks.case.measure import make_case
 from benchmarks.load import backlog, board, cost, dashboard, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
 from benchmarks.load.people import browsers, give_cases, keep_signed_in
@@ -104,14 +105,13 @@ def _play(
         return board.run(running, people, seconds=size["seconds"] / 4, cases=cases)
 
     def work() -> dict[str, float]:
-        seconds = size["seconds"] / 4
+        load, papers = uploads.Uploads(running, 8), make_case(1, faxes=True)[1]
+        seconds = size["seconds"] / 6  # less than two cores take to read the case
         with ThreadPoolExecutor(1) as beside:
-            sending = beside.submit(
-                uploads.run, running, rate=soak.RATE, seconds=seconds, workers=8
-            )
+            sending = beside.submit(load.send_case, papers)
             found = board.run(running, people[: soak.PEOPLE], seconds=seconds, cases=cases)
-        sent = sending.result().row()
-        return found | {"files": sent["sent"], "lost": sent["lost"] + sent["failed"]}
+        sending.result()
+        return found | {"files": len(papers), "lost": len(papers) - len(load.receipts())}
 
     def drain() -> dict[str, float]:
         some = documents[: max(1, size["events"] // 50)]

@@ -18,7 +18,7 @@ Written by `make load`; do not edit. The services run apart, two processes each,
 with PostgreSQL, RabbitMQ, SeaweedFS if `weed` is on the path, and the clients. Arrivals are
 open-loop (Poisson), and each is timed from when it was due. Times are in seconds.
 `python -m benchmarks.load --only NAME` repeats one scenario, and [load.json](load.json) has the
-details.
+details. The name model runs only with `LOCKGATE_NER=true`.
 
 Machine: {cores} cores, Python {python}.
 """
@@ -42,7 +42,7 @@ _CALLED = {
     "cost": "What one file of 500 KB costs, without reading it",
     "receipts": "Files of 500 KB for ten minutes, from due to the signed receipt",
     "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
-    "partnership": "A large partnership: 50 people at their cases, while files are read",
+    "partnership": "A large partnership: 50 people at their cases, while 200 pages are read",
     "board": "People looking at a list of 30 cases, a page every 10 s each, one in five a case",
     "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
     "dashboard": "One person opening the dashboard; half of the cases had a local review",

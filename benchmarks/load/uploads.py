@@ -8,6 +8,7 @@ import os
 import sys
 import threading
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from typing import Any
@@ -15,6 +16,7 @@ from typing import Any
 import pikepdf
 import requests
 
+from benchmarks.case.papers import Paper
 from benchmarks.load.arrivals import Done, failures, open_loop, poisson
 from benchmarks.load.estate import Estate
 from benchmarks.load.figures import percentile
@@ -82,9 +84,20 @@ class Uploads:
 
     def send(self, worker: int, number: int) -> None:
         """One file: announced, sent, finished. Raises for any answer but success."""
-        officer, web = self._officers[number % len(self._officers)], self._sessions[worker]
         content = self._file.replace(_NUMBER, b"%064d" % number)
-        name = {"name": f"record {number}.pdf", "size": len(content)}
+        officer = self._officers[number % len(self._officers)]
+        self._send_file(officer, worker, number, f"record {number}.pdf", content)
+
+    def send_case(self, papers: Sequence[Paper]) -> None:
+        """These files one after the other, all to one case."""
+        for number, one in enumerate(papers):
+            worker = number % len(self._sessions)
+            self._send_file(self._officers[0], worker, number, f"{number} {one.name}", one.content)
+
+    def _send_file(
+        self, officer: Officer, worker: int, number: int, called: str, content: bytes
+    ) -> None:
+        web, name = self._sessions[worker], {"name": called, "size": len(content)}
         made = self._call(
             web, officer, "POST", f"/api/v1/requests/{officer.request}/uploads", json=name
         )
