@@ -18,7 +18,7 @@ Written by `make load`; do not edit. The services run apart, two processes each,
 with PostgreSQL, RabbitMQ, SeaweedFS if `weed` is on the path, and the clients. Arrivals are
 open-loop (Poisson), and each is timed from when it was due. Times are in seconds.
 `python -m benchmarks.load --only NAME` repeats one scenario, and [load.json](load.json) has the
-details. The name model runs only with `LOCKGATE_NER=true`.
+details. The name model runs only with `LOCKGATE_NER=true`, as it did for `partnership`.
 
 Machine: {cores} cores, Python {python}.
 """
