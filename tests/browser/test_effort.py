@@ -23,6 +23,7 @@ from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import report, work_through
 from tests.builders.browser.redaction import BOARD, TELLING, Served, served
 from tests.builders.redaction.site import APPROVER, OFFICER, submitted
+from tests.builders.redaction.withholding import text_of
 
 __all__ = ["served"]
 
@@ -58,6 +59,13 @@ def _pass_paragraphs(site, document):
     )
     given = [Answered(one.id, "reasonable-to-disclose") for one in quiet]
     site.do(answer_risks, looked, given, person=APPROVER, vault=site.vault, clock=site.clock)
+
+
+def _count_telling(site, document):
+    """The open questions on the telling sentences. Shuffled paragraphs have their own."""
+    start = text_of(site, site.items(document)[0]).index(TELLING[0])
+    asked = (one.risk for one in site.look(document, *RECIPIENTS).risks if one.open_for)
+    return sum(one.places[-1][0] >= start for one in asked)
 
 
 @pytest.mark.long
@@ -96,7 +104,9 @@ def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
             page.keyboard.press("Enter")
         else:
             first.click()
-    for _ in documents:
+    telling = []
+    for document in documents:
+        telling.append(_count_telling(served.site, document))
         approval_steps.settle(page)
         assert page.locator(".workbench-page").count() == 9
         approval_steps.tick(page, RECIPIENTS, keyboard=keyboard)
@@ -108,7 +118,8 @@ def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
     for document in documents:
         ordered = served.site.editions(document, EditionState.APPROVED)
         assert sorted(one.audience for one in ordered) == sorted(RECIPIENTS)
-    assert questions[0] >= len(TELLING) > min(questions)
+    assert questions[0] >= len(TELLING)
+    assert telling == [len(TELLING)] + [0] * (DOCUMENTS - 1)
     assert not (keyboard and clicks)
     assert served.faults == []
     assert sum(questions) + DOCUMENTS <= clicks + keys, "an answer also approved"

@@ -139,6 +139,6 @@ def test_a_word_table_and_list_reach_the_panels_pdf(lockgate, browser, monkeypat
         "Talk to Child A",
         "20 November 2026",
         "Day 0 + 30",
-        "seen on Day 0 - 14",
+        "seen on [Day 0 - 14]",
     ):
         assert words in text_of(pdf)
