@@ -16,6 +16,7 @@ import pytest
 from services.commands.demo.client import Player, wait_for
 from services.commands.demo.people import PLAYERS
 from services.commands.demo.review_story import ReviewStory
+from services.redaction.domain.residual import BY_PARAGRAPH
 from tests.builders.intake.case_start import boxes
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
@@ -111,7 +112,9 @@ def check_board(story: ReviewStory, before: dict[tuple[str, str], Any]) -> None:
             assert (row["stage"], row["released"], row["waiting"]) == ("finished", whom, [])
             assert not list(find_losses(was, approver.api("GET", path)))
             risks = approver.api("GET", f"{path}/risks", params={"audience": whom})["risks"]
-            assert [one for one in risks if one["open_for"]] == []
+            # That release did not ask about a relative's paragraphs; a new approval would.
+            asked = [(one["kind"], who) for one in risks for who in one["open_for"]]
+            assert all(kind in BY_PARAGRAPH and "FAMILY:" in who for kind, who in asked), asked
             released += 1
     assert released > 2
 
