@@ -99,20 +99,20 @@ def _list_files() -> list[str]:
     return [*first, *sorted(found - set(first)), *ELSEWHERE]
 
 
+def _did_harm(row: Row) -> bool:
+    return bool(row.outcome.lost or row.outcome.doubled or row.outcome.stuck)
+
+
 def _summarise(rows: list[Row]) -> str:
     """For the page: the total, each fault that did harm, and which controls were noticed."""
-
-    def did_harm(row: Row) -> bool:
-        return bool(row.outcome.lost or row.outcome.doubled or row.outcome.stuck)
-
     tried, controls = ([row for row in rows if bool(row.removed) is one] for one in (False, True))
     kinds = dict.fromkeys(re.split("[:,]", row.fault)[0] for row in tried)
     removed = dict.fromkeys(row.removed for row in controls)
     return "\n".join([
         _line("fault", "tried", "lost", "doubled", "stuck"), "|---|--:|--:|--:|--:|",
-        *(_add_up(row.fault, [row]) for row in tried if did_harm(row)),
+        *(_add_up(row.fault, [row]) for row in tried if _did_harm(row)),
         _add_up(f"all {len(tried)}", tried), f"\nThe kinds: {'; '.join(kinds)}.",
-        (f"{CONTROLS}It was in {sum(map(did_harm, controls))} of {len(controls)} runs, "
+        (f"{CONTROLS}It was in {sum(map(_did_harm, controls))} of {len(controls)} runs, "
         f"without: {', '.join(removed)}."),
     ])  # fmt: skip
 
@@ -122,7 +122,7 @@ def _table(rows: list[Row]) -> str:
     tried = [row for row in rows if not row.removed]
     kinds: dict[str, list[Row]] = {}
     for row in tried:
-        harmed = row.outcome.lost or row.outcome.doubled or row.outcome.stuck
+        harmed = _did_harm(row)
         kinds.setdefault(row.fault if harmed else re.split("[:,]", row.fault)[0], []).append(row)
     lines = [_line("fault", "tried", "lost", "doubled", "stuck"), "|---|--:|--:|--:|--:|"]
     for kind, some in kinds.items():
