@@ -202,7 +202,7 @@ def _wrong(installation: Installation) -> Iterator[str]:
     settings = installation.settings
     rows = open_tables(compose.database_url(settings))
     found = account(rows, folder_blobs(settings.under_data("blobs")), deep=True)
-    unheard = {"unheard-intake-facts"}  # no bus is at work here
+    unheard = {"unheard-intake-facts", "unheard-redaction-work"}  # no bus is at work here
     if not found.whole and {one.reason for one in found.findings} != unheard:
         yield "fsck is not whole"
     key = LogKey.parse(own_log_key(settings))

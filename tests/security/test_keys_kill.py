@@ -122,7 +122,7 @@ def test_killed_at_a_step_a_new_process_goes_on(tmp_path: Path, point: str):
     rows = open_tables(room.url)
     found = account(rows, folder_blobs(tmp_path / "blobs"), deep=True, running=gone)
     assert found.whole
-    expected = {"earlier-attempt", *(["unheard-intake-facts"] if gone else [])}  # nobody listens
-    assert {one.reason for one in found.findings} <= expected
+    told = {"unheard-intake-facts", "unheard-redaction-work"} if gone else set()  # nobody listens
+    assert {one.reason for one in found.findings} - {"earlier-attempt"} == told
     assert verify_rows(rows, LogKey.parse(room.log.signer.verifier.to_text())).ok
     room.close()
