@@ -142,7 +142,7 @@ def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> Iterator[PageCopy]
         for one in copies
         if one.document in twins
         and (one.item, twins[one.document].version) in current
-        and (one.item in shared or _is_relied_on(one, twins[one.document]))
+        and (one.item in shared or twins[one.document].state is ReviewState.SUBMITTED)
     ]
     sources, load = _load_sources(copies, uow), _make_loader(uow)
     unsearched = _find_unsearched(case, {one.item for one in copies}, uow)

@@ -168,9 +168,9 @@ def test_a_letter_redacted_here_and_open_in_a_copy_blocks_approval_and_says_wher
 
 
 def test_an_undecided_or_undetected_value_in_a_copy_blocks_both_ways(site: Site):
-    """Words taken out by hand in one copy stand open in the other."""
+    """Words taken out by hand stand open in a near copy. The same page would be opened again."""
     site.accept("doc-1", LETTER.encode())
-    site.accept("doc-2", LETTER.encode())
+    site.accept("doc-2", LETTER.replace("pale and quiet", "pale but calm").encode())
     site.decide_here("doc-2")
     site.submit("doc-2")
     site.add_words("doc-1", "clinic")

@@ -114,6 +114,7 @@ def test_a_photograph_that_the_second_reader_withholds_is_withheld_in_its_twin(s
     assert [str(one.risk.kind) for one in site.look("doc-2", FATHER).risks] == [
         "withheld-elsewhere"
     ]
+    site.clock.forward(60)
     twin.do("unwithhold", passage=repeat["id"])
     check_pictures(site, "doc-2")
     site.submit("doc-2")
@@ -156,3 +157,19 @@ def test_a_withheld_picture_stays_withheld_where_a_correction_moves_it(site):
     for document in ("doc-2", "doc-3"):
         release(site, document, FATHER)
     assert [list_shown(site, one, FATHER) for one in ("doc-2", "doc-3")] == [["0"], []]
+
+
+def test_a_photograph_that_is_covered_opens_its_twin_that_waits_for_the_second_reader(site):
+    """The twin was seen by itself and has no copy yet; approved as it was, it would show all."""
+    for document in ("doc-1", "doc-2"):
+        site.accept(document, make_photo(1))
+    first, twin = Bench(site), Bench(site, "doc-2")
+    twin.do("seen", item=twin.item, pages=[1])
+    check_pictures(site, "doc-2")
+    twin.ask("POST", "/submission", 204)
+    site.clock.forward(60)
+    first.do("cover", item=first.item, page=1)
+
+    with pytest.raises(Conflict, match="review-not-submitted"):
+        site.approve("doc-2", FATHER)
+    assert not twin.view["items"][0]["pages"][0]["seen"]
