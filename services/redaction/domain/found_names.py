@@ -24,11 +24,11 @@ class FileFindings:
 
     ``names`` are pairs: the key of a name that the file gives its case, and the start of a proposal
     that holds it. ``words`` are the keys that may be names in it, and ``sought`` those of them that
-    were at its last search. That found ``mentions``, in threes of key, start and end, which are
-    ``waiting`` if the document was not open for proposals then. ``listed`` may be names, in fours
-    of key, start, end and rank. Unless ``by_model``, the rules worked alone. ``word_index`` is that
-    of ``engine.taken_words``, and ``taken`` a keyed hash of what was taken out elsewhere and sought
-    at the last search.
+    were at its last search. That found ``mentions``, in threes of key, start and end. A file is
+    ``waiting`` if a search or a decision would have changed its marks while its document was not
+    open. ``listed`` may be names, in fours of key, start, end and rank. Unless ``by_model``, the
+    rules worked alone. ``word_index`` is that of ``engine.taken_words``, and ``taken`` a keyed hash
+    of what was taken out elsewhere and sought at the last search.
     """
 
     id: str

@@ -124,6 +124,13 @@ KNOWN = {
         f"read C; {share('C')}; send-back A; on-page A harold take-out here; submit A; "
         "approve C father; build C father"  # in some cases the Keep blocks the first approval
     ),
+    "a Word file's picture covered while its twin waits for the second reader": (
+        "upload A word red; read A; twin B A; read B; submit B; cover A; approve B father; "
+        f"build B father; {share('A')}"
+    ),
+    "a Keep that was agreed while the document was sent on": (
+        f"{_KEPT}; agree edith; merge edith; keep-row harold; agree-to-keep harold; send-back A"
+    ),
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"

@@ -13,6 +13,7 @@ from datetime import datetime
 from functools import cache
 
 from services.redaction.domain.decisions import CERTAIN
+from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.hidden_words import HiddenWords, find_hiding_rows
 from services.redaction.domain.pictures import PICTURE, SPOT_STATES, make_mark
 from services.redaction.domain.records import (
@@ -48,7 +49,7 @@ def follow_rules(
     """Give the marks that no person decided their state; answers those that changed.
 
     In a document that was sent on, nothing is reopened or newly kept, and what may no longer be
-    kept is taken out.
+    kept is taken out. The rest is left ``waiting`` until the document is opened again.
     """
     loaded = load_terms(case, uow, vault, document=documents)
     if not loaded.terms.list_all() and not uow.count(SealedWords, document=tuple(documents)):
@@ -56,7 +57,9 @@ def follow_rules(
     rules = load_word_rules(case, uow, vault)
     if _note_words(loaded, rules, uow, vault):
         rules = load_word_rules(case, uow, vault)
-    wanted = _plan_following(loaded, rules, uow)
+    wanted, deferred = _plan_following(loaded, rules, uow)
+    for row in uow.find(FileFindings, id=sorted(deferred), waiting=False) if deferred else ():
+        uow.save(replace(row, waiting=True))
     return [set_for_case(mark, wanted[one], at, uow) for one, mark in find_marks(wanted, uow)]
 
 
@@ -123,22 +126,27 @@ def _list_words(
 
 def _plan_following(
     loaded: CaseTerms, rules: WordRules, uow: UnitOfWork
-) -> dict[Marks, ProposalState]:
-    """The marks that are to change, each with its new state."""
-    wanted: dict[Marks, ProposalState] = {}
+) -> tuple[dict[Marks, ProposalState], set[str]]:
+    """The marks that are to change, with their new states; and the files where some must wait."""
+    wanted, deferred = dict[Marks, ProposalState](), set[str]()
     has_copies = cache(lambda item: uow.count(Edition, item=item, state=LIVE))
     for term in loaded.terms.list_all():
         for one in (m for m in term.marks if m.state is _OPEN or m.decided_by == FOR_CASE):
             state = _choose_state(one, term, rules)
             sent_on = loaded.files[one.key.item][0].state is not ReviewState.PROPOSED
             certain = term.registered and one.key.confidence >= CERTAIN
-            if sent_on or (certain and one.state is _OUT):
-                state = _OUT if one.state is _KEPT and state is not _KEPT else one.state
+            if certain and one.state is _OUT:
+                continue
+            if sent_on:
+                allowed = _OUT if one.state is _KEPT and state is not _KEPT else one.state
+                if allowed is not state:
+                    deferred.add(one.key.item)
+                state = allowed
             elif (one.state, state) == (_KEPT, _OPEN) and has_copies(one.key.item):
                 state = _OUT
             if state is not one.state:
                 wanted[one] = state
-    return wanted
+    return wanted, deferred
 
 
 def _choose_state(marks: Marks, term: Term, rules: WordRules) -> ProposalState:

@@ -286,7 +286,7 @@ def search_file(
     gone = old.keys() - {one.id for one in fresh}
     if review.state is not ReviewState.PROPOSED:  # nothing is proposed there, or shown again
         due = [one for one in new if _hides_more(one, old.get(one.id))]
-        row, new, gone = replace(row, waiting=bool(gone) or due != new), due, set()
+        row, new, gone = replace(row, waiting=row.waiting or bool(gone) or due != new), due, set()
     else:
         row = replace(row, waiting=False)
     uow.save(row)

@@ -129,7 +129,8 @@ def _apply_rules(
         changed += follow_rules(case, pending, at, uow, vault)
         words = load_word_rules(case, uow, vault)
         if everywhere := _announce_if_changed(case, words.digest, uow):
-            changed += follow_rules(case, list_undecided(case, uow) - pending, at, uow, vault)
+            unsettled = list_undecided(case, uow) | _list_reopened(case, uow)
+            changed += follow_rules(case, unsettled - pending, at, uow, vault)
             words, is_new = load_word_rules(case, uow, vault), True
         found = _search_words(None if everywhere else pending, words, uow, vault)
         changed += found
@@ -139,6 +140,13 @@ def _apply_rules(
     if is_new:
         replace_telling_labels(CaseRules(case, join_transaction(uow), vault), uow, vault)
     return changed
+
+
+def _list_reopened(case: str, uow: UnitOfWork) -> set[str]:
+    """The open documents in which a change has waited while they were sent on."""
+    waiting = [key for (key,) in uow.tally(FileFindings, ("document",), case=case, waiting=True)]
+    found = uow.tally(Review, ("id",), id=waiting, state=ReviewState.PROPOSED) if waiting else ()
+    return {key for (key,) in found}
 
 
 def _announce_if_changed(case: str, words: str | None, uow: UnitOfWork) -> bool:
