@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import secrets
 from datetime import UTC, datetime, timedelta
 
 import pytest
@@ -47,13 +48,20 @@ def publish_report(story: Story) -> tuple[bytes, str]:
     officer.api("POST", f"{place}/decisions/rest")
     if spots := [one["id"] for one in seen["spots"]]:
         officer.api("POST", f"{place}/spots", json={"spots": spots, "state": "left"})
+    unread = [  # the logo has no words
+        {"op": "checked", "item": one["id"], "page": page, "key": secrets.token_hex(16)}
+        for one in seen["items"]
+        for page in one["unread_pages"]
+    ]
+    officer.api("POST", f"{place}/changes", json={"changes": unread})
     officer.api("POST", f"{place}/submission")
     second, public = story.players["approver"], {"audiences": ["PUBLIC"]}
     answers = [
         {"risk": one["id"], "reason": "page-confirmed" if one["page"] else "needed-for-learning"}
         for one in second.api("GET", f"{place}/risks", params={"audience": "PUBLIC"})["risks"]
     ]
-    second.api("POST", f"{place}/risks", json={**public, "answers": answers})
+    if answers:
+        second.api("POST", f"{place}/risks", json={**public, "answers": answers})
     second.api("POST", f"{place}/approvals", json=public)
     wait_for("the edition", is_proved, SECONDS)
     copies = {"way": "outside", "sent_on": str(local_date(now - timedelta(days=21)))}
@@ -77,10 +85,12 @@ def test_a_word_report_is_published_in_the_partnerships_layout(tmp_path):
 
 
 def check_report(pdf: bytes) -> None:
-    """It has its cover, its three figures, no bracket and no name."""
+    """It has its cover, its three figures and no name. Only the dates taken out have brackets."""
     pages, tags = list_pages(pdf), list_tags(pdf)
     assert pages[0].startswith(f"{NAME} {word_report.TITLE} Child A")
     assert pages[0].endswith("November 2026")
     assert [tag for tag, _ in tags].count("Figure") == 3
     said = " ".join(pages) + " ".join(alt for _, alt in tags)
-    assert not [one for one in ("[", "Tilly", "Doyle", "Ashworth") if one in said]
+    assert not [one for one in ("Tilly", "Doyle", "Ashworth") if one in said]
+    seasons = ["Year 1, spring", "Year 1, summer", "Year 1, autumn", "Year 2, winter"]
+    assert [one.partition("]")[0] for one in said.split("[")[1:]] == seasons
