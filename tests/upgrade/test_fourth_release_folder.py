@@ -17,6 +17,7 @@ import pytest
 from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
+from tests.builders.redaction.withheld_files import make_photo
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
 from tests.builders.upgrade.snapshot import read_answer
@@ -57,6 +58,27 @@ def list_open_questions(story: ReviewStory, document: str) -> list[str]:
     path, query = f"/redaction/api/v1/documents/{document}/risks", {"audience": whole.FATHER}
     asked = story.players["approver"].api("GET", path, params=query)["risks"]
     return [one["kind"] for one in asked if one["open_for"]]
+
+
+def upload_photograph(story: ReviewStory, agency: str) -> str:
+    """The agency sends the same photograph as any other; its id, once it has been read."""
+    document = story._send(agency, "house.png", make_photo(1))
+    read = partial(
+        read_answer, story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
+    )
+    wait_for("its reading", lambda: (seen := read()) and seen["review"]["state"] == "proposed")
+    return document
+
+
+def decide_photograph(story: ReviewStory, document: str, op: str, spots: str) -> None:
+    """The officer decides the only page and what was pointed out on it, and submits."""
+    officer, path = story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
+    if found := [one["id"] for one in officer.api("GET", path)["spots"]]:
+        officer.api("POST", f"{path}/spots", json={"spots": found, "state": spots})
+    change = {"key": f"{document}-{op}", "op": op, "item": f"{document}.v1.0", "page": 1}
+    (result,) = officer.api("POST", f"{path}/changes", json={"changes": [change]})["results"]
+    assert result["error"] is None
+    officer.api("POST", f"{path}/submission")
 
 
 def release_decided_note(story: ReviewStory) -> str:
@@ -143,3 +165,25 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
         assert decided in str(story._items("family-one"))
         # Each also has a paragraph to decide, if it is approved for him anew.
         assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [1, 2]
+
+
+@pytest.mark.slow
+@pytest.mark.long
+@pytest.mark.usefixtures("without_ocr")
+def test_the_upgrade_closes_the_copy_of_a_photograph_that_its_twin_covers(tmp_path: Path) -> None:
+    """The release did not open a twin that waited for the second reader, so that showed it all."""
+    release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
+    with run_site(release, settings):
+        story = ReviewStory(players(settings), lambda _line: None)
+        for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+            step()
+        covered, twin = (upload_photograph(story, one) for one in ("police", "hospital"))
+        decide_photograph(story, twin, "checked", "left")
+        decide_photograph(story, covered, "cover", "covered")
+        replace(story, documents=[twin], audiences=[whole.FATHER]).approve()
+        wait_for("its release", lambda: twin in str(story._items("family-one")))
+
+    lockgate(PROJECT, settings, "migrate")
+    assert re.findall(r"H-\d+", lockgate(PROJECT, settings, "copies-to-close")) == ["H-01"]
+    with run_site(PROJECT, settings):
+        wait_for("the copy to close", lambda: twin not in str(story._items("family-one")))
