@@ -216,3 +216,20 @@ class TestAtOnce:
         assert (out, len(kept["conflicts"]), row["state"], row["kept"], row["taken_out"]) in {
             (200, 1, "taken-out", 0, 3), (409, 0, "kept", 1, 0),
         }  # fmt: skip
+
+
+@pytest.mark.parametrize("meanwhile", ["", "Edith Crabtree"], ids=["worker", "another-change"])
+def test_a_keep_that_passed_a_submitted_document_holds_once_it_is_sent_back(table, meanwhile):
+    """Also when a change to the whole case searches its file before the worker does."""
+    site = table.site
+    table.do("take-out", "Dewsbury")
+    table.upload(three="The clinic is in Dewsbury.")
+    site.submit("three")
+    table.keep("Dewsbury")
+    site.work()
+    assert table.states("three", "Dewsbury") == ["accepted"]
+    site.do(approvals.send_back, "three")
+    if meanwhile:
+        table.do("take-out", meanwhile)
+    site.work()
+    assert table.states("three", "Dewsbury") == ["rejected"]
