@@ -84,7 +84,7 @@ class _ForkServer:
                 raise
             if answer:
                 return int(NUMBER.unpack(answer)[0])
-            self.process.wait()
+            _end_process(self.process)
             return None
 
 
@@ -166,9 +166,14 @@ def _put_down(process: subprocess.Popen[bytes], control: socket.socket, caller: 
     if os.getpid() == caller:  # a fork of the caller has no say in it
         with suppress(OSError):
             control.shutdown(socket.SHUT_RDWR)  # also where such a fork still holds this end
-        try:
-            process.wait(_ENDING_SECONDS)
-        except subprocess.TimeoutExpired:
-            process.kill()
-            process.wait()
+        _end_process(process)
     control.close()
+
+
+def _end_process(process: subprocess.Popen[bytes]) -> None:
+    """Let it end by itself, so that its status tells why; one that lives on is killed."""
+    try:
+        process.wait(_ENDING_SECONDS)
+    except subprocess.TimeoutExpired:
+        process.kill()
+        process.wait()

@@ -32,7 +32,7 @@ def ask_verifier(
         raise Unavailable("verifier-timeout", "The verifier took too long.") from error
     except OSError as error:
         raise _stopped() from error
-    if status < 0:
+    if status < 0 or (status == 0 and not answer):  # ended from outside, or its answer was lost
         raise _stopped()
     try:
         found = json.loads(answer)

@@ -6,6 +6,7 @@ import io
 import json
 import os
 import signal
+import socket
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -127,6 +128,34 @@ def test_a_dead_server_is_replaced():
     server = verifier_process._server().process
     server.send_signal(signal.SIGKILL)
     server.wait()
+    assert values(proved(b"Amelia Okafor"))
+
+
+@pytest.mark.parametrize(
+    ("call", "kind"),
+    [("sendmsg", socket.SOCK_SEQPACKET), ("recv", socket.SOCK_SEQPACKET), ("recv", socket.SOCK_STREAM)],
+    ids=["order", "servers-answer", "report"],
+)  # fmt: skip
+def test_a_connection_that_breaks_is_a_reason_to_try_again(call, kind, monkeypatch):
+    """The server lives on, so it is not waited for; and a lost report is not the edition's fault."""
+    proved()
+    server, real = verifier_process._server().process, getattr(socket.socket, call)
+
+    def fail(self, *words):
+        if self.type != kind:
+            return real(self, *words)
+        while kind == socket.SOCK_STREAM and real(self, *words):
+            pass  # until the verifier has ended well
+        raise ConnectionResetError
+
+    with monkeypatch.context() as patch, ThreadPoolExecutor(1) as pool:
+        patch.setattr(socket.socket, call, fail)
+        try:
+            error = pool.submit(proved).exception(60)
+        except TimeoutError:
+            server.kill()
+            raise
+    assert (type(error), error.code) == (Unavailable, "verifier-stopped")
     assert values(proved(b"Amelia Okafor"))
 
 
