@@ -56,9 +56,10 @@ Nobody uses **Take out clear matches**, which decides marks unseen. On 0.3.0 the
 **Take out everywhere**, or **Take out all** where that takes other words too, and every document is
 for everybody.
 
-The *lot* is 200 pages of `benchmarks/case` in 28 files. Nearly all its questions are about reported
+The *lot* is 200 pages of `benchmarks/case` in 28 files. Half of its questions are about reported
 speech, which its shuffled sentences resemble. "A tenth" is every tenth file: here only 4 pages.
 The *notes* are 44 short, model-written Word files about one family, from `benchmarks/uk_cases`.
+A relative's copy is decided by the paragraph, which 0.3.0 did not ask for.
 
 {table}
 """
