@@ -259,7 +259,10 @@ class Compose:
         site = known["services"]["intake-api"]["environment"]["LOCKGATE_BASE_URL"]
         self.settings = replace(load_settings(), data_dir=self.folder, base_url=site)
         self.trusted = self.folder / "ca.pem"
-        self.trusted.write_bytes(self.docker("exec", "-T", "proxy", "cat", "/prepared/ca.pem"))
+        # Beside those that were trusted before: a later fixture may fetch the name model.
+        before = Path(os.environ.get("REQUESTS_CA_BUNDLE") or requests.certs.where()).read_bytes()
+        own = self.docker("exec", "-T", "proxy", "cat", "/prepared/ca.pem")
+        self.trusted.write_bytes(own + before)
         os.environ["REQUESTS_CA_BUNDLE"] = str(self.trusted)
         self._add_people()
 
