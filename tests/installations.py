@@ -260,7 +260,8 @@ class Compose:
         self.settings = replace(load_settings(), data_dir=self.folder, base_url=site)
         self.trusted = self.folder / "ca.pem"
         # Beside those that were trusted before: a later fixture may fetch the name model.
-        before = Path(os.environ.get("REQUESTS_CA_BUNDLE") or requests.certs.where()).read_bytes()
+        self._trusted_before = os.environ.get("REQUESTS_CA_BUNDLE")
+        before = Path(self._trusted_before or requests.certs.where()).read_bytes()
         own = self.docker("exec", "-T", "proxy", "cat", "/prepared/ca.pem")
         self.trusted.write_bytes(own + before)
         os.environ["REQUESTS_CA_BUNDLE"] = str(self.trusted)
@@ -327,7 +328,10 @@ class Compose:
 
     def stop(self) -> None:
         """Remove containers, networks and volumes."""
-        os.environ.pop("REQUESTS_CA_BUNDLE", None)
+        if self._trusted_before is None:
+            os.environ.pop("REQUESTS_CA_BUNDLE", None)
+        else:
+            os.environ["REQUESTS_CA_BUNDLE"] = self._trusted_before
         self.control("down", ERASE="1", YES="1")
 
     def _services(self) -> list[str]:

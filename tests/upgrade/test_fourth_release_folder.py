@@ -60,16 +60,6 @@ def list_open_questions(story: ReviewStory, document: str) -> list[str]:
     return [one["kind"] for one in asked if one["open_for"]]
 
 
-def upload_photograph(story: ReviewStory, agency: str) -> str:
-    """The agency sends the same photograph as any other; its id, once it has been read."""
-    document = story._send(agency, "house.png", make_photo(1))
-    read = partial(
-        read_answer, story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
-    )
-    wait_for("its reading", lambda: (seen := read()) and seen["review"]["state"] == "proposed")
-    return document
-
-
 def decide_photograph(story: ReviewStory, document: str, op: str, spots: str) -> None:
     """The officer decides the only page and what was pointed out on it, and submits."""
     officer, path = story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
@@ -177,7 +167,10 @@ def test_the_upgrade_closes_the_copy_of_a_photograph_that_its_twin_covers(tmp_pa
         story = ReviewStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
-        covered, twin = (upload_photograph(story, one) for one in ("police", "hospital"))
+        covered, twin = (
+            whole.upload_file(story, agency, "house.png", make_photo(1))
+            for agency in ("police", "hospital")
+        )
         decide_photograph(story, twin, "checked", "left")
         decide_photograph(story, covered, "cover", "covered")
         replace(story, documents=[twin], audiences=[whole.FATHER]).approve()

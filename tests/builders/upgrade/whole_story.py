@@ -53,9 +53,14 @@ def upload_passage(story: ReviewStory, opening: str) -> str:
 
 def upload_note(story: ReviewStory, text: str) -> str:
     """The hospital sends a note; its id, once it has been read."""
-    document = story._send("hospital", "note.txt", f"{text}\n".encode())
+    return upload_file(story, "hospital", "note.txt", f"{text}\n".encode())
+
+
+def upload_file(story: ReviewStory, agency: str, name: str, content: bytes) -> str:
+    """The agency sends a file; its id, once it has been read."""
+    document = story._send(agency, name, content)
     officer, path = story.players["redaction-officer"], f"/redaction/api/v1/documents/{document}"
-    wait_for("the note to arrive", lambda: read_answer(officer, path))
+    wait_for("the file to arrive", lambda: read_answer(officer, path))
     wait_for("its reading", lambda: read_answer(officer, path)["review"]["state"] == "proposed")
     return document
 
