@@ -146,7 +146,7 @@ administrator: ## Invite the first person: NAME="Ada Administrator" EMAIL=ada@ex
 sbom: dev ## List what is in the image, as CycloneDX, in build/sbom.json; needs Docker
 	@$(BIN)/python deploy/compose/sbom.py
 
-journey-compose: dev ## Play the journeys against containers; needs Docker
+journey-compose: dev assets $(AXE) ## Play the journeys against containers; needs Docker
 	@JOURNEYS=compose $(BIN)/python -m pytest tests/compose/test_containers.py \
 	  tests/browser/test_story_by_hand.py tests/journeys/test_story.py tests/journeys/test_whole_story.py \
 	  tests/compose/test_reading.py -k "not without_ocr" -q
