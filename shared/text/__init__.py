@@ -1,0 +1,5 @@
+"""How Lockgate reads text: one fold, one tokeniser, one sentence splitter and one date grammar.
+
+Nothing here does I/O or knows about cases. The verifier keeps its own reading of text, so that one
+fault cannot both let a name through and fail to find it.
+"""
