@@ -35,7 +35,7 @@ _FILES = {
     "unit/storage": "destruction keys_file leaving log log_vectors releases retention_rules vault web",
     "unit/web": "access_tokens again app body forms layout paths projection",
 }
-_FOLDERS = "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner"
+_FOLDERS = "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner text"
 IN_MAKE_TEST = (
     *(f"tests/unit/{folder}/" for folder in _FOLDERS.split()),
     *(f"tests/{at}/test_{name}.py" for at, names in _FILES.items() for name in names.split()),
