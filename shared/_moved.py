@@ -3,6 +3,8 @@
 # (old package, new package): its modules, as ``name`` or as ``old name>new name``.
 # What lies inside a package moves with it, and a module that moved twice has two rows.
 MODULES = {
+    ("shared.domain", "shared.text"): "date_names",
+    ("services.redaction.domain", "shared.text"): "date_ranges>date_lists",
     ("services.redaction.handlers.reading", "services.redaction"): "caches>_cache",
     ("services", "services.commands"): (
         "backup demo doctor packages prepare dead_letters scrub witness "
@@ -189,6 +191,19 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "services.redaction.domain.dates": {
+        "MONTHS": "shared.text.date_names:LOWER_MONTHS",
+        "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
+        "month_number": "shared.text.date_names:month_number",
+        "ORDINAL_WORDS": "shared.text.numbers:ORDINAL_WORDS",
+        "PartialDate": "shared.text.dates:PartialDate",
+        "full_year": "shared.text.dates:full_year",
+        "parse_date": "shared.text.date_lists:parse_date",
+    },
+    "services.redaction.chronology.when": {"LEAP_YEAR": "shared.text.dates:LEAP_YEAR"},
+    "services.redaction.detectors.structured.date_parser": {
+        "SPELLED": "shared.text.numbers:ORDINAL"
+    },
     "services.redaction.handlers.documents.reviews": {
         "replace": "dataclasses:replace",
         "Event": "shared.contracts.envelope:Event",

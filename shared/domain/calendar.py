@@ -22,8 +22,8 @@ from functools import lru_cache
 from types import MappingProxyType
 from zoneinfo import ZoneInfo
 
-from shared.domain import date_names
 from shared.domain.errors import Invalid
+from shared.text import date_names
 
 LONDON = ZoneInfo("Europe/London")
 _DAY = timedelta(days=1)

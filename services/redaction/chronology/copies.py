@@ -13,12 +13,14 @@ from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.lines import Line, get_words, row_blocks, tuples_as
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
 from services.redaction.chronology.when import (
+    YEAR,
     find_date,
     normalise_date,
     read_time,
     read_when,
 )
 from services.redaction.domain import sender_marks
+from services.redaction.domain.birth_dates import get_today
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.guesses import join_notes, replace_guesses
 from services.redaction.domain.labels import Labeller
@@ -131,9 +133,11 @@ def copy_of(
         ):
             guarded[f"{at} {column}"] = HIDDEN
         elif births.touches(cell.start, cell.end) and (
-            read_when(said).start or find_date(said).start
+            day := read_when(said).start or find_date(said).start
         ):
-            guarded[f"{at} {column}"] = BIRTH
+            # A birth on "14/09/38" has no place in 2038. The cell's label gives its true month.
+            is_ahead = day > get_today().isoformat()
+            guarded[f"{at} {column}"] = HIDDEN if is_ahead and day[:YEAR] not in said else BIRTH
         cells[at][column] = left = join_notes(shown_cell(cut.cells[0])).strip()
         if not left and unshown.touches(cell.start, cell.end):
             cells[at][column] = _UNSHOWN  # one label stands for all hidden rows, in the first

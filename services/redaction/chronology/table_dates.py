@@ -10,7 +10,6 @@ from typing import NamedTuple
 from services.redaction.chronology.when import (
     DAY,
     IN_FIGURES,
-    LEAP_YEAR,
     MONTH,
     YEAR,
     When,
@@ -18,6 +17,7 @@ from services.redaction.chronology.when import (
     in_words,
     read_when,
 )
+from shared.text.dates import LEAP_YEAR
 
 _YEAR = r"(?<![\d/.-])((?:19|20)\d\d)(?: ?(?:[-/\u2013]|to) ?((?:19|20)?\d\d))?(?![\d/])"
 _PERIOD = re.compile(

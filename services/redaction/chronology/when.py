@@ -1,18 +1,20 @@
 """The date and time of an event, as people type them. Day comes first.
 
-A cell is read whole or not at all: what is missing from it is never filled in.
+A cell is read whole or not at all: what is missing from it is never filled in. Each date in it is
+read by ``shared.text``; this module adds times, periods and remarks.
 """
 
 from __future__ import annotations
 
 import re
-import unicodedata
 from calendar import monthrange
 from datetime import date, timedelta
 from functools import lru_cache
 from typing import NamedTuple
 
-from services.redaction.domain.dates import MONTHS, WELSH_MONTHS, full_year, month_number
+from shared.text.date_names import LOWER_MONTHS, MONTH_NUMBERS
+from shared.text.dates import LEAP_YEAR, MONTH_FIRST, WEEKDAY, PartialDate, read_date, tidy_date
+from shared.text.numbers import ORDINAL
 
 
 class When(NamedTuple):
@@ -32,26 +34,8 @@ class When(NamedTuple):
 DAY, MONTH, YEAR = 10, 7, 4
 """How long an ISO text is that names a day, a month, a year."""
 
-_NAMES = sorted({*MONTHS, *WELSH_MONTHS, *(one[:3] for one in MONTHS), "sept"}, reverse=True)
-_NAME = rf"(?P<m>{'|'.join(_NAMES)})(?![a-z])"
-_D, _M = r"(?P<d>\d{1,2})(?: ?(?:st|nd|rd|th))?", r"(?P<m>\d{1,2})"
-_Y, _YYYY = r"'?(?P<y>\d{4}|\d\d)", r"(?P<y>\d{4})"
-_CUT, _GAP = r" ?[-./\\,]{1,2} ?", r"[-./, ]{0,3}"
-_WITH_YEAR = (
-    rf"{_YYYY}[-./]{_M}[-./]{_D}",
-    rf"{_D}(?:{_CUT}| ){_M}(?:{_CUT}| ){_Y}",
-    rf"{_D}(?: of)?{_GAP}{_NAME}{_GAP}{_Y}",
-    rf"{_NAME}{_GAP}{_D}[-./, ]{{1,3}}{_YYYY}",
-    rf"(?P<d>\d\d)(?P<m>\d\d){_YYYY}",
-    rf"{_NAME}(?: of)?{_GAP}{_YYYY}",
-    rf"{_NAME}(?:-| ?')(?P<y>\d\d)",
-    rf"{_M}{_CUT}{_YYYY}",
-    rf"{_YYYY}-(?P<m>0[1-9]|1[0-2])",
-    _YYYY,
-)
-_WITHOUT_YEAR = (rf"{_D}(?: of)?{_GAP}{_NAME}", rf"{_NAME} {_D}", rf"{_D}[./]{_M}", _NAME, _D)
-_FULL, _SHORT = (tuple(map(re.compile, forms)) for forms in (_WITH_YEAR, _WITHOUT_YEAR))
-_PLAIN = re.compile(rf"(?P<d>\d\d?)/{_M}/{_YYYY}")
+_NAME = rf"(?:{'|'.join(sorted(MONTH_NUMBERS, reverse=True))})(?![a-z])"
+_PLAIN = re.compile(r"\d\d?/\d\d?/\d{4}")
 _CLOCK = (
     r"(?:(?:\d{1,2}[:.]\d\d(?::\d\d(?:\.\d{1,7})?)?|\d{4})(?: ?(?:[ap]\.?m|hrs?|hours|h)\b\.?)?"
     r"|\d{1,2} ?[ap]\.?m\b\.?|noon|midday)"
@@ -62,41 +46,35 @@ _TIME_LAST = re.compile(
 )
 _TIME_FIRST = re.compile(rf"({_TIMES.pattern})[ ,]+(?:on )?(.+)")
 _BETWEEN = re.compile(r"\b(?:to|until|till|through|and|or)\b|[-&,;/ ]")
-_WEEKDAY = re.compile(r"\b(?:mon|tues?|wed(?:nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?\b[.,]?")
 _DOUBT = re.compile(
     r"\?|~|\b(?:approx\w*|about|around|circa|ca?|probabl\w+|possibl\w+|perhaps|maybe|estimated?|"
     r"unsure|uncertain|unclear|unknown|before|after|by|prior|early|late|mid|or|between|w/[ceb]|"
     r"week|spring|summer|autumn|winter)\b"
 )
-_WORD = rf"(?!(?:{'|'.join(_NAMES)})(?![a-z]))[a-z][a-z/']*"
+_WORD = rf"(?!{_NAME})[a-z][a-z/']*"
 _REMARKS = re.compile(
     rf"(?P<before>(?:{_WORD}[-.:, ]+){{0,4}}|c)(?P<date>.+?)(?P<after>(?:[-., ]+{_WORD}){{0,4}})"
 )
 _UNCLEAR = re.compile(r"\b(?:e\.?g|example)\b|^\D*\d\d?\D+[a-z] \d\d (?:[ap]\.?m|hrs|o.clock)\b")
 """An example is no date, and in "5 March 10 am" there is no year."""
 _PLAIN_WORDS = frozenset({"", "on", "from", "the", "on the"})
-_PLAIN_SIGNS = {
-    **dict.fromkeys(map(ord, "\u2010\u2011\u2012\u2013\u2014\u2212"), "-"),
-    **dict.fromkeys(map(ord, "\u00ad\u200b\u200e\u200f\u202a\u202c\ufeff"), ""),
-    0x2019: "'",
-}
 _LONGEST = 90
 _YEARS = range(1900, 2100)
-LEAP_YEAR = 2000
-"""A year in which every day exists, for asking whether a text without a year is a date."""
 IN_FIGURES = re.compile(
     r"(?<![\d/.:])(?<!\d{4}-)(\d\d?)([-./])(\d\d?)(?=\2\d\d|(?:(?<=/\d)|(?<=/\d\d))(?![\d/]))"
 )
 """The day and month of a date in figures, in either order, and the sign between them."""
 _ASIDE = re.compile(r"(?i)\n|[(\[]|\b(?:aged?|recorded|entered|reported|written|logged)\b")
 _IN_TEXT = re.compile(
-    r"(?i)(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}|(?:\d\d?(?:st|nd|rd|th)?(?: of)?[- ])?"
+    r"(?i)(?<![\w/.])(?:\d{1,4}[-./]\d\d?[-./]\d{2,4}"
+    rf"|(?:(?:\d\d?(?:st|nd|rd|th)?|{ORDINAL})(?: of)?[- ])?"
     rf"{_NAME}(?:(?: \d\d?(?:st|nd|rd|th)?)?,? \d{{4}}|-\d{{2,4}}))(?!\d)"
 )
+_SPELLED_YEAR = re.compile(rf"(?i){_NAME}.* (?:two thousand|nineteen|twenty)\b")
 _BULLET = re.compile(r"(?:[-*\u2022]|\d{1,3}[.)]|\d\d?\.\d\d?)\s+")
 _AFTER_DATE = re.compile(r"[-\u2013\u2014:,.|\s]*")
 _WORD_END = re.compile(r"(?<=[\w\])?])(?=[:,.]?(?:\s|$)|[\u2013\u2014])")
-_OPENS = re.compile(rf"(?i)\W*(?:\d|{_NAME}|{_WEEKDAY.pattern})")
+_OPENS = re.compile(rf"(?i)\W*(?:\d|{_NAME}|{WEEKDAY.pattern})")
 _SERIALS, _SERIAL_ZERO = range(25_569, 54_789), date(1899, 12, 30)  # 1970 to 2049
 
 
@@ -174,33 +152,47 @@ def read_when(cell: str, year: int = 0) -> When:
 
 
 def _read_whole(cell: str, year: int) -> When:
-    if len(cell) > _LONGEST or not any(map(str.isdigit, cell)):
+    if len(cell) > _LONGEST or not (any(map(str.isdigit, cell)) or _SPELLED_YEAR.search(cell)):
         return When()
-    if plain := _PLAIN.fullmatch(cell):  # nearly every one
-        return When(_iso(int(plain["y"]), plain.groupdict()))
-    text = _tidy(cell)
+    if _PLAIN.fullmatch(cell):  # nearly every one
+        return When(_date(cell, ""))
+    text = tidy_date(cell)
     if _UNCLEAR.search(text):
         return When()
     uncertain = bool(_DOUBT.search(text))
-    text, asides = re.subn(r"\([^()\d]*\)", " ", _WEEKDAY.sub(" ", text))
+    text, asides = re.subn(r"\([^()\d]*\)", " ", WEEKDAY.sub(" ", text))
     text = " ".join(re.sub(r"[?~()\[\]*|]|[ t]00:00:00(?:\.0+)?z?$", " ", text).split()).strip(
         " .,:;-"
     )
     found, remark = _period(text, year), bool(asides)
-    if not found and (parts := _REMARKS.fullmatch(text)):
-        found = _period(parts["date"], year)
-        remark |= parts["before"].strip() not in _PLAIN_WORDS or bool(parts["after"])
+    found = found or _read_among_remarks(text, year)
     if not found:
         return When()
+    remark |= found.remark
     if found.end and found.end < found.start[: len(found.end)]:
         return found._replace(end="", end_time="", uncertain=True, remark=True)
     return found._replace(uncertain=uncertain, remark=remark)
 
 
+def _read_among_remarks(text: str, year: int) -> When | None:
+    """Return the date between a few words, as in "on or before 3 March 2024 at school"."""
+    parts = _REMARKS.fullmatch(text)
+    if not parts:
+        return None
+    # The longest reading wins, since words such as "third of" may belong to the date.
+    words_before = re.finditer(r"[a-z/']+", parts["before"])
+    for start in [*(word.start() for word in words_before), parts.start("date")]:
+        for end in dict.fromkeys((len(text), parts.end("date"))):
+            if found := _period(text[start:end], year):
+                has_remark = text[:start].strip() not in _PLAIN_WORDS or end < len(text)
+                return found._replace(remark=has_remark)
+    return None
+
+
 @lru_cache(maxsize=2048)
 def read_time(cell: str) -> When:
     """The time, or the two times, of a cell that holds no date."""
-    text = _tidy(cell) if len(cell) <= _LONGEST else ""
+    text = tidy_date(cell) if len(cell) <= _LONGEST else ""
     bare = re.sub(r"^(?=\d{3}$)", "0", _DOUBT.sub("", text).strip(" .|"))  # 0930 as a number
     if re.fullmatch(r"0\.\d{3,}", bare):  # a sheet's time that has lost its format
         return When(time="{:02}:{:02}".format(*divmod(min(round(float(bare) * 1440), 1439), 60)))
@@ -222,13 +214,8 @@ def days_of(iso: str) -> tuple[date, date]:
 def in_words(iso: str) -> str:
     """``22 May 2016``, ``May 2016`` or ``2016``."""
     first = days_of(iso)[0]
-    words = (str(first.day), MONTHS[first.month - 1].capitalize(), str(first.year))
+    words = (str(first.day), LOWER_MONTHS[first.month - 1].capitalize(), str(first.year))
     return " ".join(words[2 - iso.count("-") :])
-
-
-def _tidy(cell: str) -> str:
-    text = unicodedata.normalize("NFKC", cell)[: 2 * _LONGEST]
-    return " ".join(text.translate(_PLAIN_SIGNS).lower().split())
 
 
 def _period(text: str, year: int) -> When | None:
@@ -265,25 +252,24 @@ def _moment(text: str, known: str) -> When | None:
 
 
 def _date(text: str, known: str) -> str:
-    for form in _FULL:
-        if found := form.fullmatch(text):
-            return _iso(full_year(found["y"]), found.groupdict())
-    for form in _SHORT if known else ():
-        if found := form.fullmatch(text):
-            parts = found.groupdict()
-            if "m" in parts or len(known) == DAY:
-                return _iso(int(known[:YEAR]), {"m": known[5:MONTH]} | parts)
-    return ""
-
-
-def _iso(year: int, parts: dict[str, str]) -> str:
-    named, day = parts.get("m", "1"), parts.get("d", "1")
-    try:
-        whole = date(year, int(named) if named.isdigit() else month_number(named), int(day))
-    except ValueError:
+    """Return a text's date in ISO form, with the parts that it lacks taken from ``known``."""
+    written = read_date(text)
+    # Whether months come first is settled for a whole column, not for one cell.
+    if written is None or written.season or written.order == MONTH_FIRST:
         return ""
-    length = DAY if "d" in parts else MONTH if "m" in parts else YEAR
-    return whole.isoformat()[:length] if year in _YEARS else ""
+    if text.isdigit() and written.short_year:
+        return ""  # six figures are more often a reference
+    read = written.read
+    year = read.year or int(known[:YEAR] or 0)
+    month = read.month
+    if read.day and not month and len(known) == DAY:
+        month = int(known[YEAR + 1 : MONTH])
+    whole = PartialDate(year, month or 1, read.day or 1).exact()
+    if whole is None or year not in _YEARS or (read.day and not month):
+        return ""
+    if read.day:
+        return whole.isoformat()
+    return whole.isoformat()[: MONTH if month else YEAR]
 
 
 def _times(text: str) -> tuple[str, str]:

@@ -51,6 +51,7 @@ from services.redaction.detectors.registered.note_marks import across_note_marks
 from services.redaction.detectors.registered.soft_hyphens import torn
 from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
 from services.redaction.detectors.scoring.placeholders import is_optional_ending, is_placeholder
+from services.redaction.detectors.structured.births_after_names import mark_births_after_names
 from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
@@ -131,7 +132,7 @@ def detect(
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)
-        proposed = resolve(spans, text)
+        proposed = mark_births_after_names(text, resolve(spans, text), register)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)

@@ -10,9 +10,9 @@ import re
 from collections.abc import Collection, Iterable
 from datetime import date
 
-from services.redaction.domain.dates import parse_date
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Span
+from shared.text.date_lists import parse_date
 
 _DUE = re.compile(r"by|by when|due|due by|(?:due |target )?date|deadline|timescale")
 _NEAR = 7

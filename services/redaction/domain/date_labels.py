@@ -10,10 +10,10 @@ from dataclasses import replace
 from datetime import date, timedelta
 from functools import cache, cached_property
 
-from services.redaction.domain.date_ranges import SEASONS, WrittenDate, read_dates
-from services.redaction.domain.dates import PartialDate
 from services.redaction.domain.register import DateStyle, Register
-from shared.domain.date_names import MONTHS
+from shared.text.date_lists import read_dates
+from shared.text.date_names import MONTHS, SEASONS
+from shared.text.dates import PartialDate, WrittenDate
 
 Range = tuple[int, int]
 _NEAR = timedelta(days=60)

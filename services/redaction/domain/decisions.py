@@ -16,6 +16,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
+from services.redaction.domain.birth_dates import BIRTH, QUESTIONS, UNCLEAR
 from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.records import (
     Item,
@@ -152,6 +153,13 @@ def in_doubt(proposal: Proposal) -> bool:
 def is_identified(proposal: Proposal) -> bool:
     """Whether an officer chose one of the people whom a name fits."""
     return proposal.label in proposal.candidates
+
+
+def confirm_birth(proposal: Proposal, person: str, at: datetime) -> Proposal:
+    """Return an unclear date as the birth that an officer says it is, and taken out."""
+    return replace(
+        proposal, label=BIRTH, state=ProposalState.ACCEPTED, decided_by=person, decided_at=at
+    )
 
 
 def reopen_as_doubt(proposal: Proposal, was: str) -> Proposal:
@@ -308,6 +316,10 @@ def _with_decision(
     decided = replace(
         fresh, state=earlier.state, decided_by=earlier.decided_by, decided_at=earlier.decided_at
     )
+    is_answered = fresh.label in QUESTIONS and earlier.label == BIRTH and bool(earlier.decided_by)
+    if is_answered and same_mention and earlier.confidence == fresh.confidence:
+        # The confidence shows that this very question was asked. An earlier release asked none.
+        return replace(decided, label=BIRTH)
     if earlier.detector != BY_HAND or fresh.entry or fresh.category != earlier.category:
         return decided
     # A rule finds by now what a person had to add: what the person said of it still holds.
@@ -340,7 +352,25 @@ def span_of(proposal: Proposal) -> Span:
 
 def accepted_spans(proposals: Iterable[Proposal]) -> list[Span]:
     """What people decided to take out, in order."""
-    return sorted(span_of(p) for p in proposals if p.state is ProposalState.ACCEPTED)
+    answered = map(as_answered, proposals)
+    return sorted(span_of(p) for p in answered if p.state is ProposalState.ACCEPTED)
+
+
+def as_answered(proposal: Proposal) -> Proposal:
+    """Return a mark as copies treat it. An unclear date that was kept is an ordinary date.
+
+    Keeping it says only that it is no birth. If it were left as written, the Panel would read one
+    exact day among days that are counted from the incident, and could work out all the others.
+    """
+    if proposal.label != UNCLEAR or proposal.state is not ProposalState.REJECTED:
+        return proposal
+    return replace(
+        proposal,
+        category=str(Category.DATE),
+        label="date",
+        reason=str(Reason.QUASI_ID),
+        state=ProposalState.ACCEPTED,
+    )
 
 
 class Covered:

@@ -11,8 +11,10 @@ own, so the union of all proposals is covered afterwards.
 from __future__ import annotations
 
 from bisect import bisect_left, insort
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from functools import partial
 from operator import itemgetter
+from typing import Any
 
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category, Span
 
@@ -31,6 +33,7 @@ _NUMBERS = frozenset((
     Category.FINANCIAL, Category.DEVICE, Category.POSTCODE,
 ))  # fmt: skip
 _START = itemgetter(0)
+_Rank = Callable[[Span], tuple[Any, ...]]
 SURE = 0.5  # a doubtful register match does not outrank a firm finding of another kind
 
 
@@ -126,7 +129,10 @@ def _settle(group: list[Span], text: str) -> list[Span]:
         return _settle_around_sender(group, text)
     held = _held_first if "register" in found_by else _rank
     numbers = [span for span in group if span.detector == "register" and span.category in _NUMBERS]
-    rank = _added_first if numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD} else held
+    is_added = numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD}
+    rank: _Rank = _added_first if is_added else held
+    if any(span.category is Category.DATE_OF_BIRTH for span in group):
+        rank = partial(_rank_dates_last, rank)
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others
@@ -147,6 +153,11 @@ def _settle(group: list[Span], text: str) -> list[Span]:
                 kept.append(piece)
                 insort(taken, (piece.start, piece.end))
     return sorted(kept, key=_START)
+
+
+def _rank_dates_last(rank: _Rank, span: Span) -> tuple[bool, tuple[Any, ...]]:
+    """An ordinary date, which a reviewer reads, never hides what may be a birth."""
+    return span.category is Category.DATE and span.detector != BY_HAND, rank(span)
 
 
 def _settle_around_sender(group: list[Span], text: str) -> list[Span]:

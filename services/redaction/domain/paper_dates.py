@@ -11,12 +11,13 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime
 
-from services.redaction.domain.date_ranges import read_dates
-from services.redaction.domain.dates import PartialDate
+from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
 from services.redaction.domain.decisions import BY_RULES, Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, SPREAD, Category
 from shared.domain.calendar import local_date
+from shared.text.date_lists import read_dates
+from shared.text.dates import PartialDate
 
 _OF_FAMILY = re.compile(
     r"(?i)\b(?:s?he|him|his|her|(?:grand|step)?(?:mother|father|parent)s?|mum|dad|family|siblings?"
@@ -78,6 +79,9 @@ def start_paper_dates(
             return replace(mark, state=ProposalState.REJECTED, decided_at=at)
         return mark
 
+    marks = [
+        replace(mark, label=UNCLEAR_IN_PAPER) if mark.label == UNCLEAR else mark for mark in marks
+    ]
     return [start(one) if is_unchosen(one) else keep_pseudonym(one) for one in marks]
 
 

@@ -23,8 +23,8 @@ from dataclasses import replace
 from enum import StrEnum
 
 from services.redaction.domain.age_labels import write_age
-from services.redaction.domain.date_labels import DateLabels, month_and_year
-from services.redaction.domain.date_ranges import SEASONS, read_dates
+from services.redaction.domain.birth_dates import name_birth, write_birth
+from services.redaction.domain.date_labels import DateLabels
 from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE, resolve
 from services.redaction.domain.person_labels import (
@@ -38,7 +38,7 @@ from services.redaction.domain.register import DateStyle, Entry, EntryKind, Regi
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
 from services.redaction.domain.uncertain_labels import UNCERTAIN, is_uncertain, rename_within
 from shared.domain.audience import Audience, AudienceKind
-from shared.domain.date_names import MONTHS
+from shared.text.date_names import MONTHS, SEASONS
 
 POLICY_VERSION = "2026-12-1"
 
@@ -104,7 +104,6 @@ _ANY_YEAR = r"(?:19\d|20[0-4])\d"
 _NO_DAY = re.compile(
     rf"(?i)(?:(?:early|late|mid)[ -])?(?:(?:{_MONTH_OR_SEASON})(?: {_ANY_YEAR})?|{_ANY_YEAR})"
 )
-_OTHER_DAY = re.compile(r"(?i)birthday|\bedd\b|expected|estimated")
 _GAP = re.compile(r"[\s,]{0,3}")
 _WORKED_OUT = re.compile(r"(\d{1,2}\.\d)\d+")
 """An age in years with a long fraction, which beside any date gives the birthday away."""
@@ -306,7 +305,7 @@ def _written(span: Span, how: Treatment) -> str:
     if how is Treatment.REMOVE:
         return ""
     if span.category is Category.DATE_OF_BIRTH:
-        return f"[{span.label.partition(' (')[0]}]"
+        return f"[{name_birth(span)}]"
     return f"[{span.label}]"
 
 
@@ -319,23 +318,10 @@ def _broader(
         is_public = audience.kind is AudienceKind.PUBLIC and text != text[span.start : span.end]
         return dates.write(span[:2], date_style(audience, register), with_years=is_public)
     if span.category is Category.DATE_OF_BIRTH:
-        return _write_birth(text, span, register)
+        return write_birth(text, span, register)
     if span.category in {Category.ADDRESS, Category.POSTCODE}:
         return _area(text[span.start : span.end], span)
     return without_number(span.label)
-
-
-def _write_birth(text: str, span: Span, register: Register) -> str:
-    """A label with a remark is a reckoning, and a birthday or a due date is in another year."""
-    found = [] if "(" in span.label else read_dates(text[span.start : span.end])
-    if len(found) != 1 or not (shown := month_and_year(read := found[0].read)):
-        return "date of birth"
-    entry = register.entry(span.entry) if span.entry else None
-    if entry and entry.dob:
-        agrees = read.month in {0, entry.dob.month} and read.year in {0, entry.dob.year}
-        return f"date of birth: {shown}" if agrees else "date of birth"
-    is_other_day = read.year and _OTHER_DAY.search(text, max(0, span.start - 40), span.end + 24)
-    return f"{'date' if is_other_day else 'date of birth'}: {shown}"
 
 
 def _area(value: str, span: Span) -> str:

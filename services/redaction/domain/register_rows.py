@@ -12,7 +12,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 from itertools import takewhile
 
-from services.redaction.domain.dates import month_number
 from services.redaction.domain.register import (
     CHILDREN,
     MAX_VALUE,
@@ -27,6 +26,7 @@ from services.redaction.domain.register import (
 )
 from shared.domain.delimited import MOST_TITLES, TOLD, count_filled, delimiter_of, records
 from shared.domain.errors import Invalid
+from shared.text.dates import MONTH_FIRST, read_date
 
 COLUMNS = {
     "label": "Label",
@@ -64,7 +64,6 @@ _ROLE_WORDS = {
     **dict.fromkeys(("mother", "father"), "parent"),
     **dict.fromkeys(("brother", "sister"), "sibling"),
 }
-_DAY = re.compile(r"([0-9]{1,2})[ ./-]+([0-9]{1,2}|[A-Za-z]+)[ ./-]+([0-9]{4})")
 _LABEL = "Enter a label of letters, digits, spaces, apostrophes and hyphens, like Child A"
 TOO_LATE = "Enter a date of birth in the past, or the day an unborn child is due"
 _LONGEST_WAIT = timedelta(days=300)
@@ -272,12 +271,13 @@ def _with_cell(entry: Entry, column: str, text: str) -> Entry:
 
 
 def _day(text: str) -> date:
-    try:
-        if found := _DAY.fullmatch(text):
-            return date(int(found[3]), month_number(found[2]) or int(found[2]), int(found[1]))
-        return date.fromisoformat(text)
-    except ValueError as error:
-        raise _cell("Enter a real date of birth, like 14/03/2021") from error
+    written = read_date(text)
+    # The register must not guess: a wrong century or order would leave the real date readable.
+    is_certain = written and not written.short_year and written.order != MONTH_FIRST
+    day = written.read.exact() if written and is_certain else None
+    if day is None:
+        raise _cell("Enter a real date of birth, like 14/03/2021")
+    return day
 
 
 def _cell(message: str) -> Invalid:

@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.kinship import select_kin
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _REMARKS = (GENERIC | select_kin("remark")).union(
     """adopted age aged approx at b before birth born by contact current d dead deceased died dob

@@ -96,7 +96,8 @@ def _read_seams(
                 start, end, _ = sources[at]
                 shift = start - starts[at]
                 piece = moved(span, max(start, span.start + shift), min(end, span.end + shift))
-                if span.category is Category.DATE_OF_BIRTH and not _YEAR.search(text, *piece[:2]):
+                is_birth = span.category is Category.DATE_OF_BIRTH and "(" not in span.label
+                if is_birth and not _YEAR.search(text, *piece[:2]):
                     piece = piece._replace(label=_PART_OF_BIRTH) if first < last else piece
                 if "\t" not in text[piece.start : piece.end]:
                     yield piece

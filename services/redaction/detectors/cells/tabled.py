@@ -23,7 +23,7 @@ from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
 from services.redaction.detectors.scoring.allow_list import is_whole_name
 from services.redaction.detectors.structured.illegible import covered
-from services.redaction.domain.dates import parse_date
+from services.redaction.domain.birth_dates import BIRTH, UNCLEAR, list_days
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
 from services.redaction.domain.reading import Block
 from services.redaction.domain.register import Register
@@ -67,7 +67,7 @@ _DATED = re.compile(r"\d{1,4}([/.-])\d{1,2}\1\d{2,4}(?![\d/-])|\d{1,2}[ -][A-Za-
 _YEARS = re.compile(r"\d{1,2}(?:\.\d+)?")
 _MONTH_FIRST = re.compile(r"(?<![^\t\n])(?:0?[1-9]|1[0-2])/(?:1[3-9]|2\d|3[01])/\d\d")
 _EITHER_WAY = re.compile(r"(0?[1-9]|1[0-2])[/.-](?!\1\b)(?:0?[1-9]|1[0-2])[/.-]\d{2,4}")
-_BORN = "date of birth"
+_ANNOUNCED = 0.9
 _UNSURE = "date of birth (the month may stand first)"
 """Of a label with a remark no month is shown."""
 _START = itemgetter(0)
@@ -280,7 +280,7 @@ class _Table:
             if _YEARS.fullmatch(cell):
                 self._more.append(_span(start, end, _C.AGE, "age", Reason.QUASI_ID))
         elif said.label == headings.DAY_OF_BIRTH and _YEARS.fullmatch(cell):
-            self._more.append(_span(start, end, _C.DATE_OF_BIRTH, _BORN, Reason.DIRECT_ID))
+            self._more.append(_span(start, end, _C.DATE_OF_BIRTH, BIRTH, Reason.DIRECT_ID))
         elif self._is_open(said, cell):
             self._asked.setdefault((said, cell), []).append(start)
 
@@ -320,10 +320,12 @@ class _Table:
     def _born(self, span: Span) -> Span:
         """A date under a heading of birth; where the month may stand first, none is shown."""
         value = self._text[span.start : span.end]
-        label = _BORN if span.category is _C.DATE else span.label
+        if span.label == UNCLEAR:  # the heading answers the question
+            span = span._replace(label=BIRTH, confidence=_ANNOUNCED)
+        label = BIRTH if span.category is _C.DATE else span.label
         if _EITHER_WAY.fullmatch(value):
             entry = self._register.entry(span.entry) if span.entry else None
-            turned = entry.dob != parse_date(value).exact() if entry else self._month_first
+            turned = entry.dob not in list_days(value) if entry else self._month_first
             label = _UNSURE if turned else label
         return span._replace(category=_C.DATE_OF_BIRTH, label=label, reason=Reason.DIRECT_ID)
 

@@ -19,7 +19,7 @@ from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 # No "A" and no "I".
 _LETTER = re.compile(r"[B-HJ-Z](?=[ ',.;\n]|\Z)(?:(?<=[ \"\n(].)|(?<=\A.))")

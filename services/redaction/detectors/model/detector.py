@@ -42,9 +42,10 @@ from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.birth_dates import UNCLEAR
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 NAME = "learned"
 _BLOCK = 20_000  # characters read at once, so that memory does not grow with the text
@@ -363,7 +364,8 @@ class Block:
         values = list(scores.values())
         within = (bisect_left(doubtful, edge, key=_START) for edge in (first, last))
         for span in doubtful[slice(*within)]:
-            if span.end > last:
+            # The model can tell that such a date is telling, but not whether it is a birth.
+            if span.end > last or span.label == UNCLEAR:
                 continue
             inside = values[bisect_right(places, span.start) : bisect_right(places, span.end)]
             if inside and (sure := self._sure(sum(inside) / len(inside))) > span.confidence:

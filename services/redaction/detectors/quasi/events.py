@@ -16,7 +16,7 @@ from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import by_word, leading
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import MONTHS, SHORT_MONTH
+from shared.text.date_names import MONTHS, SHORT_MONTH
 
 NAME = "events"
 

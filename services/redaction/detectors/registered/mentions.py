@@ -19,7 +19,7 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.dates import month_number
+from shared.text.date_names import month_number
 
 PERSONAL = frozenset(
     {

@@ -23,7 +23,7 @@ from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
 from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.overlap import PEOPLE, moved
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _GUESSED = PEOPLE | {Category.PLACE, Category.ORGANISATION, Category.TRAIT, Category.EVENT}
 _NAMES = GIVEN_NAMES | WORD_NAMES | SURNAMES

@@ -6,7 +6,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.dates import month_number
+from shared.text.date_names import month_number
 
 WEEKDAYS = words("monday tuesday wednesday thursday friday saturday sunday")
 _BEFORE_DAY = words(

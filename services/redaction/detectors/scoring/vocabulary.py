@@ -20,9 +20,9 @@ from services.redaction.detectors.tables.things import THINGS
 from services.redaction.detectors.tables.trade_names import MEDICINES
 from services.redaction.detectors.tables.word_names import CARRY_ON, SURNAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.dates import MONTHS
+from shared.text.date_names import LOWER_MONTHS
 
-MONTH_NAMES = frozenset(MONTHS)
+MONTH_NAMES = frozenset(LOWER_MONTHS)
 PLURAL_TITLES = (
     frozenset(f"{one}s" for one in heads.STAFF_TITLES.keys() - cues.NAME_TITLES if one[-1] != "s")
     - GIVEN_NAMES

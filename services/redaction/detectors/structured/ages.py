@@ -10,8 +10,8 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first
-from services.redaction.domain.dates import ONES, TEENS, TENS
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.numbers import ONES, TEENS, TENS
 
 NAME = "dates"
 

@@ -17,7 +17,8 @@ import ahocorasick
 from services.redaction.detectors.structured.date_parser import MONTH_BUT_MAY, Births
 from services.redaction.detectors.text import windows
 from services.redaction.detectors.text.spoken_numbers import SAID_YEARS, as_said
-from services.redaction.domain.dates import PartialDate, excel_serial, full_year, month_number
+from services.redaction.domain.birth_dates import list_days
+from services.redaction.domain.dates import excel_serial
 from services.redaction.domain.register import Register
 
 Mention = tuple[int, int, date]
@@ -66,10 +67,11 @@ def written_births(text: str, births: Births) -> Iterator[Mention]:
             led := _MONTH_BEFORE.search(text, max(0, start - _LONGEST_MONTH), start)
         ):
             start, named = led.start(), led[1]
-        month = month_number(named) if named else int(figures or 0)
-        born = PartialDate(full_year(found["year"]), month, int(found["day"])).exact()
-        if born is not None and born in births.days and (named or _stands_apart(text, start, end)):
-            yield start, end, born
+        if not named and not (figures and _stands_apart(text, start, end)):
+            continue
+        for day in list_days(f"{found['day']}/{named or figures}/{found['year']}"):
+            if day in births.days:
+                yield start, end, day
 
 
 def _stands_apart(text: str, start: int, end: int) -> bool:

@@ -1,4 +1,6 @@
-"""Reads dates out of text: in figures, with a month's name, in words, a year or a day alone.
+"""Finds where dates stand: in figures, with a month's name, in words, a year or a day alone.
+
+What each one says is read by ``shared.text``, as everywhere else.
 
 Digits lead: what follows and what stands before each number says whether it is part of a date, so
 the text is read once. Months and feast days written without a number come from a second, cheap
@@ -17,16 +19,11 @@ from services.redaction.detectors.tables.date_words import ACTS
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first, once
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.dates import (
-    MONTHS,
-    ORDINAL_WORDS,
-    WELSH_MONTHS,
-    PartialDate,
-    full_year,
-    month_number,
-    parse_date,
-)
-from shared.domain.date_names import SHORT_MONTH
+from services.redaction.domain.birth_dates import list_days
+from shared.text.date_lists import find_dates, parse_date
+from shared.text.date_names import LOWER_MONTHS, SHORT_MONTH, WELSH_MONTHS, month_number
+from shared.text.dates import PartialDate
+from shared.text.numbers import ORDINAL
 
 _MAY = r"may(?! (?:be|have|not|also|need|well|still|only|even|include|require|result|lead|cause|indicate|become|want|wish|feel|find|occur|seem|apply|or|contain|help|take|make|give|go|see|use)\b)"
 MONTH_BUT_MAY = (
@@ -58,13 +55,10 @@ _IN_PARTS = (
 _PLAIN = r"|(?P<plain>[0-9]{3,6})(?![0-9A-Za-z/]|[.,][0-9])"
 _NUMBER = re.compile(_IN_PARTS + ")")
 _NUMBER_OR_PLAIN = re.compile(_IN_PARTS + _PLAIN + ")")
-SPELLED = "|".join(
-    sorted((w.replace(" ", "[ \\n-]") for w in ORDINAL_WORDS), key=len, reverse=True)
-)
 _ORDINAL_BEFORE = re.compile(
-    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:{SPELLED})(?:[ \n]day)?(?:[ \n]of)?[ \n]$"
+    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:{ORDINAL})(?:[ \n]day)?(?:[ \n]of)?[ \n]$"
 )
-_ORDINAL_AFTER = re.compile(rf"(?i)[ \n](?:the[ \n])?((?:{SPELLED})(?:[ \n]day)?)(?![a-z])")
+_ORDINAL_AFTER = re.compile(rf"(?i)[ \n](?:the[ \n])?((?:{ORDINAL})(?:[ \n]day)?)(?![a-z])")
 _SPELLED_YEAR = re.compile(
     rf"(?i)(?:,?[ \n](?:of[ \n])?)(?:{_YEAR}(?![0-9])|(?:two[ \n]thousand|nineteen|twenty)(?:[ \-\n](?:and|hundred|oh|[a-z]{{3,5}}teen|[a-z]{{3,5}}ty|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve)){{1,4}}"
     r"|two[ \n]thousand(?=[,.;)]|$)"
@@ -121,7 +115,7 @@ _OLDEST, _HOUR = 1800, 60  # a year that a record speaks of; minutes
 _MONTH_CAPITALS = frozenset("JFMASOND")
 
 
-watch("dated", {word: word in MONTHS for word in (*MONTHS, *_NAMED_DAYS)})
+watch("dated", {word: word in LOWER_MONTHS for word in (*LOWER_MONTHS, *_NAMED_DAYS)})
 
 
 class Found(NamedTuple):
@@ -144,14 +138,24 @@ class Births(NamedTuple):
     said: Any
 
 
+def _locate(text: str, start: int, end: int, sure: float) -> Found:
+    """Return the date at this place. One that the grammar cannot read is still to be hidden."""
+    dates = find_dates(text[start:end])
+    return Found(start, end, dates[0].read if dates else PartialDate(), sure)
+
+
+def _is_registered(written: str, births: Births) -> bool:
+    """Return whether a text may mean a registered date of birth."""
+    return bool(births.days) and any(day in births.days for day in list_days(written))
+
+
 def numbered(text: str, births: Births) -> Iterator[Found]:
     """Every date that has a figure in it, in order."""
     done = 0
     for match in from_first(_NUMBER_OR_PLAIN if births.plain else _NUMBER, text):
-        found = _read(text, match, births)
-        if found is None or not _plausible(found.read):
-            found = _month_before(text, match) or _as_figures(match, births)
-        if found is not None and found.start >= done and _plausible(found.read):
+        found = _read(text, match, births) or _month_before(text, match)
+        found = found or _as_figures(match, births)
+        if found is not None and found.start >= done:
             done = found.end
             yield found
 
@@ -171,14 +175,12 @@ def _read(text: str, match: re.Match[str], births: Births) -> Found | None:
 
 
 def _with_year(text: str, match: re.Match[str]) -> Found | None:
-    if whole := match.group("whole"):
-        return Found(*match.span(), PartialDate(int(whole), int(match.group("one"))), 0.8)
-    if match.group("cm"):
-        return Found(*match.span(), _compact(match), 0.7)
-    if match.group("iso"):
-        year = int(match.group("one") + match.group("rest"))
-        read = PartialDate(year, int(match.group("im")), int(match.group("id")))
-        return Found(*match.span(), read, 0.9)
+    if match["whole"]:
+        return _locate(text, *match.span(), 0.8) if int(match["one"]) <= _MONTHS_MOST else None
+    if match["cm"]:
+        return _locate(text, *match.span(), 0.7)
+    if match["iso"]:
+        return _locate(text, *match.span(), 0.9) if int(match["id"]) <= _DAYS_MOST else None
     return _year(text, match)
 
 
@@ -186,42 +188,32 @@ _FIGURES = frozenset(["three", "sep", "two"])
 _YEARS = frozenset(["whole", "rest", "cm", "cd", "iso", "im", "id", "span"])
 
 
-def _compact(match: re.Match[str]) -> PartialDate:
-    """Year, month and day written as eight digits."""
-    year = int(match.group("one") + match.group("rest"))
-    return PartialDate(year, int(match.group("cm")), int(match.group("cd")))
-
-
 def _spaced(text: str, match: re.Match[str], births: Births) -> Found | None:
-    one, alone, after = match.group("one", "alone", "after")
-    read = _day_first(int(one), int(alone), full_year(after))
-    if len(after) == 2 and read.exact() not in births.days:  # noqa: PLR2004 - no century
-        return Found(*match.span(), read, 0.9) if _cue(text, match.start(), _BIRTH_CUES) else None
-    return Found(*match.span(), read, 0.9)
+    """Three numbers with spaces. Without a century, only a birth shows that they are a date."""
+    if not _may_be_day_and_month(match["one"], match["alone"]):
+        return None
+    has_century = len(match["after"]) == len("yyyy")
+    if has_century or _is_registered(match[0], births) or _cue(text, match.start(), _BIRTH_CUES):
+        return _locate(text, *match.span(), 0.9)
+    return None
 
 
-def _day_first(one: int, two: int, year: int) -> PartialDate:
-    return PartialDate(year, one, two) if two > 12 >= one else PartialDate(year, two, one)  # noqa: PLR2004
+def _may_be_day_and_month(first: str, second: str) -> bool:
+    """Return whether two numbers fit in either order, as those of a version or a score do not."""
+    smaller, larger = sorted((int(first), int(second)))
+    return smaller <= _MONTHS_MOST and larger <= _DAYS_MOST
 
 
 def _with_month(text: str, match: re.Match[str]) -> Found | None:
-    month = month_number(match.group("month"))
-    year = match.group("year") or match.group("short")
+    if int(match["one"]) > _DAYS_MOST:
+        return None
+    has_year = bool(match["year"] or match["short"])
     end, rest = match.end(), text[match.end("month") : match.end()]
-    if match["month"].lower() in MONTHS and re.fullmatch(r"\.\s+\d\d", rest):
-        year, end = "", match.end("month")  # the next sentence begins with a number
-    read = PartialDate(full_year(year) if year else 0, month, int(match.group("one")))
-    if not year and (spelled := _SPELLED_YEAR.match(text, end)):
-        end, read = (
-            spelled.end(),
-            PartialDate(_year_in_words(spelled.group()), read.month, read.day),
-        )
-    start = _led(text, match.start())
-    return Found(start, end, read, 0.9 if read.year else 0.75)
-
-
-def _year_in_words(written: str) -> int:
-    return parse_date(f"May {written.strip(' ,').removeprefix('of ')}").year
+    if match["month"].lower() in LOWER_MONTHS and re.fullmatch(r"\.\s+\d\d", rest):
+        has_year, end = False, match.end("month")  # the next sentence begins with a number
+    if not has_year and (spelled := _SPELLED_YEAR.match(text, end)):
+        has_year, end = True, spelled.end()
+    return _locate(text, _led(text, match.start()), end, 0.9 if has_year else 0.75)
 
 
 def _led(text: str, start: int) -> int:
@@ -244,22 +236,31 @@ _AFTER_NAME = re.compile(r"[A-Z]?[a-z]+(?:, ?| \()$")  # "Amelia Okafor, 7.2.18"
 
 
 def _in_figures(text: str, match: re.Match[str], births: Births) -> Found | None:
-    one, two, three = match.group("one", "two", "three")
-    if not three:
+    if not match["three"]:
         return _day_and_month(text, match, births)
-    read = _day_first(int(one), int(two), full_year(three))
+    if not _may_be_day_and_month(match["one"], match["two"]):
+        return None
     start = _led(text, match.start())
     if led := _RANGE_LED.search(text, max(0, start - 10), start):
         start = led.start()
-    if match.group("sep") != ".":
-        return Found(start, match.end(), _other_order(read, match, births), 0.9)
-    if read.exact() not in births.days and _NOT_YEAR.search(text, max(0, start - 24), start):
+    found = _locate(text, *match.span(), 0.9)._replace(start=start)
+    if _is_registered(match[0], births):
+        return found
+    if match["sep"] == ".":
+        return _unless_clause(text, match, found)
+    return _other_order(found, match, births)
+
+
+def _unless_clause(text: str, match: re.Match[str], found: Found) -> Found | None:
+    """Figures with full stops may be the number of a clause or a version, such as 3.1.20."""
+    start = found.start
+    if _NOT_YEAR.search(text, max(0, start - 24), start):
         return None
-    known = read.exact() in births.days or _cue(text, start, _ALSO_DATED)
-    if known or len(one + two + three) > 4:  # noqa: PLR2004 - 3.1.20 may be a clause
-        return Found(start, match.end(), read, 0.9)
+    figures = match["one"] + match["two"] + match["three"]
+    if len(figures) > len("dmyy") or _cue(text, start, _ALSO_DATED):
+        return found
     named = _AFTER_NAME.search(text, max(0, start - 24), start) or _heads_entry(text, start)
-    return Found(start, match.end(), read, 0.6) if named and read.exact() else None
+    return found._replace(sure=0.6) if named and found.read.exact() else None
 
 
 # what heads an entry of a diary: 19.12.22
@@ -288,9 +289,9 @@ _EYES = 7  # an eye that sees well has 6/4
 def _day_and_month(text: str, match: re.Match[str], births: Births) -> Found | None:
     """A day and a month ("on 03/05") when the words before or the register say so."""
     one, two = match.group("one", "two")
-    read = PartialDate(0, int(two), int(one))
-    if not 0 < read.day <= _DAYS_MOST or not 0 < read.month <= _MONTHS_MOST:
+    if not 0 < int(one) <= _DAYS_MOST or not 0 < int(two) <= _MONTHS_MOST:
         return None
+    read = parse_date(f"{one}/{two}")
     padded = len(one) == len(two) == 2  # noqa: PLR2004
     registered = any((b.month, b.day) == (read.month, read.day) for b in births.days)
     strong = _cue(text, match.start(), _DATED)
@@ -309,14 +310,13 @@ def _day_and_month(text: str, match: re.Match[str], births: Births) -> Found | N
     return Found(*match.span(), read, 0.5) if sure else None
 
 
-def _other_order(read: PartialDate, match: re.Match[str], births: Births) -> PartialDate:
+def _other_order(found: Found, match: re.Match[str], births: Births) -> Found:
     """Year first with two digits, when that is a registered birth and day first is none."""
-    exact = read.exact()
-    if births.days and exact not in births.days and len(match.group("three")) == 2:  # noqa: PLR2004
-        turned = PartialDate(full_year(match.group("one")), read.month, int(match.group("three")))
-        if turned.exact() in births.days:
-            return turned
-    return read
+    turned = f"{match['three']}/{found.read.month}/{match['one'].zfill(2)}"
+    if _is_registered(turned, births):
+        born = next(day for day in list_days(turned) if day in births.days)
+        return found._replace(read=PartialDate(born.year, born.month, born.day))
+    return found
 
 
 def _cue(text: str, start: int, cues: frozenset[str]) -> bool:
@@ -344,17 +344,15 @@ def _month_before(text: str, match: re.Match[str]) -> Found | None:
     word = _last_word(parts[-1].rstrip(".,"))
     month = month_number(word) if word[:1] in _MONTH_CAPITALS else 0
     if month and lead.endswith(("'", "-")):
-        read = PartialDate(full_year(match.group("one")), month)
-        return Found(text.rindex(word, 0, start), match.end(), read, 0.9)
+        return _locate(text, text.rindex(word, 0, start), match.end(), 0.9)
     day = int(match.group("one"))
     if not month or not 0 < day <= _DAYS_MOST or match.group("rest"):
         return None
     tail = _AFTER_DAY.match(text, match.start())
     if tail is None:
         return None
-    year = tail.group("year")
-    read = PartialDate(full_year(year) if year else 0, month, day)
-    return Found(_led(text, text.rindex(word, 0, start)), tail.end(), read, 0.9 if year else 0.75)
+    first = _led(text, text.rindex(word, 0, start))
+    return _locate(text, first, tail.end(), 0.9 if tail["year"] else 0.75)
 
 
 def _last_word(written: str) -> str:
@@ -385,7 +383,7 @@ def _year(text: str, match: re.Match[str]) -> Found | None:
             month = month_number(parts[-2])
             word = parts[-2] if month else word
         if month:
-            return _month_and_year(text, start, end, word, PartialDate(year, month))
+            return _month_and_year(text, start, end, word)
     if last.isalnum() or last in {"_", "/", "-", ".", ",", "§", "£", "$", "€"}:
         return None
     if year < _OLDEST and year % 100 < _HOUR:
@@ -398,7 +396,7 @@ def _year(text: str, match: re.Match[str]) -> Found | None:
         return None
     if closing in _CLOSE_SEASON and (season := _SEASON.search(before)):
         start -= len(before) - season.start()
-    return Found(start, end, PartialDate(year), 0.7)
+    return _locate(text, *match.span(), 0.7)._replace(start=start)
 
 
 _MONTHS_LED = re.compile(
@@ -406,13 +404,12 @@ _MONTHS_LED = re.compile(
 )
 
 
-def _month_and_year(text: str, start: int, end: int, word: str, read: PartialDate) -> Found:
+def _month_and_year(text: str, start: int, end: int, word: str) -> Found:
     first = text.rindex(word, 0, start)
     if spelled := _ORDINAL_BEFORE.search(text, max(0, first - 40), first):
-        day = parse_date(text[spelled.start() : end]).day
-        return Found(_led(text, spelled.start()), end, PartialDate(read.year, read.month, day), 0.9)
+        return _locate(text, _led(text, spelled.start()), end, 0.9)
     led = _MONTHS_LED.search(text, max(0, first - 30), first)
-    return Found(led.start() if led else first, end, read, 0.9)
+    return _locate(text, first, end, 0.9)._replace(start=led.start() if led else first)
 
 
 def _named_act(before: str) -> bool:
@@ -435,7 +432,7 @@ def _day_only(text: str, match: re.Match[str]) -> Found | None:
     day = int(match.group("one"))
     if not 0 < day <= _DAYS_MOST:
         return None
-    return Found(_led(text, match.start()), match.end(), PartialDate(0, 0, day), 0.45)
+    return _locate(text, _led(text, match.start()), match.end(), 0.45)
 
 
 _LEADS_MONTH = ("of ", "st ", "nd ", "rd ", "th ", "day ", "born in ")
@@ -464,26 +461,13 @@ def _month_word(text: str, start: int, end: int) -> Iterator[Found]:
     after = _ORDINAL_AFTER.match(text, end) if led is None and text[start].isupper() else None
     tail = _SPELLED_YEAR.match(text, after.end() if after else end)
     if after is not None:
-        stop, year = (tail.end(), tail.group()) if tail else (after.end(), "")
-        yield Found(start, stop, _parsed(f"{after.group(1)} {text[start:end]}{year}"), 0.85)
+        yield _locate(text, start, tail.end() if tail else after.end(), 0.85)
     elif led is not None:
-        stop = tail.end() if tail else end
-        read = _parsed(text[led.start() : stop].replace("oh", ""))
-        yield Found(_led(text, led.start()), stop, read, 0.85)
+        yield _locate(text, _led(text, led.start()), tail.end() if tail else end, 0.85)
     elif tail is not None and not tail.group()[-1].isdigit() and text[start].isupper():
-        yield Found(start, tail.end(), _parsed(text[start : tail.end()]), 0.85)
+        yield _locate(text, start, tail.end(), 0.85)
     elif text[max(0, start - 8) : start].lower() == "born in " and not _YEAR_NEXT.match(text, end):
-        yield Found(start, end, PartialDate(0, month_number(text[start:end]), 0), 0.6)
-
-
-def _parsed(written: str) -> PartialDate:
-    return parse_date(written.replace("\n", " "))
+        yield _locate(text, start, end, 0.6)
 
 
 _YEAR_NEXT = re.compile(r"[ ,]{1,2}(?:of )?[0-9]")
-
-
-def _plausible(read: PartialDate) -> bool:
-    if read.month > _MONTHS_MOST or read.day > _DAYS_MOST:  # a version or a score
-        return False
-    return bool(read.month or read.year or read.day)

@@ -1,14 +1,15 @@
 """Finds dates and ages; says which of them are, or give away, a date of birth.
 
-A date that is a registered person's birthday is tied to that person; one beside a word of birth is
-a date of birth; an age or a birthday beside a date is shown as what reveals one.
+A date that is a registered person's birthday is tied to that person; ``birth_cues`` says what the
+words around any other make of it. An age or a birthday beside a date is marked as what reveals
+a birth.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from functools import lru_cache
 from itertools import chain
@@ -18,6 +19,7 @@ from rapidfuzz.distance import OSA
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.ages import ages
+from services.redaction.detectors.structured.birth_cues import Cue, read_cue
 from services.redaction.detectors.structured.births import (
     Mention,
     births_of,
@@ -25,7 +27,6 @@ from services.redaction.detectors.structured.births import (
     written_births,
 )
 from services.redaction.detectors.structured.date_parser import (
-    SPELLED,
     Births,
     Found,
     numbered,
@@ -39,25 +40,24 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text import windows
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.spoken_numbers import spoken_days
-from services.redaction.domain.date_ranges import read_dates
-from services.redaction.domain.dates import MONTHS, PartialDate, full_year
+from services.redaction.domain.birth_dates import BIRTH, BIRTHDAY, DUE_DATE, UNCLEAR, list_days
+from services.redaction.domain.overlap import SURE
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_lists import find_dates, parse_date
+from shared.text.date_names import LOWER_MONTHS, SHORT_MONTH
+from shared.text.dates import PartialDate
+from shared.text.numbers import ORDINAL
 
 NAME = "dates"
 _LONG = 7  # letters; two slips in a month as long leave it to be known
 
 _BORN = ("born", "birth", "dob", "d.o.b", "d o b", "b.", "edd", "deliver", "d of b")
-_BIRTH = re.compile(
-    r"(?:\bd\.? ?o\.? ?b\b\.?|date of birth|birth ?date|\bborn\b|\bb\.|\bdate of delivery|\bedd\b|\bd of b\b"
-    r"|\bbirth\b|\bdelivered\b)[^\n\d]{0,24}$|(?:\bd\.?o\.?b\b\.?|date of birth)\W{0,12}$|birthday(?:[\s,:(-]|\b(?:is|was|on|falls|fell|which|party|celebrat\w{0,4}|the|of|in|being)\b){0,6}$"
-)
 _BORN_SHORT = re.compile(
     r"(?i)\b(?:born|d\.?o\.?b\.?|date of birth|birth ?date)(?:[ :=-]|\bin\b|\bon\b){1,5}((?:0?[1-9]|1[0-2])/(?:\d{2}|(?:19|20)\d{2}))(?![\d/.])"
 )
 _BIRTHDAY_ON = re.compile(
-    rf"(?i)birthday(?:'s| is| was| falls| fell| being)?,? (?:(?=on |the )(?:on )?(?P<day>(?:the )?(?:{SPELLED}|[0-9]{{1,2}}(?:st|nd|rd|th)))(?![a-z0-9]| [a-z]+day)"
+    rf"(?i)birthday(?:'s| is| was| falls| fell| being)?,? (?:(?=on |the )(?:on )?(?P<day>(?:the )?(?:{ORDINAL}|[0-9]{{1,2}}(?:st|nd|rd|th)))(?![a-z0-9]| [a-z]+day)"
     r"|(?:on )?(?P<feast>Christmas (?:Eve|Day)|Boxing Day|New Year'?s? (?:Eve|Day)|Halloween|Bonfire Night|Valentine'?s Day|May Day|St [a-z]+'?s Day)(?![a-z]))"
 )
 _NIGHT_OF = re.compile(
@@ -70,12 +70,9 @@ _ILL_READ = re.compile(
     r"|[0-9](?<![\w/.-].)[0-9]? ?- ?[0-9]{1,2} ?- ?2[1-9][0-9]{2}(?![\w/-]|[.][0-9])"
     rf"|[3-9](?<![\w/.-].)[0-9](?:st|nd|rd|th)(?: of)? (?:{SHORT_MONTH})[a-z]{{0,6}}(?: (?:19|2[0-9])[0-9]{{2}}| '[0-9]{{2}})?(?![\w/-])"
 )
-_SEVERAL = re.compile(r"and|to |or |until|[&,-]|/.*[a-z]")
-_FIGURES = re.compile("[0-9]+")
 _AGED = re.compile(r"(?i)(?<![a-z])aged? [0-9]{1,2}[ ,(]{1,3}$")
 _HOURS = ("night", "evening", "morning", "afternoon", "weekend", "hours")
-_BORN_ON = re.compile(r"\bborn\b(?:[^\n.]|\.\d){0,80}\bon $")
-_BIRTH_AFTER = re.compile(r"(?i)[^\n.]{0,14}\b(?:birthday|d\.?o\.?b\b|date of birth)")
+_LABELS = {Cue.BIRTH: BIRTH, Cue.BIRTHDAY: BIRTHDAY, Cue.DUE_DATE: DUE_DATE}
 
 
 class DateDetector:
@@ -104,7 +101,7 @@ class DateDetector:
         months = chain(_roman_months(text), _slipped_months(text), _in_boxes(text))
         found += [_span(text, low, one, births) for one in months]
         own = (one for one in spoken if not is_nobodys_age(text, one.start, one.end))
-        return [*found, *spoken, *revealed(text, days, own), *_beside_words(text, low)]
+        return [*found, *spoken, *revealed(text, days, own), *_beside_words(text, low, found)]
 
     def _births(self, register: Register) -> Births:
         """The birthdays of a register; the last ones are kept, since one case is read on end."""
@@ -117,16 +114,13 @@ class DateDetector:
 
 # "7.VII.2019", as dates are written in much of Europe
 _ROMAN = re.compile(
-    r"[0-9](?<![\w.].)[0-9]?[. /-]{1,2}(?P<month>X?I{1,3}|IV|VI{0,3}|IX|X)[. /-]{1,2}(?P<year>(?:19|20)[0-9]{2})(?![\w/])"
+    r"[0-9](?<![\w.].)[0-9]?[. /-]{1,2}(?:X?I{1,3}|IV|VI{0,3}|IX|X)[. /-]{1,2}(?:19|20)[0-9]{2}(?![\w/])"
 )
-_NUMERALS = ("I", "II", "III", "IV", "V", "VI", "VII", "VIII", "IX", "X", "XI", "XII")
 
 
 def _roman_months(text: str) -> Iterator[Found]:
     for found in windows.from_first(_ROMAN, text):
-        day = int(_FIGURES.match(found.group())[0])  # type: ignore[index]  # a figure leads
-        month = _NUMERALS.index(found.group("month")) + 1
-        read = PartialDate(int(found.group("year")), month, day)
+        read = parse_date(found[0])
         if read.exact():
             yield Found(*found.span(), read, 0.9)
 
@@ -139,8 +133,7 @@ _BOXED = re.compile(
 
 def _in_boxes(text: str) -> Iterator[Found]:
     for found in windows.from_first(_BOXED, text):
-        day, month, year = found.group().replace(" ", "").split(found[1])
-        read = PartialDate(full_year(year), int(month), int(day))
+        read = parse_date(found[0].replace(" ", "").replace("|", "/"))
         if read.exact():
             yield Found(*found.span(), read, 0.9)
 
@@ -154,7 +147,7 @@ _SLIPPED = re.compile(
 def _slipped_months(text: str) -> Iterator[Found]:
     for found in windows.from_first(_SLIPPED, text):
         if month := _meant_month(found["month"].lower()):
-            read = PartialDate(full_year(found["year"]), month, int(found["day"]))
+            read = parse_date(f"{found['day']}/{month}/{found['year']}")
             if read.exact():
                 yield Found(*found.span(), read, 0.8)
 
@@ -162,31 +155,32 @@ def _slipped_months(text: str) -> Iterator[Found]:
 @lru_cache(maxsize=10_000)
 def _meant_month(word: str) -> int:
     """The number of the month that a word is nearly, or 0."""
-    if word in MONTHS or ordinary(word) or word in GIVEN_NAMES:
+    if word in LOWER_MONTHS or ordinary(word) or word in GIVEN_NAMES:
         return 0
     slips = 1 if len(word) < _LONG else 2
-    near = process.extractOne(word, MONTHS, scorer=OSA.distance, score_cutoff=slips)
+    near = process.extractOne(word, LOWER_MONTHS, scorer=OSA.distance, score_cutoff=slips)
     return near[2] + 1 if near else 0
 
 
 def _held(mention: Mention, births: Births) -> Span:
     start, end, born = mention
-    owners = births.days[born]
-    of_birth = Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID
-    return Span(start, end, *of_birth, NAME, 0.9, owners[0] if len(owners) == 1 else "")
+    return _birth_span(start, end, BIRTH, 0.9, births.days[born])
 
 
-def _beside_words(text: str, low: str) -> Iterator[Span]:
+def _birth_span(start: int, end: int, label: str, sure: float, owners: Sequence[str] = ()) -> Span:
+    entry = owners[0] if len(owners) == 1 else ""  # twins share a day
+    return Span(start, end, Category.DATE_OF_BIRTH, label, Reason.DIRECT_ID, NAME, sure, entry)
+
+
+def _beside_words(text: str, low: str, known: Iterable[Span]) -> Iterator[Span]:
     """Short dates that only the words before them show: "born 5/19", "the night of the 3rd/4th"."""
     if any(cue in low for cue in _BORN):
         for start, stop in windows.near(text, _MONTH_AND_YEAR, 40, 10):
             for found in _BORN_SHORT.finditer(text, start, stop):
-                where = found.span(1)
-                yield Span(
-                    *where, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, 0.7
-                )
-        for where in (*unread_births(text, low), *_birthdays(text, low)):
-            yield Span(*where, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, 0.6)
+                yield _birth_span(*found.span(1), BIRTH, 0.7)
+        for where in _birthdays(text, low):
+            yield _birth_span(*where, BIRTH, 0.6)
+        yield from _find_illegible_births(text, low, known)
     for found in windows.from_first(_ILL_READ, text):
         yield Span(*found.span(), Category.DATE, "date", Reason.QUASI_ID, NAME, 0.45)
     for at in windows.places(low, " of "):
@@ -196,6 +190,18 @@ def _beside_words(text: str, low: str) -> Iterator[Span]:
                 yield Span(*night.span(1), Category.DATE, "date", Reason.QUASI_ID, NAME, 0.6)
 
 
+def _find_illegible_births(text: str, low: str, known: Iterable[Span]) -> Iterator[Span]:
+    """What has the shape of a date after a word of birth, and is not a date that was judged."""
+    known_starts = {span.end: span.start for span in known}
+    for start, end in unread_births(text, low):
+        if known_starts.get(end, end) <= start:
+            continue
+        if read_cue(text, low, start, end) is Cue.BIRTH:
+            yield _birth_span(start, end, BIRTH, 0.6)
+        else:
+            yield _birth_span(start, end, UNCLEAR, SURE)
+
+
 def _birthdays(text: str, low: str) -> Iterator[tuple[int, int]]:
     """Days that only the word before them shows: "it's his birthday on the ninth"."""
     for at in windows.places(low, "birthday"):
@@ -203,26 +209,34 @@ def _birthdays(text: str, low: str) -> Iterator[tuple[int, int]]:
             yield day.span("day" if day["day"] else "feast")
 
 
-def _span(text: str, low: str, one: Found, births: Births) -> Span:
-    start, end, read, sure = one
-    near = _is_birth(text, low, start, end)
+def _span(text: str, low: str, found: Found, births: Births) -> Span:
+    """Return a date as a registered birth, as what the words around it say, or as ordinary."""
+    start, end, read, sure = found
+    cue = read_cue(text, low, start, end)
     aged = not read.day and _AGED.search(text, max(0, start - 12), start)  # "Age 11 (June 2013)"
-    owners = _owners(read, births.days, near=near or bool(aged)) if births.days else []
-    if births.days and not owners and _SEVERAL.search(low, start, end):
-        days = (one.read for one in read_dates(text[start:end]))
-        owners = [who for day in days for who in _owners(day, births.days, near=False)]
-    if owners:
-        entry = owners[0] if len(owners) == 1 else ""
+    near = cue is not Cue.NONE or bool(aged)
+    if births.days and (owners := _find_owners(text[start:end], read, births.days, near=near)):
         sure = 0.97 if read.exact() else max(0.6, min(sure, 0.75))
-        return Span(
-            start, end, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, sure, entry
-        )
-    if near:
-        sure = 0.93 if read.month else 0.7
-        return Span(
-            start, end, Category.DATE_OF_BIRTH, "date of birth", Reason.DIRECT_ID, NAME, sure
-        )
-    return Span(start, end, Category.DATE, "date", Reason.QUASI_ID, NAME, sure)
+        return _birth_span(start, end, BIRTH, sure, owners)
+    if cue is Cue.NONE:
+        return Span(start, end, Category.DATE, "date", Reason.QUASI_ID, NAME, sure)
+    if cue is Cue.UNCLEAR:
+        return _birth_span(start, end, UNCLEAR, SURE)
+    # Without a year, a birthday is the day and month of the birth.
+    label = BIRTH if cue is Cue.BIRTHDAY and not read.year else _LABELS[cue]
+    return _birth_span(start, end, label, 0.93 if read.month else 0.7)
+
+
+def _find_owners(
+    written: str, read: PartialDate, births: dict[date, list[str]], *, near: bool
+) -> list[str]:
+    """Return the labels of those whose registered birth is this date, or one of this list."""
+    if owners := _owners(read, births, near=near):
+        return owners
+    readings = [found.read for found in find_dates(written)]
+    readings += [PartialDate(day.year, day.month, day.day) for day in list_days(written)]
+    labels = (label for other in readings for label in _owners(other, births, near=near))
+    return list(dict.fromkeys(labels))
 
 
 def _owners(read: PartialDate, births: dict[date, list[str]], *, near: bool) -> list[str]:
@@ -241,15 +255,3 @@ def _owners(read: PartialDate, births: dict[date, list[str]], *, near: bool) -> 
             or (near and not read.day and read.year in {0, born.year})
         )
     ]
-
-
-def _is_birth(text: str, low: str, start: int, end: int) -> bool:
-    before = low[max(0, start - 40) : start]
-    for cue in _BORN:
-        if cue in before and _BIRTH.search(before):
-            return True
-    first = max(0, start - 100)
-    if low.find("born", first, start) >= 0 and _BORN_ON.search(low, first, start):
-        return True
-    after = low[end : end + 34]
-    return ("birthday" in after or "b" in after) and bool(_BIRTH_AFTER.match(text, end, end + 34))

@@ -10,7 +10,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from services.redaction.domain.spans import Category, Reason, Span
 
 NAME = "dates"
-LABEL = "date of birth (an age and a date reveal it)"
+LABEL = "date and age (together they reveal a birth)"
+_BORN_AROUND = "date of birth (another date reveals it)"
 _COUNT = (
     r"(?:a|an|[0-9]{1,3}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|several)"
 )
@@ -53,7 +54,7 @@ def revealed(text: str, days: Sequence[Span], spoken: Iterable[Span]) -> Iterato
             yield _span(offset, span.end, "")
     for day in ordered:
         if born := _BORN.search(text, max(0, day.start - 60), day.start):
-            yield _span(born.start(), day.end, "")
+            yield _span(born.start(), day.end, "")._replace(label=_BORN_AROUND)
 
 
 def _offset(text: str, start: int) -> int:

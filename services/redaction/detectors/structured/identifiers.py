@@ -26,7 +26,7 @@ from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.overlap import moved
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.date_names import MONTHS, SHORT_MONTHS
+from shared.text.date_names import MONTHS, SHORT_MONTHS
 
 NAME = "identifiers"
 

@@ -19,10 +19,10 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.phonetics import LOOKS_LIKE
-from services.redaction.domain.dates import month_number
 from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.date_names import month_number
 
 NAME = "unread"
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _E = r"(?![A-Za-z0-9])"
 REACH = 52  # characters read back from a number

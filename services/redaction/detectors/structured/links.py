@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from urllib.parse import unquote
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _LONG = 40  # characters: a shorter link has not filled a line
 _LONGEST = 2000

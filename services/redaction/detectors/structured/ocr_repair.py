@@ -20,7 +20,7 @@ from services.redaction.detectors.structured.shapes import in_postcode_area
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.windows import from_mixed, once
 from services.redaction.detectors.wordlist import words
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _FIGURES = str.maketrans("OoQlISBZ", "00011582")
 _SMALL = str.maketrans("0158", "olsb")

@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text import windows
-from shared.domain.date_names import MONTHS, SHORT_MONTH, SHORT_MONTHS
+from shared.text.date_names import MONTHS, SHORT_MONTH, SHORT_MONTHS
 
 _FIGURES = str.maketrans("OoDQIl|!SsZzBGg", "000011115522866")
 _F = r"[0-9OoDQIl|!SZBG]"

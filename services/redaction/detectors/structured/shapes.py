@@ -18,7 +18,7 @@ from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured import checksums
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason
-from shared.domain.date_names import SHORT_MONTHS
+from shared.text.date_names import SHORT_MONTHS
 
 _TABLE = str.maketrans(
     "012345678" + "BCDEFGHIJKLMNOPQRSTUVWXYZ" + "bcdefghijklmnopqrstuvwxyz" + "\t",

@@ -12,13 +12,16 @@ from collections.abc import Iterator
 from datetime import date
 
 from services.redaction.detectors.text.windows import places
-from services.redaction.domain.dates import (
+from shared.text.date_lists import parse_date
+from shared.text.dates import PartialDate
+from shared.text.numbers import (
     ONES,
+    ORDINAL,
     ORDINAL_WORDS,
     TEENS,
     TENS,
-    PartialDate,
     number_words,
+    read_ordinal,
 )
 
 _FIGURE = rf"(?:(?:double|triple|treble) )?(?:oh|o|zero|nought|{ONES}|(?<=ble )\d|(?<=ple )\d)(?: (?:hundred|thousand)(?! and))?"
@@ -27,9 +30,8 @@ _SAID_CODE = re.compile(rf"{_FIGURE}(?:,? {_FIGURE}){{4,}}(?![a-z])")
 _COUNTING = "one two three four five six seven eight nine"
 _MORE = {"triple": 1, "treble": 1, "hundred": 1, "thousand": 2}  # figures than words
 _SHORTEST = 9  # digits of a telephone number
-_DAYS = "|".join(sorted((w.replace(" ", "[ -]") for w in ORDINAL_WORDS), key=len, reverse=True))
 _MONTHS = "|".join(word for word, number in ORDINAL_WORDS.items() if number <= 12)  # noqa: PLR2004
-_DAY = re.compile(rf"(?<![a-z])(?:the )?(?P<day>{_DAYS})$")
+_DAY = re.compile(rf"(?<![a-z])(?:the )?(?P<day>{ORDINAL})$")
 _MONTH = re.compile(
     rf" of the (?P<month>{_MONTHS})(?:,? (?P<year>(?:nineteen |twenty |two thousand (?:and )?)?"
     rf"(?:(?:{TENS})(?:[ -](?:{ONES}))?|{TEENS}|(?<=thousand )(?:{ONES})|(?<=and )(?:{ONES}))))?(?![a-z-])"
@@ -72,11 +74,10 @@ def spoken_days(low: str) -> Iterator[tuple[int, int, PartialDate]]:
             continue
         day, month = _DAY.search(low, max(0, at - 20), at), _MONTH.match(low, at)
         if day and month:
-            number = ORDINAL_WORDS[day.group("day").replace("-", " ")]
-            read = PartialDate(
-                _year(month.group("year")), ORDINAL_WORDS[month.group("month")], number
-            )
-            yield day.start(), month.end(), read
+            figures = f"{read_ordinal(day['day'])}/{read_ordinal(month['month'])}"
+            if year := number_words(month["year"] or ""):
+                figures += f"/{year:02}"
+            yield day.start(), month.end(), parse_date(figures)
 
 
 def as_said(day: date) -> Iterator[str]:
@@ -99,11 +100,3 @@ _SAID = dict(enumerate(f"zero {ONES} {TEENS}".replace("|", " ").split())) | {
     10 * (at + 2): word
     for at, word in enumerate("twenty thirty forty fifty sixty seventy eighty ninety".split())
 }
-
-
-def _year(said: str | None) -> int:
-    """The year of "eighty eight", "nineteen eighty eight" or "two thousand and nineteen"."""
-    value = (number_words(said.replace("-", " ")) if said else 0) or 0
-    if value > 99:  # noqa: PLR2004 - said in full
-        return value
-    return value + (1900 if value > 40 else 2000) if value else 0  # noqa: PLR2004 - as in figures

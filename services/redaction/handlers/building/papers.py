@@ -18,11 +18,11 @@ from services.redaction.handlers.documents.decision_hashes import is_for_request
 from services.redaction.handlers.rules.reconciling import open_rules
 from shared.domain.audience import AudienceKind
 from shared.domain.calendar import local_date
-from shared.domain.date_names import MONTHS
 from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
 from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.text.date_names import MONTHS
 from shared.web.titles import titles_of
 
 _PROSE = frozenset(("docx", "pdf", "txt"))

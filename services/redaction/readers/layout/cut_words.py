@@ -17,7 +17,7 @@ from typing import NamedTuple
 from services.redaction.detectors.wordlist import WordFile
 from services.redaction.readers.base.lines import Box, Line, RawWord
 from services.redaction.readers.layout.hyphens import SOFT
-from shared.domain.date_names import MONTHS
+from shared.text.date_names import MONTHS
 
 _MONTH = r"(?:[01]?\d|[A-Za-z]{3,9})"
 _DAY_AND_MONTH = rf"[0-3]?\d([/.-]){_MONTH}\1"

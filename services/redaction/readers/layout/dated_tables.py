@@ -14,7 +14,7 @@ from itertools import pairwise
 from typing import NamedTuple, TypeVar
 
 from services.redaction.readers.base.lines import Box, Line, around
-from shared.domain.date_names import SHORT_MONTH
+from shared.text.date_names import SHORT_MONTH
 
 _HEADING = re.compile(r"(?i)(?:start )?dates?\b(?! of (?:birth|death))(?!.*:$)")
 _DATE = re.compile(

@@ -16,7 +16,7 @@ from decimal import ROUND_HALF_UP, Context, Decimal
 from fractions import Fraction
 from functools import lru_cache
 
-from shared.domain.date_names import MONTHS, WEEKDAYS
+from shared.text.date_names import MONTHS, WEEKDAYS
 
 _TOKEN = re.compile(
     r'"[^"]*"?|\[[^\]]*\]|[\\_*].?|general|am/pm|a/p|e[+-]|y+|m+|d+|h+|s+|.',

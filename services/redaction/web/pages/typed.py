@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date
 
-from services.redaction.domain.dates import month_number
 from shared.domain.errors import Invalid
+from shared.text.date_names import month_number
 
 PARTS = ("day", "month", "year")
 _LONG_YEAR = 4

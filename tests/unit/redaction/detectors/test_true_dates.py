@@ -93,6 +93,53 @@ def test_every_date_is_true_for_every_recipient(seed):
         assert sum("[date]" in one for one in lines) <= 2
 
 
+NOT_BIRTHS = (
+    "He has been registered from birth. He was seen on {}.",
+    "She has been known since birth and was reviewed on {}.",
+    "The New Birth Visit was on {}.",
+    "The birth mother was seen on {}.",
+    "There was contact with the birth family on {}.",
+    "The pre-birth assessment began on {}.",
+    "A food parcel was delivered on {}.",
+    "The worker delivered a letter on {}.",
+    "He was born early. He was seen on {}.",
+    "He was born early. On {} he was seen.",
+    "DOB not known. Seen on {}.",
+)
+MAY_BE_BIRTHS = (
+    "He was born abroad and was seen on {}.",
+    "Her birth certificate came on {}.",
+    "She spoke of the birth on {}.",
+    "It was delivered on {}.",
+)
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_word_of_birth_near_another_date_makes_no_birth_of_it(seed):
+    """The reviewer reads the date, or [date] where it is unclear. Nobody is told of a birth."""
+    random, first = Random(seed), date(2021 + seed % 3, 1 + seed, 9)
+    day, entries = first, [("A visit was made on {}.", f"{first:%d/%m/%Y}", first)]
+    for sentence in random.sample([*NOT_BIRTHS, *MAY_BE_BIRTHS] * 2, 25):
+        day += timedelta(random.choice((3, 11, 30, 70)))
+        if (day.month, day.day) != (BORN.month, BORN.day):
+            entries.append((sentence, _fill(random.choice(DAYS), day, day), day))
+    text = "\n\n".join(sentence.format(written) for sentence, written, _ in entries)
+
+    for whom in READERS:
+        lines = write_copy(text, whom).split("\n\n")
+        for (sentence, written, day), line in zip(entries, lines, strict=True):
+            if sentence in MAY_BE_BIRTHS:
+                assert line == sentence.format("[date]")
+            elif whom == "REVIEWER":
+                assert line == sentence.format(written)
+            else:
+                true_words = _list_true_words(day, first)
+                labels = {"date", *true_words, *(f"date: {words}" for words in true_words)}
+                written_label = re.search(r"(?i)\bon \[([^]]+)\]", line)
+                assert written_label, line
+                assert written_label[1] in labels, line
+
+
 @pytest.mark.parametrize("form", [*DAYS, *PAIRS])
 def test_no_birth_date_is_given_away(form):
     """Neither as written nor counted, at either end of a range."""
