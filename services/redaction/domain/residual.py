@@ -18,8 +18,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
-from services.redaction.domain.dates import parse_date
-from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.decisions import Covered, as_answered, span_of
 from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
 from services.redaction.domain.records import Proposal, ProposalState
@@ -28,6 +27,7 @@ from services.redaction.domain.spans import BY_SENDER, Category
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
+from shared.text.date_lists import parse_date
 
 
 class RiskKind(StrEnum):
@@ -298,6 +298,7 @@ def _visible(
     proposals: Sequence[Proposal], audience: Audience, register: Register
 ) -> Iterator[Visible]:
     """What this audience can read of what was proposed; their own details are no risk to them."""
+    proposals = [as_answered(proposal) for proposal in proposals]
     taken = Covered((p.start, p.end) for p in proposals if p.state is ProposalState.ACCEPTED)
     for proposal in proposals:
         span = span_of(proposal)
@@ -316,7 +317,7 @@ def _shown(text: str, proposals: Sequence[Proposal], visible: Sequence[Visible])
     """The text with what is taken out as blanks, so that offsets stay."""
     whole = {(one.start, one.end) for one in visible if one.whole}
     characters = list(text)
-    for proposal in proposals:
+    for proposal in map(as_answered, proposals):
         hidden = (proposal.start, proposal.end) not in whole
         if proposal.state is ProposalState.ACCEPTED and hidden:
             characters[proposal.start : proposal.end] = "\0" * (proposal.end - proposal.start)

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
-from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.decisions import Covered, as_answered, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.reading import Reading
@@ -91,6 +91,7 @@ def plan_requesters_copy(
 ) -> RequestersCopy:
     """What she reads of a file and what is asked; undecided proposals count as taken out."""
     text = reading.text
+    proposals = [as_answered(proposal) for proposal in proposals]
     out = sorted(span_of(one) for one in proposals if one.state is not ProposalState.REJECTED)
     spans = labelled(text, out, register, Labeller(labeller.assigned))
     kept = [span_of(one) for one in proposals if one.state is ProposalState.REJECTED]

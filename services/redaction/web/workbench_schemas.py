@@ -67,6 +67,7 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
     },
     "describe": {"marks": _many(_id()), "category": _CATEGORY, "label": _label(required=False)},
     "identify": {"marks": _SEEN, "entry": fields.String(required=True)},
+    "confirm-birth": {"marks": _SEEN},
     "select": {
         "item": _ITEM,
         "start": _number(0, required=True),
@@ -205,7 +206,7 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by found_in",
         "page start end",
-        "doubt mine case_label registered handwritten by_case keep_waits",
+        "doubt mine case_label registered handwritten by_case keep_waits may_be_birth",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )

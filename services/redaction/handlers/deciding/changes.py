@@ -12,10 +12,12 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
 
+from services.redaction.domain.birth_dates import BIRTH, QUESTIONS
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
     BY_RULES,
     by_hand,
+    confirm_birth,
     is_colleagues,
     is_given,
     is_overtaken,
@@ -189,7 +191,7 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> None:
         }
     if (
         not marks
-        or change["op"] in {"undo", "identify"}
+        or change["op"] in {"undo", "identify", "confirm-birth"}
         or (change.get("scope") == "here" and not for_case)
     ):
         return
@@ -341,6 +343,22 @@ def _identify(work: _Work, change: Change) -> int:
         strangers=list_labelled(known),
     )  # fmt: skip
     work.conflicts += conflicts
+    return changed
+
+
+def _confirm_birth(work: _Work, change: Change) -> int:
+    """Answer that unclear dates are births, so that copies say so and may give their month."""
+    seen, by = change["marks"], work.by
+    marks = work.marks(list(seen))
+    if any(mark.label not in {*QUESTIONS, BIRTH} for mark in marks):
+        raise Invalid("birth-not-asked", "Lockgate did not ask whether this is a date of birth.")
+    changed = 0
+    for mark in (mark for mark in marks if mark.label in QUESTIONS):
+        if is_overtaken(mark, seen[mark.id], ProposalState.ACCEPTED, by.person):
+            work.conflicts.append(mark.id)
+        else:
+            work.uow.save(confirm_birth(mark, by.person, by.clock.now()))
+            changed += 1
     return changed
 
 
@@ -587,6 +605,7 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], int]] = {
     "label": _label,
     "describe": _describe,
     "identify": _identify,
+    "confirm-birth": _confirm_birth,
     "select": _select,
     "box": _box,
     "move-box": _move_box,

@@ -12,6 +12,7 @@ from marshmallow import Schema, ValidationError, fields, validate, validates_sch
 from PIL import Image, ImageDraw
 from werkzeug.wrappers import Response as Redirect
 
+from services.redaction.domain.birth_dates import QUESTIONS
 from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
 from services.redaction.domain.reading import Reading, SpotKind, Word
@@ -197,6 +198,10 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
                 "decision",
                 "saved",
             )
+            return _back(document, request.form.get("proposal"))
+        if "birth" in request.form:
+            marks = dict.fromkeys(chosen, seen)
+            _report(desk.apply_change(document, "confirm-birth", marks=marks), "decision", "saved")
             return _back(document, request.form.get("proposal"))
         if "person" in request.form:
             named = {"marks": chosen, "label": _read_person(desk, document), "everywhere": False}
@@ -523,6 +528,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "state": state_of(desk, sight.review),
         "categories": CATEGORIES,
         "reasons": REASONS,
+        "birth_questions": QUESTIONS,
         "reason_words": dict(REASONS),
     }
 

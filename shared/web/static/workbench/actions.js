@@ -69,6 +69,33 @@ function describeDecision(marks, state, { scope, everywhere }) {
   return state === "accepted" ? "Taken out in the whole case." : `${places} The rest of the case follows once the second reader agrees.`;
 }
 
+const BIRTH_ANSWERS = {
+  open: ["To decide", "If it is, nobody reads its day. If it is not, it is treated like any other date."],
+  accepted: ["Taken out", "Until you say, nobody reads its day, and no copy calls it a birth."],
+  rejected: ["Not a birth", "You said that it is not, so it is treated like any other date."],
+};
+
+// The question about a date that may be a birth. An answer holds for this place: the same day may be a visit elsewhere.
+function askIfBirth(bench, thing, all, otherActions) {
+  const [state, fact] = BIRTH_ANSWERS[thing.state];
+  const answer = (said, wanted, marks = [thing]) => () => bench.decide(said, decision(marks, wanted, { scope: "here" }));
+  const confirm = () => bench.decide("Taken out as a date of birth.", { op: "confirm-birth", marks: { [thing.id]: thing.state } });
+  return {
+    title: bench.textOf(thing),
+    state,
+    asks: true,
+    facts: ["Is this a date of birth?", fact],
+    actions: [
+      ["1", "Yes, a birth", confirm],
+      thing.state !== "rejected" && ["2", "No, another date", answer("Treated like any other date.", "rejected")],
+      thing.state !== "accepted" && ["t", "Cannot tell", answer("Taken out.", "accepted")],
+      all.length > 1 && ["a", `Take out all ${all.length}`, answer(`Taken out: ${counted(all.length, "place")}.`, "accepted", all)],
+      ...otherActions,
+    ],
+    also: { k: "2", ...(all.length === 1 && { a: "t" }) },
+  };
+}
+
 function mark(bench, thing) {
   const { view } = bench;
   const decide = (marks, state, reach = { scope: "here" }) => () => bench.decide(describeDecision(marks, state, reach), decision(marks, state, reach));
@@ -102,6 +129,7 @@ function mark(bench, thing) {
       also: { a: "t" },
     };
   }
+  if (thing.may_be_birth) return askIfBirth(bench, thing, all, [["l", "Change label", relabel], move]);
   if (thing.candidates) {
     return {
       title: bench.textOf(thing),

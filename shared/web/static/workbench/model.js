@@ -31,6 +31,7 @@ const EXPECTED = {
   visit: (view, { faults }) => setState(view, faults, "visited"),
   label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted" }),
   identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry }) }),
+  "confirm-birth": (view, { marks }) => alter(view, Object.keys(marks), { state: "accepted", label: "date of birth", may_be_birth: false }),
   select: (view, change) => put(view, "mark", { label: REMOVED, category: "other", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
   box(view, change) {
     put(view, "box", { ...change, id: change.key, unsaved: true });
@@ -57,7 +58,7 @@ const EXPECTED = {
   withhold: (view, change) => put(view, "passage", { ...change, id: change.key, unsaved: true }, pageAt(view, change.item, change.start)),
   unwithhold: (view, { passage }) => view.things.delete(passage),
   undone(view, { change }) {
-    if (["decide", "identify"].includes(change.op)) for (const [id, state] of Object.entries(change.marks)) setState(view, [id], state);
+    if (["decide", "identify", "confirm-birth"].includes(change.op)) for (const [id, state] of Object.entries(change.marks)) setState(view, [id], state);
     else view.things.delete(change.key);
   },
 };
