@@ -41,7 +41,7 @@ _REACH = 100  # characters in which a word of birth is looked for
 _CLOSE = 24  # characters in which it counts even beside other events, or in another sentence
 _FIRST_LETTERS = ("born", "birth", "ob", "o.b", "o b", "o. b", "of b", "b.", "edd", "deliver")
 
-_DOB = r"d\.? ?o\.? ?b\b\.?|date of birth|birth ?date|d of b\b"
+_DOB = r"d\.? ?o\.? ?b\b\.?|dates? (?:and place )?of birth|birth ?date|d of b\b"
 _WORD_OF_BIRTH = re.compile(
     r"\b(?:(?P<due>edd\b|(?:expected|estimated) (?:date of delivery|delivery date))"
     rf"|(?P<label>{_DOB}|birth(?= ?:))"
@@ -78,6 +78,7 @@ _CHILDBIRTH = re.compile(
 )
 """Words by which a sentence may still speak of the birth itself."""
 _PAST_TENSES = WordFile("word_uses").words("done") | {"seen", "taken", "given", "spoke", "wrote"}
+_SAYS = cues.SPEECH | {"gave", "given", "wrote"}
 _JOINS_CLAUSES = frozenset({"and", "but", "then", "who", "when", "while", "before", "after"})
 _FUNCTION_WORDS = ENGLISH | ADVERBS | AUXILIARIES | DETERMINERS | PREPOSITIONS | PRONOUNS
 _MAY_BE_IN_LABOUR = {"woman", "lady", "client", "pt"}
@@ -146,7 +147,9 @@ def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int
     gap = text[word.end() : start]
     if _speaks_of_something_else(text, low, word, start):
         return False
-    is_close = len(gap) <= _CLOSE and not re.search(r"[\d\n]", gap)
+    is_close = len(gap.removesuffix("\n")) <= _CLOSE and not re.search(
+        r"[\d\n]", gap.removesuffix("\n")
+    )
     if word["short"]:
         return is_close and not _tells_of_another_event(gap)
 
@@ -154,9 +157,12 @@ def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int
         # "She gave birth at home. This was on 3 May", but not "... He was seen on 3 May"
         lead = text[sentence:start]
         if lead.strip().lower() == "on":
-            lead = text[end : find_sentence(text, start, end, _REACH)[1]]
-        is_next_line = not gap.strip(" \t\n:")
-        return (is_close or is_next_line) and not _tells_of_another_event(lead)
+            _, stop = find_sentence(text, start, end, _REACH)
+            is_other = _tells_of_another_event(text[end:stop])
+        else:
+            is_other = _tells_of_another_event(lead) and _gives_a_time(lead)
+        is_below = not gap.strip(" \t\n:")  # a form's answer, under its label
+        return (is_close or is_below) and not is_other
     return is_close or _reaches_through_sentence(word, gap)
 
 
@@ -224,6 +230,13 @@ def _tells_of_another_event(words: str) -> bool:
     verbs = [word for word in _LETTERS.findall(words.lower()) if _is_verb(word)]
     has_full_verb = any(verb not in AUXILIARIES or verb in _PAST_TENSES for verb in verbs)
     return has_full_verb and not _CHILDBIRTH.search(words)
+
+
+def _gives_a_time(lead: str) -> bool:
+    """Return whether a date after these words says when: "seen on", "seen", but not "he said"."""
+    last = _LETTERS.findall(lead.lower())[-1]
+    follows_verb = _is_verb(last) and last not in _SAYS and last not in AUXILIARIES
+    return follows_verb or bool(_LEADS_A_DATE.search(lead.lower()))
 
 
 def _is_verb(word: str) -> bool:
