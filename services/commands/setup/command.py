@@ -37,6 +37,8 @@ from shared.settings import read_secret
 _USER = "lockgate"
 _SHELL = PROGRAM / "deploy/systemd/shell.sh"
 _SYSTEMD = Path("/run/systemd/system")
+_SERVERS = ("clamav-daemon", "nginx")
+_SIGNATURE_UPDATER = "clamav-freshclam"
 
 
 def set_up_site(given: Mapping[str, str], *, pilot: bool, asks: bool, starts: bool) -> None:
@@ -143,10 +145,12 @@ def _start_services() -> None:
     _run("nginx", "-t")
     if CLAMD_PROFILE.exists() and Path("/sys/kernel/security/apparmor").exists():
         _run("apparmor_parser", "--replace", CLAMD_PROFILE)
-    for name in ("clamav-daemon", "nginx"):
+    for name in _SERVERS:
         _run("service", name, "restart")
     if _SYSTEMD.exists():
         _run("systemctl", "enable", "--now", *UNITS)
+        # Debian 13's package leaves clamd disabled, so a reboot would stop every upload.
+        _run("systemctl", "enable", "--now", *_SERVERS, _SIGNATURE_UPDATER)
 
 
 def _say_what_is_left(site: str, *, is_running: bool) -> None:

@@ -140,6 +140,19 @@ def test_two_machines_start_their_services_again_by_themselves() -> None:
     assert "systemctl enable --now lockgate.target" in script
 
 
+@pytest.mark.parametrize(
+    ("heading", "servers"),
+    [
+        ("The data machine", {"postgresql", "rabbitmq-server", "nginx"}),
+        ("The front machine", {"nginx", "clamav-daemon", "clamav-freshclam"}),
+    ],
+)
+def test_two_machines_enable_the_servers_that_they_need(heading: str, servers: set[str]) -> None:
+    """Not every Debian package enables its own service."""
+    enabling = only(typed("guides/two-machines.md", heading), "systemctl enable ")
+    assert servers <= set(enabling.split())
+
+
 # --- users, folders and rights --------------------------------------------------------------------
 @pytest.fixture
 def root(tmp_path: Path) -> Callable[[str], str]:
