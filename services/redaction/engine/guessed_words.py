@@ -5,20 +5,11 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Iterator, Sequence
-from functools import partial
 from itertools import pairwise
 
-from rapidfuzz import process
 from rapidfuzz.distance import Levenshtein
 
-from services.redaction.detectors.ner.words import is_listed_name
-from services.redaction.detectors.scoring.context import after
-from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.scoring.vocabulary import wordy
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.dictionary import load_words
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.domain.found_names import BY_CASE
 from services.redaction.domain.overlap import PEOPLE, READ_BY_SOME, moved
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
@@ -33,7 +24,6 @@ _WORD = re.compile(r"[^\W\d_]{3,}(?:['\u2019]\w+)?")
 _FIGURES = re.compile(
     r"(?<![\d:./])[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){0,4}(?![\w/:])(?![.,]\d)"
 )
-_OPENS = re.compile(r"[a-z]{4}[.!?]\s\Z")
 _WHOLE = 10  # figures of a whole telephone or NHS number
 _LONG, _SLIPS = 9, 2  # figures of a number that is no date, and those that may be misread
 _SPACES = 2  # in one number; more make a row of readings
@@ -78,8 +68,6 @@ def _judge_name(reading: Reading, span: Span, fields: Sequence[tuple[int, int]])
     if span.entry or span.category not in _NAMED:
         yield span
         return
-    if _is_misread_opening(reading, span):
-        return
     inside = fields[bisect_right(fields, (span.start,)) : bisect_left(fields, (span.end,))]
     edges = [span.start, *(edge for gap in inside for edge in gap), span.end]
     for start, end in zip(edges[::2], edges[1::2], strict=True):
@@ -92,25 +80,6 @@ def _judge_name(reading: Reading, span: Span, fields: Sequence[tuple[int, int]])
             yield moved(span, start, end)
         elif reading.text[start:end].casefold() not in OPTIONS:
             yield moved(span, start, end)._replace(category=Category.OTHER, label=UNCLEAR)
-
-
-def _is_misread_opening(reading: Reading, span: Span) -> bool:
-    """Whether the first word of a handwritten sentence is nearer to a word than to any name."""
-    text, low = reading.text, reading.text[span.start : span.end].lower()
-    if span.detector in {BY_CASE, "register"} or not overlaps(reading.handwritten, *span[:2]):
-        return False
-    is_opening = _OPENS.search(text, max(0, span.start - 6), span.start) and low.isalpha()
-    if not (is_opening and text[span.start : span.end].istitle()):
-        return False
-    is_alone = len(re.findall(rf"(?i)\b{re.escape(low)}\b", text)) == 1
-    if not is_alone or is_listed_name(low) or after(text, span.end)[1].lower() in cues.SPEECH:
-        return False
-    near = partial(
-        process.extractOne, low, scorer=Levenshtein.distance, score_cutoff=len(low) // 8 + 1
-    )
-    return bool(near(load_words() if low[2:] else FUNCTION_WORDS)) and not (
-        low[2:] and near(GIVEN_NAMES)
-    )
 
 
 def _judge_number(text: str, start: int, *, guessed: bool, register: Register) -> Span | None:

@@ -82,6 +82,17 @@ def test_a_number_with_a_figure_lost_still_goes(number, guessed, taken):
     assert [text[one.start : one.end] for one in spans] == [number] * taken
 
 
+@pytest.mark.parametrize("signature", ["Tindle", "Marchent", "Wilmer"])
+def test_a_signature_goes_although_it_is_one_letter_from_a_word(signature):
+    """Many surnames are, and a signature follows a letter's last full stop."""
+    text = f"Please ring the ward.\n{signature}"
+    start, end = text.index(signature), len(text)
+    page = Page(1, 595, 842, 0, end, PageSource.OCR)
+    reading = Reading("png", text, (), (page,), handwritten=((start, end),))
+    proposed = Span(start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", 0.8)
+    assert allow_for_misreading(reading, [proposed], MOTHER) == [proposed]
+
+
 def test_a_name_ends_with_its_field():
     """The next field's heading stays; a second name beyond the gap goes too."""
     assert judge("Ann Lee      From: x", "Ann Lee      From") == [("Ann Lee", Category.PERSON)]
