@@ -93,6 +93,9 @@ class Label(NamedTuple):
 _CODE = r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})"
 # "log 212 of 8 Jan": calls are numbered anew each day
 _OF_DAY = r"\d{1,5} of (?:\d{2}[A-Z]{3}\d{2,4}|\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
+_LONG_TELEPHONE = r"[+(]?\d[\d \-().]{5,16}\d"
+# A local number has no area code: "555965", "555965 or 555966".
+_SIX_FIGURES = r"\d{6}(?:(?: or |/|, )\d{6})*"
 _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
     ("nhs|chi|h&c|hsc|nhs patient|health and care", "NHS number", C.HEALTH_NUMBER, r"\d{6}\n\d{4}(?!\d)|(?=(?:[0-9OolISB][ .\-/]{0,2}){6})[0-9OolISB]{1,4}(?:[ .\-/]{0,2}[0-9OolISB]{1,4}){1,9}", 0.95),
     ("hospital|hosp|mrn|unit|patient|medical record|emis|systmone|system one|rio|k|district|casenote|case note",
@@ -137,8 +140,10 @@ _TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
      r"[A-Z]{1,2} \d{2,3} [A-Z]{3}|[A-Za-z]{1,3}\d{1,4}(?:[ \-]?[A-Za-z]{1,3})?|\d{1,4}(?: ?[A-Z]{1,3}|[a-z]{1,3})|[A-Z]{1,3} \d{1,4}", 0.88),
     ("letters|starting|starts|beginning|begins|partial", "vehicle registration", C.VEHICLE, r"[A-Z]{2}\d{2}", 0.7),
     ("imei|meid", "device number", C.DEVICE, r"\d[\d \-\n]{12,18}\d", 0.97),
-    ("tel|telephone|phone|mob|mobile|fax|ph|contact|call|text|landline|whatsapp|ring|tel/fax|t|m", "telephone number", C.PHONE,
-     r"[+(]?\d[\d \-().]{5,16}\d", 0.92),
+    ("tel|telephone|phone|mob|mobile|fax|landline|whatsapp|tel/fax|tel home|tel work|telephone home|telephone work|phone home|phone work",
+     "telephone number", C.PHONE, rf"{_LONG_TELEPHONE}|{_SIX_FIGURES}|\d{{5}}", 0.92),
+    # These are everyday words too, so five figures after them may be a count.
+    ("ph|contact|call|text|ring|t|m", "telephone number", C.PHONE, rf"{_LONG_TELEPHONE}|{_SIX_FIGURES}", 0.92),
 )  # fmt: skip
 _SHORT: tuple[tuple[str, str, Category, str, float], ...] = (
     (

@@ -6,7 +6,7 @@ import pytest
 
 from services.redaction.detectors.structured import checksums
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
-from tests.builders.detectors.case_register import EMPTY, at, category, covered
+from tests.builders.detectors.case_register import EMPTY, at, category, covered, found
 from tests.builders.detectors.detecting import detect
 
 POSITIVE = [
@@ -170,3 +170,29 @@ def test_numbers_in_two_cells_are_no_card_number() -> None:
     text = "08/02/1991\t07700900441"
     assert category(text, "07700900441") is C.PHONE
     assert not any(span.category is C.FINANCIAL for span in detect(text, EMPTY))
+
+
+@pytest.mark.parametrize(
+    ("text", "number"),
+    [
+        ("Tel: 555965", "555965"),
+        ("Tel. 55596", "55596"),
+        ("Telephone number is 555965.", "555965"),
+        ("Home phone 555 965", "555 965"),
+        ("Tel (home): 555965", "555965"),
+        ("Fax:\t555965", "555965"),
+        ("T: 555965", "555965"),
+        ("Please ring 555965 after six.", "555965"),
+        ("Tel: 555965 or 555966", "555966"),
+        ("Tel: 555965/555966", "555966"),
+    ],
+)
+def test_a_local_telephone_number_goes_after_its_label(text, number):
+    """Within a town, people leave out the area code."""
+    assert category(text, number) is C.PHONE
+
+
+@pytest.mark.parametrize("text", ["Contact 1.3.24 went well.", "Call 10.30 not answered."])
+def test_a_short_date_or_hour_after_such_a_label_is_no_telephone_number(text):
+    """Only a run of figures is."""
+    assert "telephone number" not in [label for _, label in found(text)]
