@@ -11,6 +11,7 @@ from services.redaction.detectors.entities.places import PLACE_BEFORE, WEAK_PLAC
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import LINKING, Token, head, is_word_name
 from services.redaction.detectors.scoring import context
+from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.scoring.names import PARTICLES, TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import (
@@ -60,6 +61,7 @@ _NEVER_SURNAMES = context.VERBS | words(
     when wish with work year your"""
 )
 _NICKED = words("aka a.k.a a.k.a. alias nicknamed by")
+_SECTION = 5_000  # characters within which the next heading is sought
 _SHORTEST = 4  # letters of a word that is a surname beside an initial
 _NO_SURNAMES = heads.PLAIN | _ENDERS | TITLES | MONTH_NAMES | CARE_WORDS | cues.RELATIONS
 _NOBODYS = (
@@ -467,7 +469,28 @@ class PersonRules(BodyRules):
         """Whether any word is the surname: "the crew (J. Pascoe and R. Trim)", "SIGNED: Y. FINCH"."""
         if "." not in self.tokens[at].text or word.low in _NOBODYS or len(word.low) < _SHORTEST:
             return False
-        return "-" in word.low or not self.opening or self._fielded()
+        if not self.opening or self._fielded():
+            return True
+        return "-" in word.low and not self._is_heading(self.tokens[at], word)
+
+    def _is_heading(self, letter: Token, word: Token) -> bool:
+        """Return whether a letter and everyday words with a hyphen are a heading: "A. In-Patient".
+
+        They are a name where they act, have a post or sign a letter.
+        """
+        signs = _SIGNED.search(self.text, max(0, letter.start - 40), letter.start)
+        has_post = self._role_after(self.tokens.index(word) + 1)
+        acts = context.after(self.text, word.end)[1].islower() and self._did(word.end)
+        if signs or has_post or acts:
+            return False
+        parts = word.low.split("-")
+        if FUNCTION_WORDS.intersection(parts) or WORD_NAMES.isdisjoint(parts):
+            return True
+        # "Self" and "Long" are surnames, so only the lettering tells "B. Self-Harm" from a name.
+        neighbours = (chr(ord(letter.text[0]) + step) for step in (-1, 1))
+        around = "\n" + self.text[max(0, letter.start - _SECTION) : word.end + _SECTION]
+        is_lettered = any(f"\n{neighbour}. " in around for neighbour in neighbours)
+        return is_lettered and not is_word_name(word.low)
 
     def _may_be_surname(self, token: Token) -> bool:
         named = is_word_name(token.low) and token.low not in LINKING

@@ -1,6 +1,7 @@
 """A name that was found once, at its other mentions, in any letter case.
 
-A name that is also an everyday word ("Hope", "will") is judged in its sentence.
+A name that is also an everyday word ("Hope", "will") is judged in its sentence. One that is a
+function word ("In", "No") is a mention only where that sentence itself shows a name.
 """
 
 from __future__ import annotations
@@ -22,11 +23,14 @@ from services.redaction.detectors.ner.words import (
     is_listed_name,
     is_role,
     is_shouted,
+    is_small_among_capitals,
 )
+from services.redaction.detectors.scoring import function_names
 from services.redaction.detectors.scoring.allow_list import public_ranges
-from services.redaction.detectors.scoring.context import before, judge, opens_sentence
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.function_words import DETERMINERS
+from services.redaction.detectors.scoring.context import after, before, judge, opens_sentence
+from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.tables import cues, heads
+from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
@@ -39,6 +43,8 @@ _SURE = 0.7
 _CONFIDENCE = 0.5  # less than firm, so that no mention vouches for another
 _IN_SENTENCE = 0.05  # of the model's score, for a word that is known to be somebody's name
 _OF_A_SENTENCE = LINKING | OPENERS  # words far more often than the surnames that they are too
+_ONLY_SOMEBODY_DOES = cues.SPEAKS | {"is", "was", "has"}
+_ENDS_A_LABEL = re.compile(r"\.? ?[:\t#\d]")  # "Crime No: 123"
 _SHORTEST = 3  # letters; anything shorter is judged in its sentence
 
 
@@ -71,14 +77,20 @@ def find_mentions(
     taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
     for word in WORD.finditer(text) if names else ():
         low, (start, end) = fold_word(word[0]), word.span()
-        if low in names and not taken.touches(start, end) and _is_name(text, word, low, scores):
+        if low not in names or taken.touches(start, end):
+            continue
+        if low in FUNCTION_WORDS and not is_given_name(low):
+            is_name = _is_believed(word, scores) or _stands_for_a_person(text, start, end)
+        else:
+            is_name = _is_name(text, word, low, scores)
+        if is_name:
             yield made_by(NAME)(
                 start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
             )
 
 
 def is_mention(text: str, start: int, name: str) -> bool:
-    """Whether ``find_mentions`` finds this folded word at a place, without proposals or scores."""
+    """Return whether this folded word, which an officer took out, reads as a name at a place."""
     word = None if start and WORD.match(text, start - 1) else WORD.match(text, start)
     return word is not None and fold_word(word[0]) == name and _is_name(text, word, name, None)
 
@@ -89,9 +101,36 @@ def _is_name(text: str, word: re.Match[str], low: str, scores: Scores | None) ->
         return True
     if public_ranges(text).holds(start):
         return False
-    believed = scores is not None and scores.find_best(start, end).named >= _IN_SENTENCE
+    believed = _is_believed(word, scores)
     read = lowered(text) if is_shouted(text, start, end) else text
     return believed or is_alone(text, start, end) or _reads_as_name(read, start, end, low)
+
+
+def _is_believed(word: re.Match[str], scores: Scores | None) -> bool:
+    return scores is not None and scores.find_best(*word.span()).named >= _IN_SENTENCE
+
+
+def _stands_for_a_person(text: str, start: int, end: int) -> bool:
+    """Return whether a function word stands where only a name can: "spoke with An", "To said"."""
+    if public_ranges(text).holds(start):
+        return False
+    previous, marks = before(text, start)
+    if not text[start:end].istitle():
+        # Where the writer's capitals say nothing, only grammar can tell.
+        is_cased = previous.istitle() or is_small_among_capitals(text, start, end)
+        return not (is_cased or function_names.is_function_word(lowered(text), start, end))
+    gap, following = after(text, end)
+    owns = text.startswith(("'s", "\u2019s"), end)
+    acts = gap == " " and following in _ONLY_SOMEBODY_DOES
+    if (owns or acts) and text[start:end].lower() not in PRONOUNS:
+        return True
+    if opens_sentence(previous, marks) or is_alone(text, start, end):
+        return False
+    # A capital shows a name here, but not in "Child In Need", "Crime No: 1", "said No".
+    is_in_title = gap == " " and following.istitle() and is_everyday(fold_word(following))
+    ends_a_label = previous[:1].isupper() and _ENDS_A_LABEL.match(text, end)
+    is_quoted = previous.lower() in cues.SPEAKS
+    return not (is_in_title or ends_a_label or is_quoted)
 
 
 def _reads_as_name(text: str, start: int, end: int, low: str) -> bool:

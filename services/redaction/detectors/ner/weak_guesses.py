@@ -19,7 +19,7 @@ from services.redaction.detectors.ner.words import (
     is_role,
     is_verb,
 )
-from services.redaction.detectors.scoring.context import before, opens_sentence
+from services.redaction.detectors.scoring.context import after, before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
@@ -57,7 +57,8 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
         if span.rule not in _BY_LOOK or word in named:
             return span.rule == "recalled" and _names_a_field(word)
         if len(word) == 1:
-            return heading is not None and not of_people(heading)
+            is_mark = heading is not None and not of_people(heading)
+            return is_mark or _letters_a_heading(text, span)
         return _opens_as_word(text, span) or _names_a_field(word)
 
     return [s._replace(confidence=LISTED) if not s.entry and is_weak(s) else s for s in spans]
@@ -74,6 +75,14 @@ def _find_headings(text: str, places: set[tuple[int, int]]) -> dict[tuple[int, i
                 heads = [*top[at : at + 1], *(() if row.cells[2:] else row.cells[:at])]
                 found[cell] = " ".join(text[start:end] for start, end in heads)
     return found
+
+
+def _letters_a_heading(text: str, span: Span) -> bool:
+    """Return whether a letter opens its line, before a word that is no name: "D. Follow-Up"."""
+    gap, following = after(text, span.end)
+    opens_line = span.start == 0 or text[span.start - 1] == "\n"
+    low = fold_word(following)
+    return opens_line and gap == ". " and ordinary(low) and not is_listed_name(low)
 
 
 def _names_a_field(word: str) -> bool:
