@@ -30,6 +30,7 @@ from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.ner.abbreviations import spare_abbreviations
+from services.redaction.detectors.ner.attendees import add_attendees_initials
 from services.redaction.detectors.ner.finding import find_names
 from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
@@ -132,7 +133,8 @@ def detect(
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)
-        proposed = mark_births_after_names(text, resolve(spans, text), register)
+        proposed = add_attendees_initials(text, resolve(spans, text), register)
+        proposed = mark_births_after_names(text, proposed, register)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
     return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)

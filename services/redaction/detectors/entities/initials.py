@@ -1,7 +1,7 @@
 """Initials of people whom the text names: "MO = Moses Oyelaran", "L. Tuplin … seen at 4pm (LT)".
 
 Letters that stand for nothing else are taken wherever somebody may be meant; "DC" and "GP" only
-where the text says whose initials they are.
+where the text says whose initials they are, or lists their owner as present (``ner.attendees``).
 """
 
 from __future__ import annotations
@@ -44,6 +44,7 @@ _SIGNED = re.compile(r" ?(?:[)|\t/]|\.?\s*(?:\n|$))")
 _ROLES = words(  # whoever was told or wrote, by their post
     "GP HV SW SN PC DC PS MH HT SS NA NO OK MO FA MGM MGF PGM PGF DSL DHT AHT SIO CSC EDT MASH UK"
 )
+_OTHER_POSTS = words("AP BF BM DH DI DR DS ED EP FLO GF HR ICB IO LA LSA NHS OIC OT PO RN TA TM YP")
 _KEY = re.compile(  # "MO = Moses Oyelaran"
     r"(?<![A-Za-z])([A-Z]{2,3}) ?[=\u2013-] ?(?:[A-Z][A-Za-z]{1,3}\.? )?$"
 )
@@ -86,8 +87,30 @@ def initialled(text: str, named: Iterable[Span]) -> Iterator[Span]:
     for start, end, found in occurrences(text, letters):
         if text[start - 1 : start] not in _BESIDE or text[end : end + 1].isalnum():
             continue
-        if not _TITLED.match(text, end) if letters[found] else _means(text, start, end):
-            yield Span(start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _DOUBT)
+        is_explained = letters[found]
+        is_meant = not _TITLED.match(text, end) if is_explained else _means(text, start, end)
+        if not is_meant:
+            continue
+        if found in _ROLES and _THING.search(text, max(0, start - 5), start):
+            # "Gail Porter (GP)" does not make her "the GP".
+            yield propose_unclear_initials(start, end)
+        else:
+            yield propose_initials(start, end)
+
+
+def propose_initials(start: int, end: int) -> Span:
+    """Return a proposal for initials, which get the label of the name that they shorten."""
+    return Span(start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _DOUBT)
+
+
+def propose_unclear_initials(start: int, end: int) -> Span:
+    """Return a proposal for letters that may be somebody's, under a label that is nobody's."""
+    return Span(start, end, Category.OTHER, "initials", Reason.THIRD_PARTY, NAME, _DOUBT)
+
+
+def is_post(letters: str) -> bool:
+    """Return whether a record may call somebody, or some body, by these letters: "GP", "LA"."""
+    return letters in _ROLES or letters in _OTHER_POSTS
 
 
 def _legend(text: str) -> Iterator[str]:

@@ -52,7 +52,9 @@ _LAST = re.compile(r" ([a-z]{3,})(?![a-z])")
 _GIVEN_AFTER = re.compile(r", ([A-Z][a-z]+)(?![a-z])")
 _CELL = frozenset(("", *"\t|\n"))  # what parts the cells of a table
 _ITEM_ENDS = re.compile(r"(?: [A-Z]\.?){0,2}(?: \([^()\n]{1,60}\))?(?: ?[;<\t\n]|\Z)")
-_SURNAME_BEFORE = re.compile(r"(?<![A-Za-z])([A-Z]{2,}(?:[-'][A-Z]+)*|[A-Z][a-z]+)$")
+_SURNAME_BEFORE = re.compile(
+    r"(?<![A-Za-z])([A-Z]{2,}(?:[-'][A-Z]+)*|[A-Z][a-z]+(?:-[A-Z][a-z]+)*)$"
+)
 _NOT_SURNAMES = GIVEN_NAMES | TOWNS | CITIES | PEOPLES | FAITHS | HOME_PEOPLES
 _NICKNAME = re.compile(r" \((?<=[a-z] .)[\"']([A-Z][a-z]{2,})[\"']\)")
 # "RIGGS Chantelle" at the head of a line or a cell

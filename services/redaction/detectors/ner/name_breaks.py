@@ -72,7 +72,9 @@ def _ends_at_comma(first: str, left: list[str], right: list[str], *, goes_on: bo
         return goes_on and is_given_name(first) and is_given_name(right[0])
     surname_follows = len(right) >= _WHOLE and len(right[1]) > 1 and not is_given_name(right[1])
     led = first in TITLES or (len(first) == 1 and first not in PARTICLES)
-    return surname_follows or led or (goes_on and is_given_name(first))
+    # Many a surname is a first name too: "Lisa Adams, Omar Latif".
+    is_two_names = is_given_name(first) and len(right) >= _WHOLE and len(right[1]) > 1
+    return surname_follows or led or is_two_names or (goes_on and is_given_name(first))
 
 
 def _are_whole(left: list[str], right: list[str], *, broken: bool) -> bool:
