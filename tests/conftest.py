@@ -4,11 +4,8 @@ from __future__ import annotations
 
 import gc
 import os
-import random
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
-from types import SimpleNamespace
-from unittest.mock import patch
 
 import pytest
 from hypothesis import settings
@@ -60,17 +57,6 @@ def _garbage_of_one_file() -> Iterator[None]:
 def no_work_under_way() -> None:
     """No test goes on with a trace that one before it began, as a request does that is not read."""
     trace.forget()
-
-
-@pytest.fixture(autouse=True)
-def _seed_case_salts(request: pytest.FixtureRequest) -> Iterator[None]:
-    """A case's salt samples its texts, so by chance two short ones would count as near copies.
-
-    Each test has its own seed: cases in a site that tests share must not have the same salt.
-    """
-    seeded = SimpleNamespace(token_bytes=random.Random(request.node.nodeid).randbytes)
-    with patch("services.redaction.handlers.reading.registers.secrets", seeded):
-        yield
 
 
 @pytest.fixture(scope="session")

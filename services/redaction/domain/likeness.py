@@ -1,8 +1,12 @@
 """Near-duplicates of a case, found without keeping a word of them, and compared before release.
 
-A *sketch* is a sample of keyed hashes of runs of four words: two files that share text share
-hashes, and without the case's salt nothing can be told from them. The sample is taken by value, so
-that a letter is recognised inside a bundle as well as beside another copy.
+A *sketch* holds keyed hashes of a text's runs of four words: two files that share text share
+hashes, and without the case's salt nothing can be told from them. It holds every hash up to some
+value, its *bound*, and two sketches are compared below the lower bound. So a letter is recognised
+inside a bundle as well as beside another copy.
+
+A sketch holds all hashes, or the lowest 16,384 of a longer text. One that a release up to 0.5.0
+stored holds only those in the lowest quarter of all values.
 
 ``visible_elsewhere`` then compares two files word by word: what was taken out of one and stands
 open in the other. What identifies by itself counts wherever it stands; a date, an age or a trait
@@ -15,6 +19,7 @@ from __future__ import annotations
 import hashlib
 import re
 import struct
+from array import array
 from bisect import bisect_right
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
@@ -28,8 +33,9 @@ from services.redaction.domain.spans import Category
 
 _RUN = 4
 _SPACE = 1 << 64
-_SAMPLED = _SPACE // 4
+_QUARTER = _SPACE // 4
 _MOST = 16_384
+_SHORT = 512  # hashes; of more, a quarter tells enough, and is quicker to compare
 _FEWEST = 6
 NEAR = 0.4
 """The share of the smaller file's sample that the other holds, from which two files are near."""
@@ -45,11 +51,11 @@ _SHORTEST = 2
 
 
 def sketch(salt: bytes, text: str) -> bytes:
-    """The sample of a text's runs of words: sorted hashes of eight bytes each."""
+    """Return the hashes of a text's runs of words, sorted, in eight bytes each."""
     key = hashlib.sha256(b"shingle\0" + salt).digest()
     words = [word.group().casefold() for word in _WORD.finditer(text)]
     runs = {" ".join(words[at : at + _RUN]) for at in range(max(0, len(words) - _RUN + 1))}
-    hashes = sorted(value for run in runs if (value := _hash(key, run)) < _SAMPLED)[:_MOST]
+    hashes = sorted(_hash(key, run) for run in runs)[:_MOST]
     return struct.pack(f">{len(hashes)}Q", *hashes)
 
 
@@ -63,47 +69,78 @@ def likeness(one: bytes, two: bytes) -> float:
 
 
 class Sample:
-    """A sketch, unpacked once to be compared with many."""
+    """A sketch, unpacked once to be compared with many.
+
+    A short text is compared by all its hashes, and two long ones by their lowest quarter.
+    """
 
     def __init__(self, packed: bytes) -> None:
-        self._hashes = _hashes(packed)
-        self._set, self._bound = frozenset(self._hashes), _bound(self._hashes)
+        self.hashes = array("Q", _unpack(packed))
+        self.bound = _find_bound(self.hashes)
+        self.is_short = len(self.hashes) <= _SHORT
+        self.compared_bound = self.bound if self.is_short else min(self.bound, _QUARTER)
+        self.compared = frozenset(self.hashes[: self.count_up_to(self.compared_bound)])
 
     def compare(self, other: Sample) -> float:
         """The ``likeness`` of the two sketches."""
-        bound = min(self._bound, other._bound)  # no hash that both have is beyond it
-        fewest = min(bisect_right(self._hashes, bound), bisect_right(other._hashes, bound))
-        return len(self._set & other._set) / fewest if fewest >= _FEWEST else 0.0
+        if self.is_short == other.is_short:
+            bound = min(self.compared_bound, other.compared_bound)
+            shared = len(self.compared & other.compared)
+        else:
+            short, long = (self, other) if self.is_short else (other, self)
+            bound = min(short.bound, long.bound)
+            shared = sum(map(long.holds, short.hashes))
+        fewest = min(self.count_up_to(bound), other.count_up_to(bound))
+        return shared / fewest if fewest >= _FEWEST else 0.0
+
+    def estimate_runs(self) -> int:
+        """Return about how many different runs of words the text has."""
+        return len(self.hashes) * _SPACE // self.bound
+
+    def count_up_to(self, bound: int) -> int:
+        """Return how many of the hashes are no greater than a value."""
+        return bisect_right(self.hashes, bound)
+
+    def holds(self, value: int) -> bool:
+        """Return whether the sketch has this hash."""
+        count = self.count_up_to(value)
+        return count > 0 and self.hashes[count - 1] == value
 
 
-def _hashes(packed: bytes) -> tuple[int, ...]:
+def _unpack(packed: bytes) -> tuple[int, ...]:
     return struct.unpack(f">{len(packed) // 8}Q", packed)
 
 
-def _bound(hashes: tuple[int, ...]) -> int:
-    """Up to which value a sample is complete."""
-    return hashes[-1] if len(hashes) == _MOST else _SAMPLED
+def _find_bound(hashes: Sequence[int]) -> int:
+    """Return the value up to which a sketch has every hash of its text."""
+    if len(hashes) == _MOST:
+        return hashes[-1]
+    # Only a whole sketch has a hash beyond the quarter. One that has none by chance is still
+    # complete up to there.
+    return _SPACE if hashes and hashes[-1] >= _QUARTER else _QUARTER
 
 
 class PageSamples:
     """The sample of each page of a file, to ask how much of a page another file holds."""
 
     def __init__(self, salt: bytes, pages: Iterable[str]) -> None:
-        self._samples = [_hashes(sketch(salt, text)) for text in pages]
+        self._samples = [Sample(sketch(salt, text)) for text in pages]
         self._pages: dict[int, list[int]] = defaultdict(list)
         for page, sample in enumerate(self._samples, start=1):
-            for value in sample:
+            for value in sample.compared:
                 self._pages[value].append(page)
 
     def find_shares(self, other: bytes) -> Iterator[tuple[int, float]]:
         """Pages with the share of their sample that is in a sketch, where enough of it is."""
-        hashes = _hashes(other)
+        hashes = _unpack(other)
         shared = Counter(
             page for value in self._pages.keys() & hashes for page in self._pages[value]
         )
         for page, count in shared.items():
             if count >= _FEWEST // 2:
-                yield page, count / bisect_right(self._samples[page - 1], _bound(hashes))
+                sample = self._samples[page - 1]
+                bound = min(sample.compared_bound, _find_bound(hashes))
+                yield page, count / sample.count_up_to(bound)
 
 
 def page_marks(salt: bytes, reading: Reading) -> tuple[str, ...]:

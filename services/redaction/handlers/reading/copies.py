@@ -95,8 +95,12 @@ def list_likest_files(make_print: Callable[[], ItemPrint], units: UnitOfWorkFact
     with units() as uow:
         files = list_printed_files(own.case, uow)
     sample = Sample(own.shingles)
-    shares = ((sample.compare(Sample(known.shingles)), known, item) for item, known in files)
-    near = [(share * len(known.shingles), item) for share, known, item in shares if share >= NEAR]
+    near: list[tuple[float, Item]] = []
+    for item, known in files:
+        other = Sample(known.shingles)
+        share = sample.compare(other)
+        if share >= NEAR:
+            near.append((share * other.estimate_runs(), item))
     return [item for _, item in nlargest(_MOST_SOURCES, near, key=itemgetter(0))]
 
 

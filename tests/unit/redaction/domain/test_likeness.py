@@ -12,6 +12,7 @@ from services.redaction.domain.decisions import Covered, proposed
 from services.redaction.domain.likeness import (
     NEAR,
     Compared,
+    PageSamples,
     Seen,
     likeness,
     page_marks,
@@ -75,6 +76,64 @@ def test_a_long_text_is_sampled_and_still_recognised():
     whole, half = " ".join(words), " ".join(words[:45_000])
     assert len(sketch(b"salt", whole)) == 16_384 * 8
     assert likeness(sketch(b"salt", whole), sketch(b"salt", half)) > 0.9
+
+
+SALTS = [number.to_bytes(32) for number in range(200)]
+HEADING = "Wharfe Primary School record of concern about a pupil of this school"
+NOTE = "He came in late with a bruise on his left arm and said that he had fallen off the wall"
+OTHER_NOTE = (
+    "She was not collected until six and nobody answered either of the numbers that we hold"
+)
+FILLER = " ".join(f"word{number}" for number in range(1_500))
+
+
+def sample_a_quarter(packed: bytes) -> bytes:
+    """Return the sketch that releases up to 0.5.0 stored: the hashes below a quarter of all."""
+    hashes = [packed[start : start + 8] for start in range(0, len(packed), 8)]
+    return b"".join(value for value in hashes if int.from_bytes(value) < 1 << 62)
+
+
+def test_two_copies_of_a_short_note_are_near_under_every_salt():
+    """A quarter of twenty words is too little to tell by."""
+    assert {likeness(sketch(salt, NOTE), sketch(salt, NOTE)) for salt in SALTS} == {1.0}
+
+
+def test_two_short_notes_under_one_heading_are_near_under_no_salt():
+    """A sample may hold the heading and little else."""
+    first, second = f"{HEADING} {NOTE}", f"{HEADING} {OTHER_NOTE}"
+    [share] = {likeness(sketch(salt, first), sketch(salt, second)) for salt in SALTS}
+    assert share < NEAR
+
+
+def test_a_short_note_is_compared_whole_with_a_long_file():
+    """It is found inside one, and a heading that both have does not make it a copy."""
+    for salt in SALTS[:40]:
+        bundle = sketch(salt, f"{FILLER} {HEADING} {NOTE} {LETTER}")
+        assert likeness(sketch(salt, NOTE), bundle) == 1.0
+        assert likeness(bundle, sketch(salt, f"{HEADING} {OTHER_NOTE}")) == pytest.approx(9 / 25)
+
+
+def test_a_short_page_is_found_in_another_file_under_every_salt():
+    """Its pages are then compared word by word."""
+    for salt in SALTS:
+        pages = PageSamples(salt, [OTHER_NOTE, NOTE])
+        assert dict(pages.find_shares(sketch(salt, f"{LETTER} {NOTE}"))) == {2: 1.0}
+
+
+@pytest.mark.parametrize("text", [NOTE, LETTER, f"{LETTER} {OTHER}", f"{LETTER} {FILLER}"], ids=len)
+def test_a_stored_quarter_is_compared_with_the_same_quarter_of_a_new_file(text):
+    """What the older sketch left out counts neither for nor against a copy."""
+    for salt in SALTS[:20]:
+        stored, new = sample_a_quarter(sketch(salt, f"{LETTER} {NOTE}")), sketch(salt, text)
+        assert likeness(stored, new) == likeness(stored, sample_a_quarter(new))
+        stored, new = sample_a_quarter(sketch(salt, text)), sketch(salt, f"{LETTER} {NOTE}")
+        assert likeness(new, stored) == likeness(sample_a_quarter(new), stored)
+
+
+def test_a_page_is_found_whole_in_a_stored_quarter():
+    """Its share is that of the hashes which the older sketch could hold."""
+    stored = sample_a_quarter(sketch(b"salt", f"{LETTER} {FILLER}"))
+    assert dict(PageSamples(b"salt", [LETTER, FILLER]).find_shares(stored)) == {1: 1.0, 2: 1.0}
 
 
 # --- pages ----------------------------------------------------------------------------------------

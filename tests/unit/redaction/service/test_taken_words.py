@@ -83,7 +83,10 @@ def test_one_decision_takes_them_out_under_one_label_but_no_everyday_words(table
     assert _list_spread(table, "other") == [(PUB, "accepted"), ("golden anchor", "open")]
     assert table.row("golden anchor")["doubt"]
     label = Bench(site, "source").marks(PUB)[0]["label"]
+    # The late file is a near copy of the other, so it is not approved while that doubt is open.
+    settled = table.do("take-out", "golden anchor")
     site.through("late")
+    table.undo(settled)
     assert f"given as the [{label}]" in read_first_page(
         site, site.editions("late", EditionState.PROVED)[0]
     )
