@@ -15,7 +15,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 
 from services.redaction.proof.caseless_names import list_patterns
@@ -50,12 +50,16 @@ _EVERYWHERE = word_set("high main")
 
 @dataclass(frozen=True, slots=True)
 class Needle:
-    """One form of one value. ``capital``: counts only where each word begins with a capital."""
+    """One form of one value. ``capital``: counts only where each word begins with a capital.
+
+    ``surname`` has the words of the surname, in a form that is only that and initials.
+    """
 
     entry: int
     kind: str
     form: str
     capital: bool = False
+    surname: tuple[str, ...] = ()
 
 
 @dataclass(slots=True)
@@ -73,6 +77,7 @@ class Needles:
     allowed: dict[str, list[tuple[str, ...]]] = field(default_factory=dict)
     longer: dict[str, list[str]] = field(default_factory=dict)
     caseless: dict[str, Needle] = field(default_factory=dict)  # by regular expression
+    readable_forms: set[tuple[str, ...]] = field(default_factory=set)
 
     def stands(self, form: str, letters: str) -> bool:
         """Whether a glued form is among letters, and not just in a longer name that may be seen.
@@ -82,6 +87,10 @@ class Needles:
         for name in self.longer.get(form, ()):
             letters = letters.replace(name, " ")
         return form in letters
+
+    def hides_only_initials(self, needle: Needle) -> bool:
+        """Return whether a form is initials beside a surname that the audience may read."""
+        return needle.surname in self.readable_forms
 
 
 def derive(values: Values) -> Needles:
@@ -106,7 +115,20 @@ def derive(values: Values) -> Needles:
     for form in needles.digits:
         if longer := [other for other in (*kept.digits, *kept.tights) if form in other]:
             needles.longer[form] = longer
+    _note_readable_forms(needles, kept, phrases)
     return needles
+
+
+def _note_readable_forms(
+    needles: Needles, kept: Needles, readable: Sequence[tuple[str, ...]]
+) -> None:
+    """Note which forms may be read, and the readable names that spell one with an initial."""
+    for known in kept.phrases.values():
+        needles.readable_forms.update(form for form, _ in known)
+    runs = ["".join(name) for name in readable]
+    for form, needle in needles.tights.items():
+        if needles.hides_only_initials(needle):
+            needles.longer[form] = [run for run in runs if form in run]  # Isla, and A. Whitaker
 
 
 def _add(needles: Needles, value: Value) -> None:
@@ -143,21 +165,30 @@ def _add_person(needles: Needles, value: Value) -> None:
     if len(parts) == 1:
         return
     everything = tuple(word for part in parts for word in part)
-    _add_phrase(needles, value, everything, capital=FUNCTION_WORDS.issuperset(everything))
     first, last = parts[0], parts[-1]
-    for form in (first + last, last + first, last + everything[: -len(last)]):
-        _add_phrase(needles, value, form, capital=FUNCTION_WORDS.issuperset(form))
-        _add_tight(needles, value, form)
-    _add_tight(needles, value, everything)
-    if len("".join(last)) == 1:
-        return  # two initials name nobody, and stand anywhere
-    initials = tuple(part[0][0] for part in parts[:-1])
+    initialled = _list_initialled_forms(parts)
+    for form in (everything, first + last, last + first, last + everything[: -len(last)]):
+        # The register itself may give no more of a name than "S Whitaker".
+        surname = last if form in initialled else ()
+        _add_phrase(needles, value, form, capital=FUNCTION_WORDS.issuperset(form), surname=surname)
+        _add_tight(needles, value, form, surname=surname)
     wordlike = _is_word("".join(last))  # "A. Fox", and not "a fox"
-    for form in (initials[:1] + last, initials + last, ("".join(initials), *last)):
-        _add_phrase(needles, value, form, capital=wordlike)
-        _add_phrase(needles, value, last + form[: -len(last)], capital=wordlike)
-        if not wordlike:  # "speaks English" holds S English
-            _add_tight(needles, value, form)
+    for form in initialled:
+        _add_phrase(needles, value, form, capital=wordlike, surname=last)
+        if not wordlike and form[-len(last) :] == last:  # "speaks English" holds S English
+            _add_tight(needles, value, form, surname=last)
+
+
+def _list_initialled_forms(parts: Sequence[tuple[str, ...]]) -> list[tuple[str, ...]]:
+    """Return the surname with the first initial, and with all of them, on either side."""
+    surname = parts[-1]
+    if len("".join(surname)) == 1:
+        return []  # two initials name nobody, and stand anywhere
+    initials = tuple(part[0][0] for part in parts[:-1])
+    forms = []
+    for written in (initials[:1], initials, ("".join(initials),)):
+        forms += [written + surname, surname + written]
+    return forms
 
 
 def _is_word(name: str) -> bool:
@@ -280,19 +311,38 @@ def _add_day(needles: Needles, value: Value) -> None:
 
 
 def _add_phrase(
-    needles: Needles, value: Value, form: tuple[str, ...], *, capital: bool = False
+    needles: Needles,
+    value: Value,
+    form: tuple[str, ...],
+    *,
+    capital: bool = False,
+    surname: tuple[str, ...] = (),
 ) -> None:
     if not form or len("".join(form)) < 2:  # noqa: PLR2004 - one letter names nobody
         return
     known = needles.phrases.setdefault(form[0], [])
-    if all(form != other for other, _ in known):
-        known.append((form, Needle(value.entry, value.kind, " ".join(form), capital)))
+    for index, (other, needle) in enumerate(known):
+        if other == form:
+            known[index] = (form, _share_form(needle, surname))
+            return
+    known.append((form, Needle(value.entry, value.kind, " ".join(form), capital, surname)))
 
 
-def _add_tight(needles: Needles, value: Value, form: Sequence[str]) -> None:
+def _add_tight(
+    needles: Needles, value: Value, form: Sequence[str], *, surname: tuple[str, ...] = ()
+) -> None:
     run = tight("".join(form))
     if len(run) >= TIGHT_FROM:
-        needles.tights.setdefault(run, Needle(value.entry, value.kind, run))
+        needle = needles.tights.get(run) or Needle(value.entry, value.kind, run, surname=surname)
+        needles.tights[run] = _share_form(needle, surname)
+
+
+def _share_form(needle: Needle, surname: tuple[str, ...]) -> Needle:
+    """Return the needle of a form that two values spell, such as a shop called Whitaker's.
+
+    It stays a surname with initials only if it is that for both.
+    """
+    return needle if needle.surname == surname else replace(needle, surname=())
 
 
 def _subtract(needles: Needles, kept: Needles) -> None:

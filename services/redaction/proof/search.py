@@ -9,6 +9,7 @@ from functools import partial
 from itertools import chain
 from urllib.parse import unquote
 
+from services.redaction.proof._initials import is_chance_phrase, is_chance_run
 from services.redaction.proof.fold import (
     Token,
     Tokens,
@@ -167,6 +168,9 @@ def _phrases(
                 continue
             if needle.capital and not all(found[i].capital for i in range(at, end)):
                 continue
+            only_initials = needles.hides_only_initials(needle)
+            if only_initials and is_chance_phrase(needle, folded, found, at, excused):
+                continue
             if not (len(form) == 1 and needle.capital and plainly_a_word(folded, found, at)):
                 yield needle
 
@@ -188,7 +192,9 @@ def _inside(ranges: Sequence[tuple[int, int]], start: int, end: int) -> bool:
 def _runs(
     needles: Needles, inside: Collection[str], folded: str, *, glued: bool
 ) -> Iterator[Needle]:
-    yield from (needles.tights[form] for form in inside if form in needles.tights)
+    for needle in (needles.tights[form] for form in inside if form in needles.tights):
+        if not (needles.hides_only_initials(needle) and is_chance_run(needle, folded, needles)):
+            yield needle
     parts = [
         form
         for form in inside

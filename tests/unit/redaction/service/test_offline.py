@@ -120,6 +120,23 @@ def test_whoever_is_stopped_by_the_verifier_is_told_where(tmp_path: Path, run: r
     assert "tilly" not in told[0].lower()
 
 
+def test_a_mother_gets_her_daughters_name_in_the_possessive(tmp_path: Path, run: redact.Run):
+    """It is not the grandmother's "Whitaker, S." in any view of the copy."""
+    child = {"label": "Child A", "role": "child", "names": ["Isla Whitaker"]}
+    entries = [
+        {**child, "kind": "person", "name_for": ["FAMILY:Mother"]},
+        {"label": "Mother", "kind": "person", "role": "parent", "names": ["Chloe Denton"]},
+        {"label": "Gran", "kind": "person", "role": "relative", "names": ["Susan Whitaker"]},
+    ]
+    register = load_register(json.dumps({"entries": entries}))
+    run = replace(run, register=register, audience=Audience.parse("FAMILY:Mother"))
+    note = "Isla Whitaker's weight rose, and so did Isla Whitaker\u2019s height."
+    [row] = redact.redact(run, [given(tmp_path, "a.txt", note.encode())], lambda _line: None)
+    assert row["status"] == "released"
+    copy = pypdfium2.PdfDocument(run.out / row["output"][0])
+    assert note in copy[0].get_textpage().get_text_bounded()
+
+
 def test_a_detector_that_fails_leaves_nothing(tmp_path: Path, run: redact.Run):
     """What a plug-in could not look at is not written."""
 
