@@ -1,0 +1,54 @@
+"""A file of a word or two is withheld whole, and its copy has a page number and a producer."""
+
+from __future__ import annotations
+
+import pytest
+
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import TO_THE_END, WITHHELD
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Replacement
+from services.redaction.engine import pipeline
+from services.redaction.proof.looking import look
+from services.redaction.proof.search import View
+from services.redaction.proof.withheld import Runs, Withheld
+from shared.domain.audience import Audience
+from tests.builders.redaction.room import paragraphs
+
+WANTED = pipeline.Wanted(
+    Audience.parse("FAMILY:Father"),
+    Register("case-1", ()),
+    spans=[],
+    title="Redacted attachment",
+    withheld=[Replacement(0, TO_THE_END, WITHHELD)],
+)
+
+
+@pytest.fixture(scope="module")
+def views_of_withheld_copy() -> list[View]:
+    """Every view of the copy that says only that its file is withheld."""
+    copy = pipeline.build(paragraphs("Anything"), WANTED, Labeller(), lambda: iter(()))
+    return [view for view in look("edition.pdf", copy) if isinstance(view, View)]
+
+
+@pytest.mark.parametrize("read", ["1", "2", "0", "1 1", "15", "en", "GB", "Identity", "Lockgate"])
+def test_what_any_copy_says_of_itself_is_no_withheld_passage(views_of_withheld_copy, read):
+    """OCR reads a figure or a letter in the shapes of many a photograph."""
+    runs = Runs(pipeline.withheld_words(paragraphs(read), WANTED, Labeller()))
+    assert [view.place for view in views_of_withheld_copy if runs.stand_in(view)] == []
+
+
+@pytest.mark.parametrize(
+    ("source", "view"),
+    [
+        ("1", View("file/pdf-text-1", "[Withheld] 1\nPage 1 of 1", page=1)),
+        ("42", View("file/ocr", "42", page=1)),
+        ("Help me", View("file/text", "Note\nHelp me")),
+        ("Help me", View("file/zip/markup", "Help me", cells=True)),
+        ("Termination of pregnancy", View("file/pdf-info", "Termination of pregnancy")),
+        ("he hit me hard", View("file/pdf-object", "he hit me hard")),
+    ],
+)
+def test_a_short_text_is_still_found(source, view):
+    """On a page or in a cell however short it is, and anywhere if chance does not spell it."""
+    assert Runs(Withheld(source, "", "[Withheld] Page of", "")).stand_in(view)
