@@ -1,14 +1,16 @@
-"""The footnotes, comments, captions and descriptions that hang on a part of a text. No I/O here."""
+"""The footnotes, comments, captions and words of pictures that hang on a part of a text. No I/O."""
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from itertools import groupby
+from operator import attrgetter
 
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reader_notes import list_notes, list_pictures
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading import Block, BlockKind, Reading, Spot, SpotKind, Word
 
 Range = tuple[int, int]
 
@@ -72,6 +74,35 @@ def _list_hanging(reading: Reading) -> Iterator[tuple[Range, Sequence[Range], bo
             yield (min(end, figure.end() + 1), end), notes[f"[{figure[1]}]"], True
         elif block.kind is not BlockKind.ROW and _CAPTION.match(text, *place):
             yield place, _find_figures(reading, at, pictures), False
+    for line, picture_notes in _list_lines_in_pictures(reading, notes["[picture]"]):
+        yield line, picture_notes, True
+
+
+def _list_lines_in_pictures(
+    reading: Reading, picture_notes: Sequence[Range]
+) -> Iterator[tuple[Range, list[Range]]]:
+    """Yield each line that was read in a picture on a typed page, with that picture's notes.
+
+    The text has such lines after the typed words of their page, so a passage around the picture
+    takes its note and does not reach them.
+    """
+    noted, recognised = Covered(picture_notes), Covered(reading.recognised)
+    pages = {page.number: page for page in reading.pages}
+    for spot in reading.spots if reading.recognised else ():
+        if spot.kind is not SpotKind.PICTURE:
+            continue
+        inside = [word for word in pages[spot.page].words if _lies_in(word, spot)]
+        notes = [(word.start, word.end) for word in inside if noted.touches(word.start, word.end)]
+        read = [word for word in inside if recognised.touches(word.start, word.end)]
+        for _, group in groupby(read, attrgetter("line")):
+            line = list(group)
+            yield (min(word.start for word in line), max(word.end for word in line)), notes
+
+
+def _lies_in(word: Word, spot: Spot) -> bool:
+    """Return whether the middle of a word is inside a region."""
+    across, down = (word.x0 + word.x1) / 2, (word.y0 + word.y1) / 2
+    return spot.x0 <= across <= spot.x1 and spot.y0 <= down <= spot.y1
 
 
 def _guess_notes(reading: Reading) -> list[Range]:
