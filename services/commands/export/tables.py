@@ -22,6 +22,7 @@ _CREDENTIAL = re.compile("password|totp|recovery|digest|token|salt|email_index|i
 _OMITTED_COLUMNS = frozenset(
     {"object.header", "log_leaf.leaf_hash", "log_leaf.path", "log_leaf.checkpoint"}
     | {"message.sealed_passage"}  # a quotation, which its copy may have lost since
+    | {"edition.sealed_stops"}  # words of a source, for the officer who mends its copy
 )
 
 SEALED_TEXT = {

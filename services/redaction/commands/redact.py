@@ -27,6 +27,7 @@ from typing import Any, cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from services.redaction.commands._stop_message import describe_stop, write_message
 from services.redaction.commands.spool import Spool
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
@@ -43,11 +44,12 @@ from services.redaction.domain.recognised import (
 )
 from services.redaction.domain.register import Register, dump_register
 from services.redaction.domain.sender_marks import find_sender_marks
-from services.redaction.domain.spans import Detect, Findings, Span
+from services.redaction.domain.spans import Detect, Findings, Replacement, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.editions.pixels import cover_spot
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
+from services.redaction.engine._stops import locate_stops
 from services.redaction.engine.case_names import (
     drop_proposed,
     find_case_mentions,
@@ -63,7 +65,7 @@ from services.redaction.engine.shown_pages import list_scanned_pages
 from services.redaction.engine.verifier_finds import find_missed
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.proof.certificate import Lines, Provenance, issue_certificate
-from services.redaction.proof.report import Finding
+from services.redaction.proof.report import Finding, Report
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.client import (
@@ -307,6 +309,7 @@ def redact(
 ) -> list[dict[str, Any]]:
     """Redact each file and return the report's rows; outputs appear whole or not at all.
 
+    ``told`` hears a line for each file, which quotes the source if the verifier stopped it.
     ``advance`` hears, from any thread, what share of the file with a number is done.
     ``remark`` hears what holds for the whole run.
     """
@@ -414,9 +417,15 @@ def _one(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
                 for at, (part, wanted) in enumerate(zip(parts, wishes, strict=True))
                 if pipeline.list_picture_parts(part.reading, wanted)
             }
-            made, lines = _made(run, job, parts, wishes, witnesses, pictures)
+            made, lines, written = _made(run, job, parts, wishes, witnesses, pictures)
             evidence = [pictures.get(at) or one for at, one in enumerate(witnesses)]
-            certificates = _proved(run, parts, made, evidence, lines, once=job.is_alone)
+            report = pipeline.prove_all(
+                made, run.register, run.audience, (), evidence, once=job.is_alone
+            )
+            if not report.clean:
+                stopped = _explain_stop(report, parts, wishes, written)
+                return {**row, "reason": "verifier-found"}, stopped, ()
+            certificates = _certify(run, parts, made, evidence, lines, report)
     except LockgateError as refusal:
         return {**row, "reason": refusal.code}, refusal.message, ()
     said = [*map(str, held), *(remark for part in parts for remark in remarks(part.reading))]
@@ -574,14 +583,16 @@ def _made(
     wishes: Sequence[pipeline.Wanted],
     witnesses: Sequence[pipeline.Witness],
     pictures: Mapping[int, ProvedPictures],
-) -> tuple[list[tuple[str, bytes]], list[Lines]]:
-    """Each part's edition with its name, and what became of its recognised lines.
+) -> tuple[list[tuple[str, bytes]], list[Lines], list[list[Replacement]]]:
+    """Each part's edition with its name, what became of its recognised lines, and its labels.
 
     A part that has ``pictures`` is built after them. All are proved together, or none is written.
     """
     labeller = deepcopy(run.labeller)  # builds from where the file before left off
-    for part, wanted in zip(parts, wishes, strict=True):
+    written = [
         pipeline.written(part.reading, wanted, run.labeller)
+        for part, wanted in zip(parts, wishes, strict=True)
+    ]
     job.labelled.set()
     built: dict[str, bytes] = {}
 
@@ -608,7 +619,7 @@ def _made(
         file_type = pipeline.edition_type(part.reading, wanted)
         made.append((f"document-{job.number:03}{part.path}.{file_type}", built[part.path]))
         lines.append(count_lines(part.reading, wanted, labeller))
-    return made, lines
+    return made, lines, written
 
 
 def not_seen(reading: Reading) -> list[Region]:
@@ -617,20 +628,33 @@ def not_seen(reading: Reading) -> list[Region]:
     return list(map(cover_spot, shown))
 
 
-def _proved(
+def _explain_stop(
+    report: Report,
+    parts: Sequence[Part],
+    wishes: Sequence[pipeline.Wanted],
+    written: Sequence[Sequence[Replacement]],
+) -> str:
+    """Return the words for which the verifier stopped a file, with their places in its parts."""
+    descriptions: list[str] = []
+    for index in sorted({finding.file for finding in report.findings}):
+        part, wanted = parts[index], wishes[index]
+        findings = [finding for finding in report.findings if finding.file == index]
+        stops = locate_stops(findings, part.reading, wanted, written[index])
+        descriptions += [
+            describe_stop(stop, part.reading, part.path[1:], wanted.register) for stop in stops
+        ]
+    return write_message(descriptions)
+
+
+def _certify(
     run: Run,
     parts: Sequence[Part],
     made: Sequence[tuple[str, bytes]],
     witnesses: Sequence[pipeline.Evidence],
     lines: Sequence[Lines],
-    *,
-    once: bool,
+    report: Report,
 ) -> list[tuple[str, bytes]]:
-    """A signed certificate for each output; raises Invalid ``verifier-found``."""
-    report = pipeline.prove_all(made, run.register, run.audience, (), witnesses, once=once)
-    if not report.clean:
-        paths = [part.path for part in parts]
-        raise Invalid("verifier-found", where_found(report.findings, paths, run.register))
+    """A signed certificate for each output of a clean report."""
     certificates = []
     uncounted = replace(report, checks=tuple(one for one in report.checks if one != "all-words"))
     for index, ((name, _), part) in enumerate(zip(made, parts, strict=True)):

@@ -337,6 +337,8 @@ class Edition:
     """The typed title that it went out with, to be checked again when the case changes."""
     pictures: tuple[str, ...] | None = None
     """The editions whose pixels it shows. It is withdrawn with any of them."""
+    sealed_stops: bytes | None = None
+    """Where in the source the verifier stopped it, and for which words. Only officers see them."""
 
 
 RECORDS = (

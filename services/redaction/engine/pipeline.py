@@ -330,7 +330,7 @@ def prove(
 
     ``kept`` are mentions that people decided to leave in this very edition; ``witness`` saw the
     pages of its source, or has its pictures; ``withheld`` has the words of passages that it must
-    not hold.
+    not hold. The findings' ``words`` quote the edition, and are only for who may read its source.
 
     Raises Corrupt ``verifier-failed`` when it cannot answer (its positive control failed, say), and
     Unavailable ``verifier-timeout`` or, when it or its OCR engine could not start or was ended from
@@ -366,6 +366,7 @@ def prove_all(
             "register": proof_register(register, audience),
             "audience": str(audience),
             "edition": True,
+            "quote": True,
             "kept": [asdict(mention) for mention in kept],
             **({"withheld": asdict(withheld)} if withheld else {}),
             "files": [

@@ -3,7 +3,8 @@
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
 perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, or ``pictures``: see
 the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
-``withheld``. Evidence of pages may have a ``memo``; the answer has its new entries, by file.
+``quote``, ``withheld``. Evidence of pages may have a ``memo``; the answer has its new entries, by
+file.
 Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
 positive control failed.
 
@@ -28,7 +29,7 @@ from services.redaction.proof.verify import verify_files
 from services.redaction.proof.withheld import Withheld
 from shared.domain.errors import Corrupt, Invalid, LockgateError
 
-_OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "withheld"})
+_OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "quote", "withheld"})
 _CLEAN, _FOUND, _UNUSABLE, _BROKEN = range(4)
 NEW_OBJECTS = 50_000  # between two searches for rubbish
 

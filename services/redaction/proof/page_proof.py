@@ -178,8 +178,11 @@ class PageProof:
         for words, doubtful in ((reading.words, False), (reading.doubtful, True)):
             staying = StayingWords(words, mask, doubtful=doubtful)
             yield from staying.list_views(number)
-            for needle, _ in staying.find_cut_values(self.needles):
-                yield Finding(0, PLACE, "fragment", number, needle.entry, needle.kind)
+            for needle, cut in staying.find_cut_values(self.needles):
+                quote = " ".join(word.text for word in cut)
+                yield Finding(
+                    0, PLACE, "fragment", number, needle.entry, needle.kind, words=(quote,)
+                )
 
     def read_unmatched(self, engine: str) -> Iterator[Found]:
         """What an engine reads in the new ink that no drawing matched."""

@@ -1,10 +1,10 @@
-"""What a verification found, in a form that is safe to store, send and show."""
+"""What a verification found. It is safe to store, send and show, unless values were asked for."""
 
 from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from typing import Any
 
 MODELS, TESSERACT = "pp-ocr", "tesseract"
@@ -16,7 +16,8 @@ class Finding:
     """One place where something must not be, or could not be looked into.
 
     ``place`` and ``reason`` are stable codes; ``entry`` is the position in the register or -1;
-    ``value`` is empty unless the caller asked to be shown values.
+    ``value`` is empty unless the caller asked to be shown values. ``words`` are empty unless it
+    asked for quotations: they are what was found, as the file has it, and must not be logged.
     """
 
     file: int
@@ -26,6 +27,7 @@ class Finding:
     entry: int = -1
     kind: str = ""
     value: str = ""
+    words: Sequence[str] = field(default=(), repr=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True)

@@ -116,6 +116,10 @@ class SeamSearch:
 
     def find_values(self, view: View) -> Iterator[Needle]:
         """The values that end in this view after a seam, unless a person kept them."""
+        return (needle for needle, _ in self.quote_values(view))
+
+    def quote_values(self, view: View) -> Iterator[tuple[Needle, str]]:
+        """Yield the same values, each with its words, which have a line break at the seam."""
         if view.raw or view.syntax:
             return
         seams = [*view.seams, *_pair_around_remarks(view.text)]
@@ -124,7 +128,7 @@ class SeamSearch:
             seams += () if view.cells else _pair_typed_columns(view.text)
         yield from self._narrow(list(dict.fromkeys(filter(None, map(_shorten, seams)))))
 
-    def _narrow(self, seams: Sequence[Seam]) -> Iterator[Needle]:
+    def _narrow(self, seams: Sequence[Seam]) -> Iterator[tuple[Needle, str]]:
         """Halves the seams for as long as something is found among them."""
         if not seams or not self._search(" ; x ; ".join(map("\n".join, seams))):
             return
@@ -139,7 +143,8 @@ class SeamSearch:
             found = across & self._search("\n".join(halves))
             across -= found
             if not self._is_kept(*(tight(plain(one)) for one in halves)):
-                yield from (one for one in found if self._is_whole(one, "\n".join(halves)))
+                words = "\n".join(halves)
+                yield from ((needle, words) for needle in found if self._is_whole(needle, words))
 
     def _search(self, text: str) -> set[Needle]:
         return set(search(self._matcher, View("seam", text, raw=True)))

@@ -6,7 +6,7 @@ Guarantees:
   that cannot be opened, is a finding. Unknown is not clean.
 * Before an answer is given, a made-up value planted in files of the same kinds has been found in
   every kind of place (``control``); a verifier that has gone blind cannot pass.
-* A report carries places and positions, never a value, unless ``show`` is set.
+* A report carries places and positions, never a value, unless ``show`` or ``quote`` is set.
 """
 
 from __future__ import annotations
@@ -15,11 +15,11 @@ import hashlib
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
-from itertools import chain
 from pathlib import Path
 
 from services.redaction.proof import model_client
 from services.redaction.proof import ocr as eyes
+from services.redaction.proof._quoting import Quoter, merge_findings
 from services.redaction.proof.case_secrets import SecretRuns
 from services.redaction.proof.control import run_control, run_pixel_control
 from services.redaction.proof.evidence import Evidence
@@ -28,7 +28,7 @@ from services.redaction.proof.kept import Kept
 from services.redaction.proof.looking import look, open_part
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.memo import make_key
-from services.redaction.proof.needles import derive
+from services.redaction.proof.needles import Needle, derive
 from services.redaction.proof.pictures import NOT_PROVED, prove_pictures
 from services.redaction.proof.register import read_values
 from services.redaction.proof.report import FileReport, Finding, Report, ranges
@@ -38,7 +38,7 @@ from services.redaction.proof.sharing import Account, shared_views
 from services.redaction.proof.structure import edition_faults, letters
 from services.redaction.proof.views import Found, Part, Unreadable, sniff
 from services.redaction.proof.withheld import Runs, Withheld
-from services.redaction.proof.word_counts import lacks_words
+from services.redaction.proof.word_counts import _list_lost_words
 from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
@@ -63,6 +63,7 @@ def verify_files(
     withheld: Withheld | None = None,
     known: frozenset[Hashable] = frozenset(),
     words: Mapping[int, Mapping[str, int]] | None = None,
+    quote: bool = False,
 ) -> Report:
     """Looks for every value the audience may not see.
 
@@ -73,6 +74,7 @@ def verify_files(
     ``edition`` adds the rules for rebuilt files; ``withheld`` the words of withheld passages.
     ``known`` are glyphs that this verifier has read already (``reference_glyphs``).
     ``words`` are those that typeset files, by position, must have, and how often.
+    With ``quote``, each finding has the words behind it.
 
     Raises:
         Invalid: ``register-unreadable``.
@@ -81,10 +83,11 @@ def verify_files(
     needles = made_ready(derive(read_values(register_json, audience)), kept)
     engine = eyes.choose_engine() if ocr else None
     reports: list[FileReport] = []
-    findings: set[Finding] = set()
+    findings: list[Finding] = []
     looked = _Looked(withheld=Runs(withheld) if withheld else None, known=known, needles=needles)
     looked.edition, looked.values = edition, make_key(register_json, audience)
     looked.decided = make_key(looked.values, kept)
+    looked.quoter = Quoter() if quote else None
     if withheld and withheld.secrets:
         looked.secrets = SecretRuns(withheld.secrets)
     shared = False
@@ -94,15 +97,15 @@ def verify_files(
         digest = hashlib.sha256(data).hexdigest()
         looked.begin(f"{digest} {register_json}")
         found = views(name, data, kind, engine, (evidence or {}).get(index), looked)
-        findings |= set(_findings(index, found, needles, looked, kept, show=show))
+        findings += _findings(index, found, needles, looked, kept, show=show)
         if edition:
-            findings |= {
+            findings += [
                 Finding(index, "file/structure", code) for code in _faults(data, kind, looked)
-            }
-        if withheld and withheld.wording and list_missing(withheld.wording, looked.said):
-            findings.add(Finding(index, "file/pdf-text", "words-differ"))
-        if words and index in words and lacks_words(words[index], looked.said):
-            findings.add(Finding(index, "file/pdf-text", "words-missing"))
+            ]
+        if withheld and withheld.wording and (lost := list_missing(withheld.wording, looked.said)):
+            findings.append(Finding(index, "file/pdf-text", "words-differ", words=lost))
+        if words and index in words and (lost := _list_lost_words(words[index], looked.said)):
+            findings.append(Finding(index, "file/pdf-text", "words-missing", words=lost))
         seen = looked.account
         state = _ocr_state(engine, looked, asked=ocr)
         pages = ranges(seen.whole), ranges(seen.same | looked.proved), seen.sampled
@@ -130,7 +133,7 @@ def verify_files(
         audience or "",
         hashlib.sha256(register_json.encode()).hexdigest(),
         tuple(reports),
-        tuple(sorted(findings)),
+        merge_findings(findings, quote=quote),
         (*_CHECKS, *(code for code, done in more.items() if done)),
         _weakest([report.ocr for report in reports]),
         "found",
@@ -248,6 +251,7 @@ class _Looked:
     known: frozenset[Hashable] = frozenset()
     engine_used: bool = False
     needles: Matcher | None = None
+    quoter: Quoter | None = None
     edition: bool = False
     compared: bool = False
     pictured: bool = False
@@ -313,6 +317,7 @@ def _findings(
     show: bool,
 ) -> Iterator[Finding]:
     seams = SeamSearch(needles, kept)
+    search_view = partial(_search_view, index, needles, looked, show=show)
     for view in found:
         if isinstance(view, Finding):
             yield replace(view, file=index)
@@ -321,23 +326,39 @@ def _findings(
             yield Finding(index, view.place, view.reason, view.page or 0)
             continue
         looked.specimen |= view.place == eyes.SPECIMEN
+        page = view.page or 0
         if view.place == eyes.READ and not view.raw:
-            for needle in needles.near.fragments(looked.unsaid(view)):
-                yield Finding(
-                    index, view.place, "fragment", view.page or 0, needle.entry, needle.kind
-                )
+            for word in sorted(looked.unsaid(view)):
+                for needle in needles.near.fragments({word}):
+                    yield Finding(
+                        index, view.place, "fragment", page, needle.entry, needle.kind, "", (word,)
+                    )
         if view.place.startswith("file/pdf-text-"):
             looked.hear(view)
             looked.others |= view.place.endswith(("-3", "-4"))
-        if looked.withheld is not None and looked.withheld.stand_in(view):
-            yield Finding(index, view.place, "withheld", view.page or 0)
-        elif looked.secrets is not None and looked.secrets.occur_in(view):
-            yield Finding(index, view.place, "secret", view.page or 0)
-        for needle in chain(search(needles, view), seams.find_values(view)):
-            value = needle.form if show else ""
-            yield Finding(
-                index, view.place, "value", view.page or 0, needle.entry, needle.kind, value
-            )
+        in_view = search_view(view)
+        yield from in_view
+        if in_view and looked.quoter:
+            yield from looked.quoter.quote(view, in_view, search_view)
+        for needle, halves in seams.quote_values(view):
+            yield replace(_describe_value(index, view, needle, show=show), words=(halves,))
+
+
+def _search_view(
+    index: int, needles: Matcher, looked: _Looked, view: View, *, show: bool
+) -> set[Finding]:
+    """Return the values, withheld passages and secrets that a view's own text holds."""
+    found = {_describe_value(index, view, needle, show=show) for needle in search(needles, view)}
+    if looked.withheld is not None and looked.withheld.stand_in(view):
+        found.add(Finding(index, view.place, "withheld", view.page or 0))
+    elif looked.secrets is not None and looked.secrets.occur_in(view):
+        found.add(Finding(index, view.place, "secret", view.page or 0))
+    return found
+
+
+def _describe_value(index: int, view: View, needle: Needle, *, show: bool) -> Finding:
+    value = needle.form if show else ""
+    return Finding(index, view.place, "value", view.page or 0, needle.entry, needle.kind, value)
 
 
 def _ocr_state(engine: str | None, looked: _Looked, *, asked: bool) -> str:

@@ -12,6 +12,10 @@ _LONGEST_PIECE = 2000  # letters: more than a line holds
 
 def lacks_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) -> bool:
     """``said`` are each page's texts, by any extractor. Words may be broken or run together."""
+    return bool(_list_lost_words(expected, said))
+
+
+def _list_lost_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) -> list[str]:
     found = Counter[str]()
     for texts in said.values():
         page = Counter[str]()
@@ -21,7 +25,7 @@ def lacks_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) 
     missing, spare = Counter(expected) - found, found - Counter(expected)
     lost = [word for word in missing if not _is_made_of(word, spare)]
     joined = " ".join(word for word in spare if _is_made_of(word, missing)) if lost else ""
-    return any(word not in joined for word in lost)
+    return [word for word in lost if word not in joined]
 
 
 def _is_made_of(word: str, pieces: Collection[str]) -> bool:

@@ -375,7 +375,12 @@ class Workbench:
             found += self._stopped.get(
                 (rows.register.version, *((one.id, one.revision) for one in rows.stopped)),
                 partial(
-                    faults.find_stopped_faults, rows.stopped, files, register, self._desk.units
+                    faults.find_stopped_faults,
+                    rows.stopped,
+                    files,
+                    register,
+                    self._desk.units,
+                    self._desk.vault,
                 ),
             )
         visited = rows.reopening.visited if rows.reopening else ()

@@ -1,7 +1,7 @@
 """From an approval to a proved edition: build, sign, verify, seal, certify, announce.
 
 An edition that the verifier stops is not kept and nobody outside redaction hears of it; the
-document is opened again for decisions, with the places but not the values.
+document is opened again for decisions, with the places and, sealed, the words that were found.
 
 A typeset edition is made together with those of its pictures, and all are stored at once.
 """
@@ -37,6 +37,7 @@ from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import cover_spot
 from services.redaction.engine import pipeline
+from services.redaction.engine._stops import locate_stops
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.resolution import choose_dpi
@@ -55,6 +56,7 @@ from services.redaction.handlers.building.edition_summaries import summarise_edi
 from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.deciding.file_titles import CheckTitle
+from services.redaction.handlers.documents._sealed_stops import seal_stops
 from services.redaction.handlers.documents.decision_hashes import item_decisions
 from services.redaction.handlers.documents.labels import reserving
 from services.redaction.handlers.documents.own_papers import list_unchosen, reopen_unchosen
@@ -247,7 +249,10 @@ def _make_file(
             built_pages_of(job.reading)
         if not report.clean:
             readings = witness.shown.list_readings()
-            return _Outcome(edition, partial(_stop, job, report, readings, workshop))
+            written = pipeline.written(job.reading, job.wanted, labeller)
+            stops = locate_stops(report.findings, job.reading, job.wanted, written)
+            sealed_stops = seal_stops(edition, stops, workshop.vault)
+            return _Outcome(edition, partial(_stop, job, report, sealed_stops, readings, workshop))
         cache.keep()
     title, typed, entry = make_entry(
         edition, job.review, job.reading, job.wanted, labeller,
@@ -301,10 +306,15 @@ def _build(
 
 
 def _stop(
-    job: _Job, report: Report, readings: Mapping[int, str], workshop: Workshop, uow: UnitOfWork
+    job: _Job,
+    report: Report,
+    sealed_stops: bytes,
+    readings: Mapping[int, str],
+    workshop: Workshop,
+    uow: UnitOfWork,
 ) -> None:
     """Block an edition for what the verifier found, and propose that if it never was."""
-    _block(job.edition, "verifier-found", _places(report), uow, workshop)
+    _block(job.edition, "verifier-found", _places(report), uow, workshop, sealed_stops)
     review = uow.get(Review, job.review.id)
     if readings and (review.state, review.version) == (ReviewState.PROPOSED, job.item.version):
         add_missed(job.item, job.reading, readings, uow, workshop.vault, _BUILDER)
@@ -511,7 +521,12 @@ def _find_approved(edition: Edition, uow: UnitOfWork) -> Edition | None:
 
 
 def _block(
-    edition: Edition, reason: str, places: tuple[str, ...], uow: UnitOfWork, workshop: Workshop
+    edition: Edition,
+    reason: str,
+    places: tuple[str, ...],
+    uow: UnitOfWork,
+    workshop: Workshop,
+    sealed_stops: bytes | None = None,
 ) -> None:
     """Stop an edition and open its document for decisions again.
 
@@ -522,7 +537,7 @@ def _block(
         return
     closed = reason in _CLOSED
     state = EditionState.WITHDRAWN if closed else EditionState.BLOCKED
-    uow.save(replace(current, state=state, reason=reason, places=places))
+    uow.save(replace(current, state=state, reason=reason, places=places, sealed_stops=sealed_stops))
     _log(edition, f"edition-{state}", {"reason": reason, "places": len(places)}, workshop)
     if closed:
         return
@@ -556,6 +571,7 @@ def _announce(
         state=EditionState.PROVED,
         reason="",
         places=(),
+        sealed_stops=None,
         object=sealed.object,
         certificate=certificate.object,
         sha256=sealed.sha256,

@@ -1,7 +1,6 @@
-"""The places to look at in a document that came back, each with why and what to do, in words.
+"""Why a document came back to its officer, as places that she can visit.
 
-The verifier keeps no word of what it found, so its search is run again on the reading here. What
-this gives is for an officer's eyes and is never stored.
+What this gives quotes the source. It is for an officer's eyes and is never stored.
 """
 
 from __future__ import annotations
@@ -25,12 +24,15 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import NamedPlace, Reopening, Why
+from services.redaction.engine._stops import Stop
 from services.redaction.engine.kept_values import select_hidden
+from services.redaction.handlers.documents._sealed_stops import open_stops
 from services.redaction.handlers.documents.reopenings import list_reasons
 from services.redaction.handlers.reading.open_files import OpenFile
 from shared.domain.audience import Audience
 from shared.domain.refusals import refusal_message
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
 
 Range = tuple[int, int]
 _MOST_WORDS = 50  # places of one stopped copy
@@ -62,25 +64,57 @@ _ADVICE = {
 }
 _WORDS_FOUND = (
     "The check could read these words in a recipient's copy, and they match the register.",
-    "Take them out. If they are in a picture, cover it.",
+    "Take them out, or withhold the passage.",
 )
-_SOMETHING_FOUND = (
-    "The check could read something from the register in a recipient's copy.",
-    "Look for a name or a number in a picture, in handwriting or spelt oddly, and cover it.",
+_SOMETHING_FOUND = "The check could read something from the register in a recipient's copy."
+_LOOK_ON_PAGE = (
+    "Look for a name or a number in a picture, in handwriting or spelt oddly, and cover it."
+)
+_SEND_AGAIN = "Send it on again. If it is stopped again, you will be shown the words."
+_COVER_MORE = "Cover the place with a larger box."
+_REPORT_IT = "Report it."
+_OWN_WORDS = (
+    "The original's text does not have them together. Take out a part of them, or change the "
+    "title or label that has them."
 )
 _DRAWN_WRONGLY = (
     "A recipient's copy was not drawn as it should be. That is a fault in Lockgate.",
     "Report it. A box over the place may let the copy through.",
 )
+_NOT_CHECKED = (
+    "The check could not read a part of a recipient's copy. That is a fault in Lockgate.",
+    "Send it on again. If it is stopped again, report it.",
+)
+_WITHHELD_FOUND = (
+    "The check could read words of a withheld passage in a recipient's copy.",
+    "Withhold or cover the place that repeats it.",
+)
+_SECRET_FOUND = (
+    "The check could read words that are withheld or taken out in another document.",
+    "Take them out, withhold them or cover them.",
+)
+_WORDS_LOST = (
+    "A recipient's copy lacks words of the original. That is a fault in Lockgate.",
+    _REPORT_IT,
+)
+_BY_REASON = {
+    "value": _WORDS_FOUND,
+    "fragment": (
+        "The check could read a part of a name or number from the register beside a cover.",
+        _COVER_MORE,
+    ),
+    "withheld": _WITHHELD_FOUND,
+    "secret": _SECRET_FOUND,
+    "words-missing": _WORDS_LOST,
+    "words-differ": _WORDS_LOST,
+    "ocr-failed": _NOT_CHECKED,
+}
+"""By the reason of a finding. Any other reason is a rule of how a copy is made that it breaks."""
 _FOUND = {
-    "withheld passage": (
-        "The check could read words of a withheld passage in a recipient's copy.",
-        "Withhold or cover the place that repeats it.",
-    ),
-    "words withheld or taken out elsewhere": (
-        "The check could read words that are withheld or taken out in another document.",
-        "Take them out, withhold them or cover them.",
-    ),
+    "withheld passage": _WITHHELD_FOUND,
+    "words withheld or taken out elsewhere": _SECRET_FOUND,
+    "fewer words than the original": _WORDS_LOST,
+    "words that differ from the author's": _WORDS_LOST,
     **dict.fromkeys(
         (
             "a cover that can be seen through",
@@ -94,7 +128,6 @@ _FOUND = {
     ),
 }
 """By how an edition's ``places`` name it. Any other name is where a registered value was read."""
-_COVER_MORE = "Cover the place with a larger box."
 _TO_MEND = {
     "changes-not-chosen": "Decide them under Dates and ages.",
     "lines-not-checked": "Cover it, or confirm the page.",
@@ -145,30 +178,69 @@ def find_stopped_faults(
     files: Mapping[str, OpenFile],
     register: Register,
     units: UnitOfWorkFactory,
+    vault: Vault | None = None,
 ) -> list[Fault]:
-    """The places at which copies were stopped, each once however many copies it stopped."""
-    found = {
-        fault.id: fault
-        for edition in stopped
-        if edition.item in files
-        for fault in _explain_edition(edition, files[edition.item], register, units)
-    }
-    return list(found.values())
+    """The places at which copies were stopped, each once however many copies it stopped.
+
+    The words that the verifier found are sealed, and are opened only with a ``vault``.
+    """
+    faults: list[Fault] = []
+    for edition in stopped:
+        file = files.get(edition.item)
+        if file is None:
+            continue
+        if edition.reason != _VERIFIER:
+            why = explain_stop(edition.reason)
+            said = f"{why[0].upper()}{why[1:]}.", _TO_MEND.get(edition.reason, "")
+            faults.append(_make_fault(file, NamedPlace(file.item.id), said))
+            continue
+        with units() as uow:
+            # The pages of a copy that is typeset afresh are not those of its original.
+            has_boxes = uow.count(Region, item=file.item.id) > 0
+        paged = has_boxes or file.reading.edition is not EditionKind.TEXT
+        if vault and (stops := open_stops(edition, vault)):
+            faults += [_describe_stop(stop, file, paged=paged) for stop in stops]
+        else:
+            faults += _search_places(edition, file, register, units, paged=paged)
+    return list({fault.id: fault for fault in faults}.values())
 
 
-def _explain_edition(
-    edition: Edition, file: OpenFile, register: Register, units: UnitOfWorkFactory
+def _describe_stop(stop: Stop, file: OpenFile, *, paged: bool) -> Fault:
+    """Return the fault for a place in the source's text, or else one that quotes the copy."""
+    why, advice = _BY_REASON.get(stop.reason, _DRAWN_WRONGLY)
+    if stop.end:
+        return _make_fault(file, NamedPlace(file.item.id, stop.start, stop.end), (why, advice))
+    page = stop.copy_page if paged else 0
+    if stop.reason == "value":
+        why = _SOMETHING_FOUND
+        advice = "Find them on the page, and cover them." if page else _OWN_WORDS
+        if not stop.words:
+            advice = _LOOK_ON_PAGE if page else _REPORT_IT
+    if stop.words:
+        why = f"{why} {_quote_copy(stop)}"
+    return _make_fault(file, NamedPlace(file.item.id, page=page), (why, advice))
+
+
+def _quote_copy(stop: Stop) -> str:
+    """Return a sentence with words that the source's text does not have, and their place."""
+    quote = f"“{stop.words[:_LONGEST]}”"
+    if _BY_REASON.get(stop.reason) == _WORDS_LOST:
+        return f"It lacks {quote}."
+    if stop.copy_page:
+        return f"It read {quote} on page {stop.copy_page} of the copy."
+    return f"It read {quote} in the copy's properties or data, and on no page."
+
+
+def _search_places(
+    edition: Edition, file: OpenFile, register: Register, units: UnitOfWorkFactory, *, paged: bool
 ) -> Iterator[Fault]:
+    """Yield the faults of an edition that release 0.5.0 or an earlier one stopped.
+
+    Those kept only kinds of places and pages, so the verifier's search is run on the reading.
+    """
     item = file.item.id
-    if edition.reason != _VERIFIER:
-        why = explain_stop(edition.reason)
-        said = f"{why[0].upper()}{why[1:]}.", _TO_MEND.get(edition.reason, "")
-        yield _make_fault(file, NamedPlace(item), said)
-        return
     with units() as uow:
         marks = uow.find(Proposal, item=item)
-        # The pages of a copy that is typeset afresh are not those of its original.
-        paged = file.reading.edition is not EditionKind.TEXT or uow.count(Region, item=item) > 0
     value_pages = set()
     for place in edition.places:
         what, _, number = place.partition(" page ")
@@ -187,7 +259,8 @@ def _explain_edition(
         for words in ([one for one in here if not kept.touches(*one)] or here)[:_MOST_WORDS]:
             yield _make_fault(file, NamedPlace(item, *words), _WORDS_FOUND)
         if not here:
-            yield _make_fault(file, NamedPlace(item, page=page), _SOMETHING_FOUND)
+            advice = _LOOK_ON_PAGE if page else _SEND_AGAIN
+            yield _make_fault(file, NamedPlace(item, page=page), (_SOMETHING_FOUND, advice))
 
 
 def _find_readable_values(

@@ -119,7 +119,7 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
                 uow.remove(kind, key)
         uow.remove(SendBack, document)
         for edition in uow.find(Edition, document=document):
-            uow.save(replace(edition, sealed_title=None))
+            uow.save(replace(edition, sealed_title=None, sealed_stops=None))
         if uow.count(CaseRegister, id=event.case):
             reconcile_case(event.case, None, uow, vault, event.occurred_at)
             _forget_names(event.case, uow, vault)

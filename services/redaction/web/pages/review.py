@@ -604,8 +604,10 @@ def _find_faults(desk: Desk, review: Review) -> list[faults.Fault]:
     opener, actor = OpenFiles(desk.vault, desk.clock), Actor(identity().actor, "review")
     files = {one.id: opener.open(one, actor) for one in items if one.state == "read"}
     register = open_register(record, desk.vault, Actor(identity().actor, "register")).register
-    found = faults.find_stopped_faults(stopped, files, register, desk.units)
-    return [one for one in (*faults.list_named_faults(reopening, files), *found) if one.page]
+    found = faults.find_stopped_faults(stopped, files, register, desk.units, desk.vault)
+    # A reason for opening it again that names no page is said at the top of the page already.
+    named = [fault for fault in faults.list_named_faults(reopening, files) if fault.page]
+    return [*named, *found]
 
 
 def _region(desk: Desk, document: str, item: str, page: int, box: Any) -> Region:

@@ -19,7 +19,7 @@ from services.redaction.domain.spans import Span
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from tests.build_once import SANDBOX
-from tests.builders.files import pdf_scanned, picture, picture_file, zip_of
+from tests.builders.files import pdf_scanned, pdf_text, picture, picture_file, zip_of
 from tests.builders.marked_files import docx_showing
 from tests.builders.vector_scan import drawn, scan_pixels
 from tests.platform_kit import START
@@ -112,12 +112,23 @@ def test_an_edition_that_the_verifier_stops_leaves_nothing(tmp_path: Path, run: 
 
 
 def test_whoever_is_stopped_by_the_verifier_is_told_where(tmp_path: Path, run: redact.Run):
-    """The label and the page are said, and the value is not."""
+    """The words and their paragraph are printed, and the report beside the copies has neither."""
     told: list[str] = []
     run = replace(run, find=lambda _text, _register: [])
-    redact.redact(run, [given(tmp_path, "a.zip", zip_of({"a.txt": b"Tilly."}))], told.append)
-    assert "name of Child A on page 1 in part 01" in told[0]
-    assert "tilly" not in told[0].lower()
+    note = b"A visit was made.\n\nThe door was open.\n\nWe saw TILLY."
+    redact.redact(run, [given(tmp_path, "a.zip", zip_of({"a.txt": note}))], told.append)
+    assert "“TILLY” in paragraph 3 of part 01 (name of Child A)" in told[0]
+    assert "picture" not in told[0]
+    assert "tilly" not in (run.out / "report.json").read_text().lower()
+
+
+def test_words_that_stop_a_pdf_are_given_with_their_page(tmp_path: Path, run: redact.Run):
+    """Each place is said once, however many ways the verifier read it."""
+    told: list[str] = []
+    run = replace(run, find=lambda _text, _register: [])
+    pages = [["The visit was made in the morning."], ["At the door of the house we saw Tilly."]]
+    redact.redact(run, [given(tmp_path, "a.pdf", pdf_text(pages))], told.append)
+    assert "The verifier stopped the copy: “Tilly” on page 2 (name of Child A). " in told[0]
 
 
 def test_a_mother_gets_her_daughters_name_in_the_possessive(tmp_path: Path, run: redact.Run):
