@@ -6,6 +6,7 @@ import shutil
 
 import pytest
 
+from tests.browser.picture_watch import PictureWatch
 from tests.servers import absent
 
 CHROMIUM = shutil.which("chromium-headless-shell") or shutil.which("chromium") or ""
@@ -33,8 +34,27 @@ def chromium():
 
 
 @pytest.fixture
-def browser(chromium):
-    """Chromium, with no page or cookie of an earlier test."""
+def picture_watch(chromium):
+    """What hears of the pictures that do not load during one test."""
+    watch = PictureWatch(chromium)
+    chromium.on("context", watch.listen_to)
+    yield watch
+    chromium.remove_listener("context", watch.listen_to)
+
+
+@pytest.fixture
+def browser(chromium, picture_watch):
+    """Chromium, with no page or cookie of an earlier test. A broken picture fails the test."""
     yield chromium
     for context in chromium.contexts:
         context.close()
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item):
+    """Fail a test that met a broken picture, before its fixtures stop the server under its pages."""
+    result = yield
+    watch = getattr(item, "funcargs", {}).get("picture_watch")
+    if watch and (broken := watch.take_broken()):
+        pytest.fail("\n".join(["Pictures did not load:", *broken]), pytrace=False)
+    return result
