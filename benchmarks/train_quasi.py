@@ -45,9 +45,9 @@ from services.redaction.detectors.model.features import (
 )
 from services.redaction.detectors.model.weights import JUDGMENTS, KINDS, WIDTH, Model, encode
 from services.redaction.detectors.model.weights import NOTES as WRITTEN
-from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.spans import Span
+from shared.text.folding import fold
 
 NOTES = Path(__file__).with_name("quasi_notes.txt")
 RULES = tuple(d for d in DEFAULT if d.name != NAME)

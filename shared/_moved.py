@@ -204,6 +204,15 @@ NAMES = {
     "services.redaction.detectors.structured.date_parser": {
         "SPELLED": "shared.text.numbers:ORDINAL"
     },
+    "services.redaction.detectors.text.folding": {"Folded": "shared.text.folding:Folded"},
+    "services.redaction.engine.reported_speech": {
+        "split_sentences": "services.redaction._released:split_block"
+    },
+    "services.redaction.engine.secret_matching": {
+        "list_sentences": "shared.text.sentences:split_sentences",
+        "join_wrapped_lines": "services.redaction._released:join_wrapped_lines",
+    },
+    "services.storage.domain.search": {"folded": "shared.text.folding:fold_case"},
     "services.redaction.handlers.documents.reviews": {
         "replace": "dataclasses:replace",
         "Event": "shared.contracts.envelope:Event",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -10,7 +11,7 @@ from decimal import Decimal
 from PIL import Image
 
 from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
-from services.redaction.domain.labels import Labeller
+from services.redaction.domain.labels import EARLIER, Labeller
 from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
 from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
 from services.redaction.domain.second_reading import Approval
@@ -50,6 +51,7 @@ from shared.domain.audience import AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
+from shared.text.sentences import Layout, split_sentences
 from shared.web.titles import titles_of
 
 
@@ -103,7 +105,8 @@ def progress_of(review: Review, uow: UnitOfWork) -> Progress:
 
 def case_labels(record: CaseRegister, vault: Vault) -> dict[str, str]:
     """The numbering of people and places that nobody registered."""
-    return dict(open_labels(record, vault).assigned)
+    assigned = open_labels(record, vault).assigned
+    return {key: label for key, label in assigned.items() if not key.startswith(EARLIER)}
 
 
 def selected_words(
@@ -247,3 +250,13 @@ def meant_for(desk: Desk, review: Review) -> list[str]:
     with desk.units() as uow:
         title = titles_of([review.id], uow)[review.id]
     return list(list_written_for(title))
+
+
+def split_block(text: str, start: int, end: int) -> Iterator[Range]:
+    """The sentences of a block; none ends after a title or an initial, or inside a quotation."""
+    return split_sentences(text, start, end, layout=Layout.PARAGRAPH)
+
+
+def join_wrapped_lines(text: str) -> str:
+    """The same with a space for each line break after a small letter or a comma."""
+    return re.sub(r"(?<=[a-z,])\n", " ", text)

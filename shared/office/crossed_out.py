@@ -12,6 +12,7 @@ from itertools import groupby
 
 from shared.office.notes import unsign_notes, write_note
 from shared.office.text_styles import LOOK_SIGNS, strike_letter, strip_styles
+from shared.text.sentences import ends_sentence
 
 _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
 _STRUCK = re.compile(f"{_ON}([^{_ON}{_OFF}]*){_OFF}")
@@ -24,7 +25,6 @@ _VALUE = re.compile(r"\w(?:\S*\w)?")
 _PLAIN_WORD = re.compile(r"[a-z'\u2019-]+")
 _WORD = re.compile(r"\S+")
 _PUNCTUATION = " .,;:!?()\"'\u2018\u2019\u201c\u201d"
-_SENTENCE_END = re.compile(r"(?:\w{5}|[a-z]{4})[.!?;]\Z")  # shorter ones may be "Mrs." and "Prof."
 
 
 def struck(text: str) -> str:
@@ -89,7 +89,9 @@ def is_marked(text: str) -> bool:
 def goes_on(before: str, word: str) -> bool:
     """Whether a word may be part of a name or a number, which the word before it may announce."""
     first = word.lstrip(_PUNCTUATION)[:1]
-    return first.isalnum() and not first.islower() and not _SENTENCE_END.search(before)
+    if not first.isalnum() or first.islower():
+        return False
+    return not before.endswith(";") and not ends_sentence(before, word)
 
 
 def _phrases(text: str) -> list[tuple[int, int]]:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-import unicodedata
-
 from PIL import Image, ImageDraw, ImageFont
+
+from shared.text.folding import fold
 
 _ANGLE = 30
 _STRENGTH = 44  # of 255: legible, and the text under it too
@@ -14,8 +14,7 @@ _ROWS = 4
 
 def watermarked(picture: Image.Image, words: str) -> Image.Image:
     """The picture with the words across it. The font has ASCII only, so accents are dropped."""
-    bare = "".join(c for c in unicodedata.normalize("NFKD", words) if not unicodedata.combining(c))
-    text = bare.encode("ascii", "replace").decode()
+    text = fold(words).text.encode("ascii", "replace").decode()
     font = ImageFont.load_default(max(12, picture.width // 30))
     line = Image.new("L", font.getbbox(text)[2:])  # type: ignore[arg-type]
     ImageDraw.Draw(line).text((0, 0), text, fill=_STRENGTH, font=font)

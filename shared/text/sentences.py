@@ -17,7 +17,8 @@ _TITLES = frozenset({
     "prof", "rev", "revd", "sgt", "sr", "st", "supt", "wpc",
 })  # fmt: skip
 _ABBREVIATIONS = frozenset({
-    "appt", "approx", "cf", "dept", "eg", "esp", "etc", "hosp", "ie", "incl", "jnr", "snr", "vs",
+    "appt", "approx", "ave", "cf", "dept", "eg", "esp", "hosp", "ie", "incl", "jnr", "rd", "snr",
+    "vs",
 })  # fmt: skip
 _BEFORE_NUMBERS = frozenset({
     "jan", "feb", "mar", "apr", "jun", "jul", "aug", "sep", "sept", "oct", "nov", "dec",
@@ -29,10 +30,11 @@ _OPENERS = frozenset({
 })  # fmt: skip
 _SHORT = 4  # letters or digits
 
-_STOP = r"(?<![.!?])(?P<stop>[.!?]++)(?P<closers>[\"'\u201d\u2019)\]]*+)(?!\S)"
-_STOPS = re.compile(_STOP)
-_STOPS_AND_BREAKS = re.compile(rf"{_STOP}|[\t\n]")
-_WORD_BEFORE = re.compile(r"[\w.'\u2019]*\Z")
+# Each pattern begins with a class of characters, to which the `re` module can skip quickly.
+_AFTER_STOP = r"(?<![.!?]{2})[.!?]*+(?P<closers>[\"'\u201d\u2019)\]]*+)(?!\S)"
+_STOPS = re.compile(rf"[.!?]{_AFTER_STOP}")
+_STOPS_AND_BREAKS = re.compile(rf"[.!?\t\n](?:(?<=[\t\n])|{_AFTER_STOP})")
+_WORD_BACKWARDS = re.compile(r"[\w.'\u2019]*")
 _WORD_AFTER = re.compile(r"\s*[\"'\u201c\u2018(\[]?(\w*)")
 _DOTTED = re.compile(r"(?:[^\W\d_]\.)*[^\W\d_]")
 _QUOTED = re.compile(r"\u201c[^\u201c\u201d]{1,600}\u201d|\"[^\"]{1,600}\"")
@@ -86,10 +88,10 @@ def _find_ends(text: str, start: int, end: int, layout: Layout) -> Iterator[int]
         yield from _find_ends_outside_quotations(text, start, end)
         return
     for found in _STOPS_AND_BREAKS.finditer(text, start, end):
-        if found["stop"]:
-            is_end = _is_last_stop(text, found)
-        else:
+        if found[0] in "\t\n":
             is_end = layout is Layout.LINES or not _is_wrapped(text, found.start())
+        else:
+            is_end = _is_last_stop(text, found)
         if is_end:
             yield found.end()
 
@@ -117,15 +119,15 @@ def _is_last_stop(text: str, found: re.Match[str]) -> bool:
     """Return whether a run of stops before white space ends its sentence."""
     after = _WORD_AFTER.match(text, found.end())
     assert after is not None
-    next_word = after[1]
-    if found["closers"] or found["stop"].endswith(".."):
+    if found[0] == ".":
+        backwards = text[max(0, found.start() - _REACH) : found.start()][::-1]
+        before = _WORD_BACKWARDS.match(backwards)
+        assert before is not None
+        return not _is_abbreviation(before[0][::-1], after[1])
+    if found["closers"] or found[0].endswith(".."):
         # These go on as often as not: '"Why?" she asked', "(see p. 4.) and", "well... maybe".
-        return not next_word[:1].islower()
-    if found["stop"] != ".":
-        return True
-    before = _WORD_BEFORE.search(text, max(0, found.start() - _REACH), found.start())
-    assert before is not None
-    return not _is_abbreviation(before[0], next_word)
+        return not after[1][:1].islower()
+    return True
 
 
 def _is_abbreviation(word: str, next_word: str) -> bool:
@@ -137,7 +139,7 @@ def _is_abbreviation(word: str, next_word: str) -> bool:
         return not next_word[:1].isupper()
     if lower in _TITLES or lower in _ABBREVIATIONS or _DOTTED.fullmatch(word):
         return True
-    if not any(map(str.isdigit, next_word)):
+    if next_word.isalpha() or not any(map(str.isdigit, next_word)):
         return False
     # Forms shorten any word before a number, and a date may be typed "14. 3. 2019".
     is_short_label = len(word) <= _SHORT and word[:1].isupper()

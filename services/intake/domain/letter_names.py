@@ -11,8 +11,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from services.intake.domain.register_people import RegisteredPerson
+from shared.text.folding import fold_case, fold_case_with_offsets
+from shared.text.words import LETTER_WORD
 
-_WORD = re.compile(r"[^\W\d_]+")
 _SHORTEST = 3
 
 
@@ -28,19 +29,21 @@ def mark_names(letter: str, people: Sequence[RegisteredPerson]) -> list[Passage]
     """The whole letter, split at names. One word alone counts only with a capital letter."""
     owners: dict[str, set[str]] = defaultdict(set)
     for person in people:
-        for word in _WORD.findall(" ".join(person.names)):
-            owners[word.casefold()].add(person.label)
+        for word in LETTER_WORD.findall(fold_case(" ".join(person.names))):
+            owners[word].add(person.label)
+    plain = fold_case_with_offsets(letter)
     runs: list[tuple[int, int, set[str]]] = []
-    for found in _WORD.finditer(letter):
-        start, labels = found.start(), owners[found[0].casefold()]
-        joined = runs and re.fullmatch(r"[^\S\n]+|['\u2019-]", letter[runs[-1][1] : start])
+    for found in LETTER_WORD.finditer(plain.text):
+        start, labels = found.start(), owners[found[0]]
+        joined = runs and re.fullmatch(r"[^\S\n]+|['-]", plain.text[runs[-1][1] : start])
         if joined and labels & runs[-1][2]:
             start, _, before = runs.pop()
             labels = labels & before
         if labels:
             runs.append((start, found.end(), labels))
     passages, at = [], 0
-    for start, end, labels in runs:
+    for first, last, labels in runs:
+        start, end = plain.start(first), plain.end(last)
         name = letter[start:end]
         in_label = any(f" {name} " in f" {one.label} " for one in people)
         if len(name) >= _SHORTEST and not in_label and not (name.islower() and name.isalpha()):

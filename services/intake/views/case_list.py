@@ -20,6 +20,7 @@ from services.intake.review.kinds.working_title import WORKING_TITLE
 from shared.domain.policy import Target
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed_text import ignore_destroyed_key
+from shared.text.folding import fold_case
 from shared.web.guard import may, subject
 
 FILTERS = {
@@ -116,7 +117,7 @@ class CaseList:
 
 
 def _split_words(text: str) -> list[str]:
-    return text.casefold().replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").split()
+    return fold_case(text).split()
 
 
 @contextmanager

@@ -20,6 +20,7 @@ from services.redaction.chronology.tables import cell, place, strip_headings
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
 from services.redaction.domain.register import DateStyle
 from shared.heap import collector_paused
+from shared.text.folding import fold_case
 
 _DATES = (Column.DATE, Column.END_DATE)
 _TIMES = (Column.TIME, Column.END_TIME)
@@ -315,7 +316,7 @@ class Filter:
         if cited := re.fullmatch(r"(.+?),?(?: page \d+,)? row (\d{1,6})", self.words.lower()):
             place_ = (cited[1], int(cited[2]))
             return [one for one in events if (one.source.cited.lower(), one.number) == place_]
-        if words := self.words.casefold().split():
-            texts = ((one, one.text.casefold()) for one in events)
+        if words := fold_case(self.words).split():
+            texts = ((one, fold_case(one.text)) for one in events)
             events = [one for one, text in texts if all(word in text for word in words)]
         return events

@@ -59,7 +59,6 @@ from services.redaction.detectors.structured.identifiers import IdentifierDetect
 from services.redaction.detectors.structured.illegible import UnreadDetector
 from services.redaction.detectors.structured.nominals import split_nominals
 from services.redaction.detectors.structured.plain_facts import drop_plain_facts
-from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
@@ -68,6 +67,7 @@ from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, 
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Findings, Span, stamped
 from shared.heap import collector_paused
+from shared.text.folding import fold
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _TIDIED = _DATES | {Category.PHONE}

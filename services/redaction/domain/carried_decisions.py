@@ -14,6 +14,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 from services.redaction.domain.term_records import FOR_CASE
+from shared.text.sentences import ends_sentence
 
 _CONTEXT, _MOST_CONTEXT = 3, 30  # equal words on each side of what was kept
 _GIVEN = "label entry candidates reason detector confidence state decided_by decided_at".split()
@@ -126,7 +127,7 @@ def _widen_to_sentence(words: Sequence[str], begin: int, after: int) -> tuple[in
     """A range of words with the rest of its sentence, and at least a few words on each side."""
     low, high = max(begin - _CONTEXT, 0), min(after + _CONTEXT, len(words))
     first, last = max(begin - _MOST_CONTEXT, 0), min(after + _MOST_CONTEXT, len(words))
-    ends = [at + 1 for at in range(first, last) if words[at].endswith((".", "!", "?"))]
+    ends = [gap for gap in range(first + 1, last) if ends_sentence(words[gap - 1], words[gap])]
     start = max((one for one in ends if one <= begin), default=first)
     end = min((one for one in ends if one >= after), default=last)
     return min(low, start), max(high, end)

@@ -9,14 +9,15 @@ of meeting and say nothing about age, birth order or initials. People are labell
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import StrEnum
-from itertools import filterfalse
+from functools import cached_property
 
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.kinship import select_kin
 from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.spellings import Spellings, fold_name
+from shared.text.folding import fold_case
 
 _TITLE = re.compile(
     r"^(?:(?:mr|mrs|ms|miss|mx|dr|prof|professor|sir|lady|dame|rev|pc|dc|ds|di|dci|sgt|the|his|her"
@@ -25,6 +26,8 @@ _TITLE = re.compile(
 _NUMBERED = re.compile(r" \d+$")
 _COUNTED = re.compile(r"(.*\S) (\d+|[A-Za-z])")
 _LETTERS = re.compile(r"[a-z]+")
+EARLIER = "~|"
+"""Begins a key of ``assigned`` that has no label: a release up to 0.5.0 stored its name."""
 _PART = 3
 _INITIALS = 3
 _SITES = ("Place", "Organisation", "School", "Health Service", "Placement")
@@ -33,10 +36,12 @@ _SITES = ("Place", "Organisation", "School", "Health Service", "Placement")
 
 def normal(value: str) -> str:
     """The value as two spellings of it share it: no case, accents, titles or punctuation."""
-    spread = unicodedata.normalize("NFKD", value).casefold()
-    plain = spread if spread.isascii() else "".join(filterfalse(unicodedata.combining, spread))
-    words = re.sub(r"[^\w]+", " ", re.sub(r"'s\b|’s\b", "", plain)).strip()  # noqa: RUF001
-    return _TITLE.sub("", words).strip() or words
+    return _join_untitled(fold_name(value))
+
+
+def _join_untitled(words: Iterable[str]) -> str:
+    joined = " ".join(words)
+    return _TITLE.sub("", joined).strip() or joined
 
 
 class Labeller:
@@ -51,13 +56,22 @@ class Labeller:
         for key, label in self.assigned.items():
             self._note(key, label)
 
+    @cached_property
+    def spellings(self) -> Spellings:
+        """How the case spells the words of names."""
+        earlier = (key for key in self.assigned if key.startswith(EARLIER))
+        return Spellings(key.removeprefix(EARLIER) for key in earlier)
+
+    def normal(self, value: str) -> str:
+        """Return the value as ``normal`` does, in the case's own spelling: the key of its label."""
+        return _join_untitled(self.spellings.split_name(value))
+
     def label(self, base: str, value: str) -> str:
         """The label for ``value``, for example "Person 1" for base "Person"; always the same."""
-        key = f"{base}|{normal(value)}"
+        name = self.normal(value)
+        key = f"{base}|{name}"
         known = (
-            self.assigned.get(key)
-            or self._find_site(base, value)
-            or self._same_person(base, normal(value))
+            self.assigned.get(key) or self._find_site(base, name) or self._same_person(base, name)
         )
         if known is None:
             known = self.unused(base)
@@ -81,9 +95,9 @@ class Labeller:
         self.assigned[key] = label
         self._note(key, label)
 
-    def _find_site(self, base: str, value: str) -> str | None:
+    def _find_site(self, base: str, name: str) -> str | None:
         """The label that the same words have as another kind of place or organisation."""
-        labels = (self.assigned.get(f"{kind}|{normal(value)}") for kind in _SITES)
+        labels = (self.assigned.get(f"{kind}|{name}") for kind in _SITES)
         return next(filter(None, labels), None) if base in _SITES else None
 
     def _same_person(self, base: str, value: str) -> str | None:
@@ -134,19 +148,14 @@ def telling_labels(register: Register) -> list[tuple[str, Telling]]:
 
 
 def _telling(entry: Entry) -> Telling | None:
-    names = [_LETTERS.findall(_bare(name)) for name in entry.names]
+    names = [_LETTERS.findall(fold_case(name)) for name in entry.names]
     initials = {"".join(word[0] for word in words) for words in names if words}
     parts = {word for words in names for word in words if len(word) >= _PART}
-    shown = _LETTERS.findall(_bare(_NUMBERED.sub("", entry.label)))
+    shown = _LETTERS.findall(fold_case(_NUMBERED.sub("", entry.label)))
     if any(any(part in word or word in part for part in parts) for word in _own_words(shown)):
         return Telling.PART_OF_A_NAME
     letters = {word for word in shown if len(word) <= _INITIALS} - (GENERIC - {"a"})
     return Telling.INITIALS if letters & _starts(initials) else None
-
-
-def _bare(text: str) -> str:
-    spread = unicodedata.normalize("NFKD", text).casefold()
-    return "".join(c for c in spread if not unicodedata.combining(c))
 
 
 def _own_words(shown: Sequence[str]) -> list[str]:

@@ -12,11 +12,11 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from services.redaction.domain.kinship import select_kin
-from services.redaction.domain.labels import normal
+from services.redaction.domain.labels import Labeller, normal
+from shared.text.words import LETTER_WORD
 
 _MALE = select_kin("sex", "male") | {"mr", "sir"}
 _FEMALE = select_kin("sex", "female") | {"mrs", "ms", "miss", "lady", "dame", "wpc"}
-_WORDS = re.compile(r"[^\W\d_]+")
 _JUST_BEFORE = re.compile(r"([^\W\d_]+)\.? ?\Z")
 _INITIALS = re.compile(r"[A-Z]{2}")
 
@@ -38,19 +38,27 @@ class NameForm(NamedTuple):
         name, _, sex = key.partition("|")
         return cls(tuple(name.split(" ")), sex)
 
+    def respell(self, labeller: Labeller) -> NameForm:
+        """Return the form in a case's own spelling."""
+        return self._replace(words=tuple(map(labeller.spellings.respell, self.words)))
+
     @property
     def fullness(self) -> tuple[int, int, bool]:
         """Greater for a form that says more."""
         return sum(len(word) > 1 for word in self.words), len(self.words), bool(self.sex)
 
 
-def name_form(value: str, before: str = "") -> NameForm:
-    """The form of a name as written; a title may stand in it or just ``before`` it."""
+def name_form(value: str, before: str = "", labeller: Labeller | None = None) -> NameForm:
+    """The form of a name as written; a title may stand in it or just ``before`` it.
+
+    With a case's ``labeller`` it is spelt as that case spells it.
+    """
+    spell = labeller.normal if labeller else normal
     if _INITIALS.fullmatch(value):
         return NameForm(tuple(value.lower()))
     surname, comma, given = value.partition(",")
-    turned = f"{normal(given)} {normal(surname)}" if comma else normal(value)
-    titles = {*_WORDS.findall(value.casefold())[:-1], *_JUST_BEFORE.findall(before.casefold())}
+    turned = f"{spell(given)} {spell(surname)}" if comma else spell(value)
+    titles = {*LETTER_WORD.findall(value.casefold())[:-1], *_JUST_BEFORE.findall(before.casefold())}
     male, female = bool(titles & _MALE), bool(titles & _FEMALE)
     return NameForm(tuple(turned.split()) or ("",), "" if male == female else "m" if male else "f")
 

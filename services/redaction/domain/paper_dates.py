@@ -18,6 +18,7 @@ from services.redaction.domain.spans import BY_HAND, BY_SENDER, SPREAD, Category
 from shared.domain.calendar import local_date
 from shared.text.date_lists import read_dates
 from shared.text.dates import PartialDate
+from shared.text.sentences import find_sentence
 
 _OF_FAMILY = re.compile(
     r"(?i)\b(?:s?he|him|his|her|(?:grand|step)?(?:mother|father|parent)s?|mum|dad|family|siblings?"
@@ -39,7 +40,6 @@ _IS_ISSUED = re.compile(
 )
 _ACTS_ON = re.compile(r"(?i)\b(?:under|with|per|using|following|despite)\b")
 _INVITES = re.compile(r"(?i)\b(?:meet\w*|invit\w+|reply|let us know)\b")
-_SENTENCE_END = re.compile(r"[.!?]\s+(?=[A-Z])|\n(?![a-z])")
 _PSEUDONYM = re.compile(r"(?:(?:Mrs?|Ms|Miss|Dr)\.? )?[A-Z]")
 _REACH = 400
 
@@ -89,11 +89,11 @@ def _is_outside_story(
     mark: Proposal, text: str, named: Covered, incident: date | None, today: date
 ) -> bool:
     """A deadline or an invitation that is still to come, or the date of a policy."""
-    first, last = max(0, mark.start - _REACH), mark.end + _REACH
-    first = max(
-        (one.end() for one in _SENTENCE_END.finditer(text, first, mark.start)), default=first
-    )
-    last = end.start() if (end := _SENTENCE_END.search(text, mark.end, last)) else last
+    # The cells of a row are read as one sentence: one of them may say whose the date is.
+    offset = max(0, mark.start - _REACH)
+    near = text[offset : mark.end + _REACH].replace("\t", " ")
+    first, last = find_sentence(near, mark.start - offset, mark.end - offset, _REACH)
+    first, last = first + offset, last + offset
     sentence, dates = text[first:last], [x.read for x in read_dates(text[mark.start : mark.end])]
     if not dates or _OF_EVENTS.search(sentence):
         return False

@@ -9,7 +9,8 @@ All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies
 * ``@|sam okafor|f``: the label of a form; ``?|hill|``: of a form that may be several people's;
 * ``=Person 2|sam|``: the label of a form that an officer parted from Person 2;
 * ``#|Person 5``: a label that is given up, and goes to nobody else; ``>|Person 5``: its successor;
-* ``!|Person 7``: a label of which an officer said that it is no person's.
+* ``!|Person 7``: a label of which an officer said that it is no person's;
+* ``~|paweł nowak``: no label, but a name as an earlier release spelt it (see ``spellings``).
 """
 
 from __future__ import annotations
@@ -27,6 +28,8 @@ from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.register import Entry, Register
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Span
+from shared.text.folding import fold_case
+from shared.text.words import LETTER_WORD
 
 _BEFORE = 16
 _VAGUE = {"Name": 3, "Person": 2, "Professional": 1, "Author": 1, "Officer": 1}
@@ -40,9 +43,11 @@ class Mention(NamedTuple):
     base: str
 
 
-def forms_in(text: str, places: Sequence[tuple[int, int]]) -> list[NameForm]:
+def forms_in(
+    text: str, places: Sequence[tuple[int, int]], labeller: Labeller | None = None
+) -> list[NameForm]:
     """The form of the name at each place; two halves of a name that the text has are that name."""
-    forms = [name_form(text[a:b], text[max(0, a - _BEFORE) : a]) for a, b in places]
+    forms = [name_form(text[a:b], text[max(0, a - _BEFORE) : a], labeller) for a, b in places]
     whole = {form.words for form in forms}
     for at in range(1, len(places)):
         words = forms[at - 1].words + forms[at].words
@@ -64,11 +69,14 @@ def split_words(text: str) -> list[str]:
 def list_name_words(form: str) -> set[str]:
     """The words of the form with this key that tell who it is: no initials, numbers or roles."""
     words = NameForm.from_key(form).words
-    return {one for one in words if one[1:].isalpha() and one not in GENERIC}
+    folded = (fold_case(word) for word in words if len(word) > 1)
+    # Recognition may have read a name's first letter as a digit.
+    return {word for word in folded if word[1:].isalpha() or LETTER_WORD.fullmatch(word)} - GENERIC
 
 
 def label_people(mentions: Sequence[Mention], labeller: Labeller) -> list[str]:
     """The label of each mention of one text; the labeller remembers those that are new."""
+    mentions = [Mention(form.respell(labeller), base) for form, base in mentions]
     homes = owners(one.form for one in mentions)
     people: dict[str, list[Mention]] = {}
     for one in mentions:
@@ -207,7 +215,7 @@ def make_way(labeller: Labeller, register: Register) -> None:
         if (
             entry
             and not key.startswith(("#|", "!|", ">|"))
-            and not _names(entry, key.split("|")[1])
+            and not _names(entry, key.split("|")[1], labeller)
         ):
             if label not in moved:
                 moved[label] = labeller.unused(without_number(label))
@@ -238,9 +246,12 @@ def owned(spans: Iterable[Span], matches: Sequence[Span]) -> list[Span]:
     return made
 
 
-def _names(entry: Entry, value: str) -> bool:
+def _names(entry: Entry, value: str, labeller: Labeller) -> bool:
     form = NameForm(tuple(value.split(" ")))
-    return any(normal(name) == value or shortens(form, name_form(name)) for name in entry.names)
+    return any(
+        labeller.normal(name) == value or shortens(form, name_form(name, labeller=labeller))
+        for name in entry.names
+    )
 
 
 def list_labelled(labeller: Labeller) -> dict[str, str]:

@@ -254,7 +254,7 @@ def labelled(
             made[at] = span._replace(label=in_use(labeller, span.label))
         elif is_resolved(span.category, span.entry, span.detector):
             made[at] = span._replace(label=rename_within(span.label, rename))
-    forms = forms_in(text, [spans[at][:2] for at in people])
+    forms = forms_in(text, [spans[at][:2] for at in people], labeller)
     mentions = [
         Mention(form, without_number(spans[at].label))
         for at, form in zip(people, forms, strict=True)

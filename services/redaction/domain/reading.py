@@ -209,6 +209,7 @@ class Reading:
     ``formatting`` is how a file without pages looks. ``spot_hashes`` has one for each of the
     ``spots``, of its pixels if it is a picture and else empty; or it has none. ``comment_anchors``
     are the start of a Word comment, and the range of the paragraphs or the table that it is on.
+    ``has_earlier_sentences`` says that a release up to 0.5.0 read it: see ``file_sentences``.
     """
 
     file_type: str
@@ -232,3 +233,4 @@ class Reading:
     formatting: Formatting = UNFORMATTED
     spot_hashes: tuple[str, ...] = ()
     comment_anchors: tuple[tuple[int, int, int], ...] = ()
+    has_earlier_sentences: bool = False

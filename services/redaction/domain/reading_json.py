@@ -24,6 +24,7 @@ _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
     "spot_hashes comment_anchors"
 ).split()
+_SENTENCE_RULES = 2  # those of `shared.text`; releases up to 0.5.0 wrote no number
 
 
 def to_bytes(reading: Reading) -> bytes:
@@ -42,6 +43,8 @@ def to_bytes(reading: Reading) -> bytes:
             del raw[name]
     if reading.notes is None:
         del raw["notes"]
+    if not raw.pop("has_earlier_sentences"):
+        raw["sentences"] = _SENTENCE_RULES
     return json.dumps(raw, sort_keys=True, separators=(",", ":"), ensure_ascii=False).encode()
 
 
@@ -72,6 +75,7 @@ def from_bytes(data: bytes) -> Reading:
         comment_anchors=tuple(map(tuple, raw.get("comment_anchors", ()))),
         spot_hashes=tuple(raw.get("spot_hashes", ())),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
+        has_earlier_sentences="sentences" not in raw,
     )
 
 

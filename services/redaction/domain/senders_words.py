@@ -67,6 +67,7 @@ class SendersWords:
             tuple(one for one in blocks if one.start < one.end),
             tuple(map(self._shift_page, self._reading.pages)),
             notes=(),
+            has_earlier_sentences=self._reading.has_earlier_sentences,
         )
 
     def _shift_block(self, block: Block) -> Block:

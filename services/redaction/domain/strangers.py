@@ -19,9 +19,9 @@ from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 from services.redaction.domain.uncertain_labels import is_uncertain
+from shared.text.words import LETTER_WORD
 
 _PEOPLE = frozenset({Category.PERSON, Category.STAFF})
-_WORDS = re.compile(r"[^\W\d_]+")
 _LABEL = re.compile(r"[A-Z][A-Za-z ]{0,30}")
 
 
@@ -81,7 +81,7 @@ def strangers(
     groups: dict[str, list[Named]] = {}
     unlabelled: dict[str, list[Named]] = {}
     for one in found:
-        if not _WORDS.search(normal(one.value)):
+        if not LETTER_WORD.search(normal(one.value)):
             continue
         if one.label:
             groups.setdefault(one.label, []).append(one)

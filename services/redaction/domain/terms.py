@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from services.redaction.domain.decisions import BY_RULES, is_given, is_unsure
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import Labeller, normal, without_number
+from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.name_forms import NameForm, owners
 from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.person_labels import (
@@ -161,12 +161,15 @@ def is_settled_alone(marks: Marks) -> bool:
 
 
 def note_words(
-    text: str, marks: Iterable[Proposal], hash_sentence: Callable[[int, int], str] | None = None
+    text: str,
+    marks: Iterable[Proposal],
+    hash_sentence: Callable[[int, int], str] | None = None,
+    labeller: Labeller | None = None,
 ) -> FileWords:
     """What the table needs of a file's text; ``hash_sentence`` is given a mark's range."""
     listed = sorted((one for one in marks if one.category in LISTED), key=lambda one: one.start)
     people = [p for p in listed if is_stranger(p.category, p.entry, p.detector)]
-    forms = forms_in(text, [(one.start, one.end) for one in people])
+    forms = forms_in(text, [(one.start, one.end) for one in people], labeller)
     sentences: dict[str, list[tuple[int, int, str]]] = {}
     for one in listed:
         if hash_sentence and one.category in KEPT_BY_SENTENCE and one.detector != "register":
@@ -222,7 +225,10 @@ class Terms:
         return self._terms.setdefault((term.id,), term)
 
     def _meet_people(self, keys: Sequence[MarkKey], noted: FileWords) -> None:
-        forms = {key: _read_form(noted.forms[str(key.start)]) for key in keys}
+        # A form may have been noted by an earlier release, and never labelled by it.
+        forms = {
+            key: _read_form(noted.forms[str(key.start)]).respell(self.labeller) for key in keys
+        }
         homes = owners(forms.values())
         known = {k: (f, homes[f], is_unsure(k.detector, k.confidence)) for k, f in forms.items()}
         if not all(one in self._terms for one in known.values()):
@@ -265,7 +271,7 @@ class Terms:
         elif by_hand:
             row = RowKey(Owner.LABEL, in_use(self.labeller, key.label), doubt)
         else:
-            form = normal(words)
+            form = self.labeller.normal(words)
             row = RowKey(Owner.LABEL, self.labeller.label(key.label, words), doubt)
         self._terms[known] = Term(name, row, key.category, registered, form)
         return self._terms[known]

@@ -48,9 +48,11 @@ _RUNS_ON = re.compile(r" ?/|, (?:[a-z]+ ){1,3}to [a-z]")
 _DOUBTED = 0.55
 
 
-def list_named(text: str, spans: Iterable[Span]) -> list[tuple[Person, list[int]]]:
+def list_named(
+    text: str, spans: Iterable[Span], labeller: Labeller | None = None
+) -> list[tuple[Person, list[int]]]:
     """The unregistered people whom a file names in full, each with the starts of those names."""
-    return list_strangers(read_mentions(text, [*_doubt_posts(text, spans).values()]))
+    return list_strangers(read_mentions(text, [*_doubt_posts(text, spans).values()], labeller))
 
 
 def identify_names(
@@ -62,7 +64,7 @@ def identify_names(
 ) -> dict[Span, Identified]:
     """What each of a file's names is to be; ``others`` are the people of the case's other files."""
     names = _doubt_posts(text, spans)
-    mentions = read_mentions(text, [*names.values()])
+    mentions = read_mentions(text, [*names.values()], labeller)
     own = [one for one, _ in list_strangers(mentions)]
     everybody = Everybody(register.entries, (*own, *others))
     list_bearers = cache(partial(REGISTERED.list_bearers, register=register))

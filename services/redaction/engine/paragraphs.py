@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.tables import topics
 from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.policy import labelled
@@ -21,7 +22,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.engine.paragraph_people import RecordPeople, Who
-from services.redaction.engine.reported_speech import ATTRIBUTED, SPEECH, Range, split_sentences
+from services.redaction.engine.reported_speech import ATTRIBUTED, SPEECH, Range
 from shared.domain.audience import Audience
 
 _QUOTES = re.compile(r"[\"\u201c\u201d\u2018]|(?<!\w)'\w|\b(?:I|[Mm]y|me)\b")
@@ -62,7 +63,7 @@ def judge_paragraphs(
         heads = block is tops.get(block.table) and block.cells[2:] and not unread.touches(*place)
         if Who.OTHER not in meant and _is_bare(text, block, unread, heads=bool(heads)):
             continue
-        if kind := _judge(text, place, meant, people):
+        if kind := _judge(reading, place, meant, people):
             yield place, kind
 
 
@@ -80,9 +81,11 @@ def _is_bare(text: str, block: Block, unread: Covered, *, heads: bool) -> bool:
     return is_filled and all(fields.touches(*one.span()) for one in words)
 
 
-def _judge(text: str, place: Range, meant: set[Who], people: RecordPeople) -> RiskKind | None:
-    is_childs = Who.HER_CHILD in meant
-    if _has_other_speaker(text, place, people) or (
+def _judge(
+    reading: Reading, place: Range, meant: set[Who], people: RecordPeople
+) -> RiskKind | None:
+    text, is_childs = reading.text, Who.HER_CHILD in meant
+    if _has_other_speaker(reading, place, people) or (
         is_childs and _may_be_childs(text, place, people)
     ):
         return RiskKind.REPORTED
@@ -96,9 +99,10 @@ def _judge(text: str, place: Range, meant: set[Who], people: RecordPeople) -> Ri
     return None if is_ordinary else RiskKind.CHILD
 
 
-def _has_other_speaker(text: str, place: Range, people: RecordPeople) -> bool:
+def _has_other_speaker(reading: Reading, place: Range, people: RecordPeople) -> bool:
     """Whether anything is said, and not plainly by her or by a professional."""
-    for start, end in split_sentences(text, *place):
+    text = reading.text
+    for start, end in split_paragraph(reading, *place):
         for verb in SPEECH.finditer(text, start, end):
             speakers = people.list_between(start, verb.start())
             if speakers and _PASSIVE.search(text, max(start, verb.start() - 24), verb.start()):
@@ -155,5 +159,6 @@ def gather_sentences(
         if drawn.touches(*place):
             yield place, RiskKind.ABOUT_BOTH
         elif doubts.touches(*place):
-            left = {one for one in split_sentences(text, *place) if has_readable(text, one, gone)}
+            sentences = split_paragraph(reading, *place)
+            left = {sentence for sentence in sentences if has_readable(text, sentence, gone)}
             yield place, RiskKind.ABOUT_ANOTHER if left <= others else RiskKind.ABOUT_BOTH

@@ -13,13 +13,14 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 
 from services.redaction.domain.comparison import apply_within
+from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine.reported_speech import Range, split_sentences
+from services.redaction.engine.reported_speech import Range
 
 _JOINT = frozenset({RiskKind.COMBINATION, RiskKind.BIRTH_DATE})
 """Their places identify only together, so they have one key."""
@@ -40,7 +41,7 @@ class FilePassages:
         self._sentences = sorted(
             one
             for block in reading.blocks
-            for one in split_sentences(reading.text, block.start, block.end)
+            for one in split_paragraph(reading, block.start, block.end)
             if one[0] < one[1]
         )
         self._people = sorted(

@@ -11,11 +11,12 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.kin_words import KIN_WORDS
+from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
@@ -35,8 +36,6 @@ _NO_SPEECH = re.compile(r"(?i)(?:answered|added)\s+(?:the|an?)\s+\w+\s*(?:[.,;]|
 _NAMING = re.compile(r"(?i)\b(?:is|was|an?(?:\s+[\w-]+){1,3})\s+called\Z")
 SOMEBODY = re.compile(rf"(?i)\b({cues.any_of(cues.RELATIONS | KIN_WORDS)})s?\b")
 _PRONOUN = re.compile(r"(?i)\b(?:he|she|they)\b")
-_STOP = re.compile(r"(?:\b(\w+))?[.!?]{1,3}[\"'\u201d\u2019)]*(?=\s+[\"'\u201c\u2018(]?[A-Z0-9])")
-_QUOTED = re.compile(r"\u201c[^\u201c\u201d]{1,600}\u201d|\"[^\"]{1,600}\"")
 _AGENT = 30  # characters after "by" in which whoever spoke stands
 _PROFESSIONAL = "professional"
 
@@ -54,7 +53,7 @@ def reported(
     found = {}
     signs = (SPEECH, ATTRIBUTED)
     for block in (b for b in reading.blocks if any(c.search(text, b.start, b.end) for c in signs)):
-        for start, end in split_sentences(text, block.start, block.end):
+        for start, end in split_paragraph(reading, block.start, block.end):
             speakers: list[str | None] = []
             for verb in SPEECH.finditer(text, start, end):
                 naming = _NAMING.search(text, start, verb.end())
@@ -100,20 +99,3 @@ def _is_stray_word(text: str, mark: Proposal) -> bool:
     guessed = not mark.entry and mark.detector != "register"
     ordinary = guessed and COMMON_WORDS.issuperset(text[mark.start : mark.end].split())
     return ordinary and not _SPEAKS.match(text, mark.end)
-
-
-def _is_shortened(word: str) -> bool:
-    return word.lower() in cues.FORMAL_TITLES or (len(word) == 1 and word.isupper())
-
-
-def split_sentences(text: str, start: int, end: int) -> Iterator[Range]:
-    """The sentences of a block; none ends after a title or an initial, or inside a quotation."""
-    quoted = [found.span() for found in _QUOTED.finditer(text, start, end)]
-    stops = [
-        stop.end()
-        for stop in _STOP.finditer(text, start, end)
-        if not _is_shortened(stop[1] or "")
-        if not any(first < stop.end() < last for first, last in quoted)
-    ]
-    for first, last in zip([start, *stops], [*stops, end], strict=True):
-        yield last - len(text[first:last].lstrip()), last

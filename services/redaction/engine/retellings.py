@@ -15,7 +15,8 @@ from typing import NamedTuple
 
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.secret_records import Wording
-from services.redaction.engine.secret_matching import list_sentences, list_stems
+from services.redaction.engine.secret_matching import list_stems
+from shared.text.sentences import split_sentences
 
 _K1, _B = 1.2, 0.75
 _KEPT = 40  # more than are shown: later files change the weights, and earlier ones are withdrawn
@@ -40,7 +41,7 @@ def stem_sentences(text: str) -> Stemmed:
     stem = cache(list_stems)
     every = (
         (start, end, Counter(chain.from_iterable(map(stem, text[start:end].split()))))
-        for start, end in list_sentences(text)
+        for start, end in split_sentences(text)
     )
     return [one for one in every if one[2]]
 
@@ -53,7 +54,9 @@ class Ranking:
     ) -> None:
         stems = set(list_stems(wording.text)).difference(*map(list_stems, wording.names))
         self._numbers = {stem: at for at, stem in enumerate(sorted(stems), 2)}
-        self.counts, self.best = list(counts) or [0] * (len(stems) + 2), list(best)
+        # An earlier release's fold may have made fewer stems of the same passage.
+        self.counts = [*counts, *[0] * (len(stems) + 2 - len(counts))]
+        self.best = list(best)
 
     def add_file(self, item: str, sentences: Stemmed, copies: Covered) -> None:
         """Count a file, and rank its sentences, but for ``copies`` of the passage."""

@@ -25,15 +25,13 @@ from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
 from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.secret_records import Match, SecretKind, SecretPlace, Wording
+from shared.text.folding import fold_case, fold_letters
+from shared.text.sentences import Layout, find_sentence, split_sentences
+from shared.text.words import LETTER_WORD, WORD, split_words
 
 Range = tuple[int, int]
 
-_WORD = re.compile(r"[^\W_]+")
 _ENDING = re.compile(r"(?<=\w{3})(?:ing|ed|es|ly|s|e)$")
-_SENTENCE_END = re.compile(
-    r"(?<!\b[DM][rs])(?<!\bMrs)(?<!\b[A-Z])[.!?]+[\"'\u201d\u2019)]*\s|[\t\n]"
-)
-_WRAPPED = re.compile(r"(?<=[a-z,])\n")
 _NO_CONTENT = ENGLISH | cues.SPEECH | cues.KIN
 _CHUNK = 1024
 _LEAST_WORDS = 4  # fewer occur elsewhere by chance
@@ -43,6 +41,7 @@ _GAP = 40  # letters between two seeds of one copy: room for a label or a few mi
 _SENTENCE = 300
 _SEED_USES = 8
 _LEAST_BLOCK = 3
+_LEAST_TOPIC = 4  # letters of a word that says what a sentence is about
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,27 +58,6 @@ class _Rule:
 _RULES = {SecretKind.PASSAGE: _Rule(8, 1, 28, 60), SecretKind.FILE: _Rule(16, 8, 48, 600)}
 
 
-class _Folding(dict[int, str | None]):
-    """A translation table to one lower-case letter without accent; any other sign is dropped."""
-
-    def __missing__(self, code: int) -> str | None:
-        letters = unicodedata.normalize("NFKD", chr(code)).casefold()
-        self[code] = folded = letters[0] if letters[0].isalnum() else None
-        return folded
-
-
-_FOLDING = _Folding()
-_BYTES = bytes(range(256)).lower().replace(b"01", b"ol")
-_SIGNS = bytes(code for code in range(128) if not chr(code).isalnum())
-_BEYOND_ASCII = re.compile(r"[^\x00-\x7f]+")
-
-
-def fold_letters(text: str) -> str:
-    """The bare letters and digits. ASCII is folded as bytes, which is several times as fast."""
-    text = text.encode(errors="replace").translate(_BYTES, _SIGNS).decode()
-    return text if text.isascii() else _BEYOND_ASCII.sub(lambda m: m[0].translate(_FOLDING), text)
-
-
 class FoldedText:
     """A text with its bare letters, which can be mapped back to offsets."""
 
@@ -90,39 +68,56 @@ class FoldedText:
 
     def locate_letters(self, first: int, last: int) -> Range:
         """The range of the text that holds ``letters[first:last]``."""
-        return self._find_offset(first), self._find_offset(last - 1) + 1
+        end = self._find_offset(last - 1) + 1
+        while end < len(self.text) and unicodedata.category(self.text[end]) == "Mn":
+            end += 1
+        return self._find_offset(first), end
 
     def _find_offset(self, letter: int) -> int:
         chunk = bisect_right(self._starts, letter) - 1
-        at, left = chunk * _CHUNK, letter - self._starts[chunk] + 1
-        while left:
-            at, left = at + left, left - len(fold_letters(self.text[at : at + left]))
-        return at - 1
+        offset, left = chunk * _CHUNK, letter - self._starts[chunk] + 1
+        while left > 0:
+            offset, left = (
+                offset + left,
+                left - len(fold_letters(self.text[offset : offset + left])),
+            )
+        # A character such as "ß" is several letters, so the last step may have gone too far.
+        while (left := left + len(fold_letters(self.text[offset - 1]))) <= 0:
+            offset -= 1
+        return offset - 1
 
 
 def find_words(words: str, within: FoldedText) -> Iterator[Range]:
     """Where words occur whole, whatever their case, their accents and the signs between them."""
     sought, text = fold_letters(words), within.text
-    parts = [fold_letters(one) for one in _WORD.findall(words)]
+    divisions = _list_divisions(words)
     at = within.letters.find(sought) if sought else -1
     while at >= 0:
         start, end = within.locate_letters(at, at + len(sought))
-        found = _WORD.findall(text[start:end].replace("-\n", ""))
-        # A short word must be divided in the same places: "Alan" is not in "a lan".
-        alike = len(sought) >= _LEAST_LETTERS // 2 or list(map(fold_letters, found)) == parts
-        if alike and _widen_to_words(text, start, end) == (start, end):
-            yield start, end
+        if _widen_to_words(text, start, end) == (start, end):
+            # A short word must be divided in the same places: "Alan" is not in "a lan".
+            is_long = len(sought) >= _LEAST_LETTERS // 2
+            if is_long or divisions & _list_divisions(text[start:end].replace("-\n", "")):
+                yield start, end
         at = within.letters.find(sought, at + 1)
 
 
-def widen_to_sentence(text: str, start: int, end: int, reach: int = _SENTENCE) -> Range:
+def _list_divisions(text: str) -> set[tuple[str, ...]]:
+    """Return its words in both readings: an invisible character may divide a word, or not."""
+    return {tuple(map(fold_letters, words)) for words in (WORD.findall(text), split_words(text))}
+
+
+def widen_to_sentence(
+    text: str, start: int, end: int, reach: int = _SENTENCE, *, layout: Layout = Layout.LINES
+) -> Range:
     """A range out to the ends of its sentence, line or cell, where they are within ``reach``."""
-    stops = [one.end() for one in _SENTENCE_END.finditer(text, max(0, start - reach), start)]
-    stop = _SENTENCE_END.search(text, end - 1, end + reach)
-    start = stops[-1] if stops else 0 if start <= reach else start
-    end = stop.end() if stop else len(text) if end + reach >= len(text) else end
-    words = text[start:end]
-    return _widen_to_words(text, end - len(words.lstrip()), start + len(words.rstrip()))
+    # Look further than the reach, or the edge of the search would pass for a sentence's end.
+    first, last = find_sentence(text, start, end, reach + _GAP, layout=layout)
+    if start - first <= reach:
+        start = first
+    if last - end <= reach:
+        end = last
+    return _widen_to_words(text, start, end)
 
 
 def _widen_to_words(text: str, start: int, end: int) -> Range:
@@ -156,7 +151,7 @@ class SecretMatcher:
     def __init__(self, kind: SecretKind, wording: Wording) -> None:
         self._kind, self._wording = kind, wording
         self._short = kind is SecretKind.WORDS or len(fold_letters(wording.text)) < _LEAST_LETTERS
-        self._short |= wording.text.isascii() and len(_WORD.findall(wording.text)) < _LEAST_WORDS
+        self._short |= wording.text.isascii() and len(WORD.findall(wording.text)) < _LEAST_WORDS
         if self._short:
             return
         self._rule = rule = _RULES[kind]
@@ -196,7 +191,7 @@ class SecretMatcher:
 
     def _find_short(self, within: FoldedText) -> Iterator[SecretPlace]:
         words = self._wording.text
-        others = set(_WORD.findall(words)).difference(*map(_WORD.findall, self._wording.names))
+        others = set(WORD.findall(words)).difference(*map(WORD.findall, self._wording.names))
         sure = self._kind is SecretKind.WORDS or any(map(_is_rare, others))
         for place in find_words(words, within):
             yield SecretPlace(*place, Match.SAME if sure else Match.SIMILAR)
@@ -278,7 +273,7 @@ class SecretMatcher:
                     start, stop = _widen_to_words(
                         within.text, *within.locate_letters(near[0][0], end + 1)
                     )
-                    there = set(map(_stem_word, _WORD.findall(within.text[start:stop])))
+                    there = set(map(_stem_word, WORD.findall(within.text[start:stop])))
                     if len(stems & there) * 2 > len(stems):
                         yield SecretPlace(start, stop, Match.SIMILAR)
 
@@ -295,10 +290,9 @@ def _blank_places(within: FoldedText, places: list[SecretPlace]) -> FoldedText:
 def _list_topics(text: str) -> Iterator[tuple[frozenset[str], Any]]:
     """For each sentence, the stems of its content words, and those of its rare words alone."""
     topics = set()
-    for sentence in _SENTENCE_END.split(text.replace("\n", " ")):
-        words = [
-            one for one in re.findall(r"[^\W\d_]{4,}", sentence.lower()) if one not in _NO_CONTENT
-        ]
+    for start, end in split_sentences(text.replace("\n", " ")):
+        every = LETTER_WORD.findall(fold_case(text[start:end]))
+        words = [word for word in every if len(word) >= _LEAST_TOPIC and word not in _NO_CONTENT]
         rare = [one for one in words if one not in COMMON_WORDS]
         for chosen, least in ((words, _LEAST_WORDS), (rare, 2)):
             if len(stems := frozenset(map(_stem_word, chosen))) >= least:
@@ -310,22 +304,9 @@ def list_stems(text: str) -> list[str]:
     """The stem of each word that carries content, in order."""
     return [
         _stem_word(one)
-        for one in _WORD.findall(text.lower())
+        for one in split_words(text)
         if one not in ENGLISH and one not in cues.SPEECH
     ]
-
-
-def list_sentences(text: str) -> Iterator[Range]:
-    """Each sentence, line or cell. A line that ends within a sentence goes on."""
-    start = 0
-    for stop in _SENTENCE_END.finditer(join_wrapped_lines(text) + "\n"):
-        yield start, stop.end() - 1
-        start = stop.end()
-
-
-def join_wrapped_lines(text: str) -> str:
-    """The same with a space for each line break after a small letter or a comma."""
-    return _WRAPPED.sub(" ", text)
 
 
 def _stem_word(word: str) -> str:

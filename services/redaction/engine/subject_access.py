@@ -15,6 +15,7 @@ from dataclasses import dataclass, replace
 from enum import Enum, auto
 
 from services.redaction.domain.decisions import Covered, as_answered, span_of
+from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.reading import Reading
@@ -25,7 +26,7 @@ from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Span
 from services.redaction.engine.kept_values import select_hidden
 from services.redaction.engine.paragraphs import has_readable
-from services.redaction.engine.reported_speech import SOMEBODY, Range, split_sentences
+from services.redaction.engine.reported_speech import SOMEBODY, Range
 from shared.domain.audience import Audience
 
 _PRONOUN = re.compile(r"(?i)\b(?:he|him|his|she|her|hers|they|them|their|theirs)\b")
@@ -171,7 +172,7 @@ def _judge_sentences(
     text, seen, last = reading.text, set[_Who](), set[_Who]()
     for block in reading.blocks:
         close = False
-        for start, end in split_sentences(text, block.start, block.end):
+        for start, end in split_paragraph(reading, block.start, block.end):
             named = {who for _, _, who in _between(mentions, start, end)}
             pronoun = bool(_PRONOUN.search(text, start, end))
             close = close or bool(named)

@@ -28,22 +28,27 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.text.keyword_index import finished
+from services.redaction.domain import earlier_text
 from services.redaction.domain.decisions import Covered, list_covering
 from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_EVERYDAY, Span
 from services.redaction.engine.past_notes import restore_spans
-from services.redaction.engine.secret_matching import FoldedText, find_words, fold_letters
+from services.redaction.engine.secret_matching import FoldedText, find_words
+from shared.text.folding import fold, fold_letters
+from shared.text.words import WORD
 
 TOKEN = re.compile(r"(?:[^\W_]|[\u0300-\u036f])+")
+"""A word as the stored indexes of every release have it, so it cannot follow the tokeniser."""
 UNSURE = 0.5
 """The confidence of a place that a person should look at by itself."""
 _SPACING = re.compile(r"[\s\u00ad\u2010-\u2015'\u2019-]+")
 _FEW_DIGITS = 4
 _COVERED = 1  # added to the key of words that are proposed
 _EDGE = 8  # letters, from which on words are found however they are divided
-_BROKEN = re.compile(r"[^\W_]+(?:-\n[^\W_]+)?")
+_INVISIBLE = "[\u00ad\u200b-\u200f\u2060\ufeff]"
+_BROKEN = re.compile(rf"{WORD.pattern}(?:{_INVISIBLE}+{WORD.pattern})*(?:-\n{WORD.pattern})?")
 
 
 @dataclass(frozen=True)
@@ -88,10 +93,14 @@ class Taken:
     def list_key_sets(self, salt: bytes) -> list[list[int]]:
         """Those keys, and those of their bare letters: a file that holds them has a whole set."""
         if salt not in self._keys:
-            sets = [[*map(" ".join, pairwise(self.parts))] or [*self.parts]]
+            sets = [_list_pairs(self.parts)]
             if not self.is_everyday:
-                long, letters = len(self.letters) >= _EDGE, self.letters
-                sets.append([f"<{letters[:_EDGE]}", f"{letters[-_EDGE:]}>"] if long else [letters])
+                # One kind of apostrophe counts as a letter, and divides words only once folded.
+                if (plain_parts := split_parts(fold(self.words).text)) != self.parts:
+                    sets.append(_list_pairs(plain_parts))
+                # An index that a release up to 0.5.0 made has the letters as that folded them.
+                spellings = dict.fromkeys([self.letters, earlier_text.fold_letters(self.words)])
+                sets += map(_list_edge_pieces, spellings)
             self._keys[salt] = [[_derive_key(salt, one) for one in its] for its in sets]
         return self._keys[salt]
 
@@ -110,6 +119,18 @@ class Taken:
         written = sorted(self.written) if self.is_everyday else ()
         firmly = (self.binds_since.timestamp(), self.from_all) if self.binds_since else ()
         return repr((self.key, self.parts, self.like[2:], written, self.from_list, *firmly))
+
+
+def _list_pairs(parts: Sequence[str]) -> list[str]:
+    """Return each pair of neighbouring words, or the only word."""
+    return [*map(" ".join, pairwise(parts))] or [*parts]
+
+
+def _list_edge_pieces(letters: str) -> list[str]:
+    """Return what ``_list_edges`` gives an index for these bare letters."""
+    if len(letters) < _EDGE:
+        return [letters]
+    return [f"<{letters[:_EDGE]}", f"{letters[-_EDGE:]}>"]
 
 
 def split_parts(words: str) -> tuple[str, ...]:
@@ -146,10 +167,12 @@ def _mask_own(own: SendersWords, spans: Iterable[Span]) -> bytearray:
 
 def index_words(reading: Reading, spans: Iterable[Span], salt: bytes) -> bytes:
     """The keyed hashes of a file's words, their pairs, and the letters from and up to each."""
-    own, fold = SendersWords(reading), cache(fold_word)
+    own, fold_once = SendersWords(reading), cache(fold_word)
     mask = _mask_own(own, spans)
     words = [(one[0], 0 in mask[one.start() : one.end()]) for one in TOKEN.finditer(own.text)]
-    pieces = {(f"{fold(a)} {fold(b)}", one or two) for (a, one), (b, two) in pairwise(words)}
+    pieces = {
+        (f"{fold_once(a)} {fold_once(b)}", one or two) for (a, one), (b, two) in pairwise(words)
+    }
     pieces |= {(_fold_alone(word), free) for word, free in set(words)}
     pieces.update(_list_edges(own.text, mask))
     keys = {_derive_key(salt, piece) + _COVERED * (not free) for piece, free in pieces}
@@ -157,8 +180,10 @@ def index_words(reading: Reading, spans: Iterable[Span], salt: bytes) -> bytes:
 
 
 def _list_edges(text: str, mask: bytearray) -> Iterator[tuple[str, bool]]:
-    fold = cache(fold_letters)
-    words = [(fold(one[0]), 0 in mask[one.start() : one.end()]) for one in _BROKEN.finditer(text)]
+    fold_once = cache(fold_letters)
+    words = [
+        (fold_once(one[0]), 0 in mask[one.start() : one.end()]) for one in _BROKEN.finditer(text)
+    ]
     letters, at = "".join(word for word, _ in words), 0
     for word, free in words:
         yield f"<{letters[at : at + _EDGE]}", free
@@ -247,12 +272,12 @@ def _find_places(
 
 
 def _list_matches(text: str, taken: Sequence[Taken]) -> Iterator[tuple[Taken, Span]]:
-    fold, within = cache(fold_word), FoldedText(text)
+    fold_once, within = cache(fold_word), FoldedText(text)
     tokens, starts = list(TOKEN.finditer(text)), defaultdict(list)
     for at, token in enumerate(tokens):
-        starts[fold(token[0])].append(at)
+        starts[fold_once(token[0])].append(at)
     for one in taken:
-        runs = (tokens[at : at + len(one.parts)] for at in starts[fold(one.parts[0])])
+        runs = (tokens[at : at + len(one.parts)] for at in starts[fold_once(one.parts[0])])
         places = [place for run in runs if (place := _match(text, run, one))]
         if not one.is_everyday:
             exact = Covered(places)

@@ -8,7 +8,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import accumulate, groupby
 
-from services.storage.domain.search import Query, folded
+from services.storage.domain.search import Query
+from shared.text.folding import fold_case
 
 MOST_WORDS = 300
 MARKED = "reader-marked"
@@ -17,7 +18,7 @@ MARKED = "reader-marked"
 
 def _squeeze(text: str) -> str:
     """A browser's selection breaks lines and cells in its own way, so spaces do not count."""
-    return "".join(folded(text).split())
+    return "".join(fold_case(text).split())
 
 
 def _find_starts(text: str, sought: str) -> Iterator[int]:

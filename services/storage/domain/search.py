@@ -10,20 +10,19 @@ bracket.
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
 import snowballstemmer
 
+from shared.text.folding import fold_case, fold_case_with_offsets
+
 LONGEST = 200
 _AROUND = 90
 _SHORT_STEM = 3
 _TERM = re.compile(r'"([^"]*)"|(\[[^\[\]]*\])|([^\s"]+(?: (?:\d+|[a-z])(?![^\s"]))?)')
 _ENCLOSED = r"((?>[^\[\]]|\[[^\[\]]*\])*+)\]"
-_NOT_ASCII = re.compile(r"[^\x00-\x7f]")
-_TYPED_AS = {"\u2018": "'", "\u2019": "'", "\u201c": '"', "\u201d": '"', "\u2013": "-"}
 _CITATION = re.compile(
     r"([a-z]-\d+|document \d+)(?:,? file (\d{1,4})(?: of \d+)?)?(?:,? p(?:age|\.)? ?(\d{1,7}))?"
 )
@@ -32,19 +31,9 @@ Piece = tuple[str, bool]
 """Some text, and whether it was searched for."""
 
 
-def folded(text: str) -> str:
-    """The text as it is compared, of the same length."""
-    return _NOT_ASCII.sub(lambda found: _base(found[0]), text).lower()
-
-
-@lru_cache(maxsize=4096)
-def _base(letter: str) -> str:
-    return _TYPED_AS.get(letter) or unicodedata.normalize("NFD", letter)[0]
-
-
 def citation_in(typed: str) -> tuple[str, int, int] | None:
     """Reference, file and page if all that was typed is a citation, such as ``H-03, page 4``."""
-    found = _CITATION.fullmatch(" ".join(folded(typed).split()))
+    found = _CITATION.fullmatch(" ".join(fold_case(typed).split()))
     return (found[1], int(found[2] or 1), int(found[3] or 1)) if found else None
 
 
@@ -86,7 +75,7 @@ class Query:
     def of(cls, typed: str) -> Query:
         """Anything can be typed: nothing in it is an operator but quotation marks."""
         terms: list[re.Pattern[str] | _WordForms] = []
-        for quoted, label, word in _TERM.findall(" ".join(folded(typed[:LONGEST]).split())):
+        for quoted, label, word in _TERM.findall(" ".join(fold_case(typed[:LONGEST]).split())):
             words = (quoted or label or word.strip(",.;:?!()")).split()
             if word and re.fullmatch("[a-z]+", " ".join(words)):
                 terms.append(_WordForms(words[0]))
@@ -105,7 +94,7 @@ class Query:
     def passing_over(self, notes: Iterable[str]) -> Query:
         """The same search in a file that has these notes; one that ends in ":" encloses words."""
         wordings = [
-            r"\s+".join(map(re.escape, folded(one).split())) + _ENCLOSED * one.endswith(":")
+            r"\s+".join(map(re.escape, fold_case(one).split())) + _ENCLOSED * one.endswith(":")
             for one in notes
         ]
         if not wordings or any("\\[" in term.pattern for term in self.terms):
@@ -126,8 +115,12 @@ class Query:
 
     def spans(self, text: str) -> list[tuple[int, int]]:
         """Where any term stands, in order."""
-        plain = self._blank_notes(folded(text)) if self else ""
-        return sorted(found.span() for term in self.terms for found in term.finditer(plain))
+        if not self:
+            return []
+        page = fold_case_with_offsets(text)
+        plain = self._blank_notes(page.text)
+        matches = (found for term in self.terms for found in term.finditer(plain))
+        return sorted((page.start(found.start()), page.end(found.end())) for found in matches)
 
     def marked(self, text: str) -> list[Piece]:
         """The whole text, cut where terms begin and end."""

@@ -15,7 +15,7 @@ from itertools import accumulate
 from services.storage.domain.citations import OF_THE_COPY
 from services.storage.domain.reader_records import IndexState, ReadingPlace, SearchIndex
 from services.storage.domain.records import ItemState, ReleaseItem
-from services.storage.domain.search import Piece, Query, citation_in, folded
+from services.storage.domain.search import Piece, Query, citation_in
 from services.storage.handlers import search_index
 from services.storage.handlers.label_key import Label, blank_example, list_labels
 from services.storage.handlers.reading import ReleaseView, edition_context
@@ -30,6 +30,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import RELEASE_READ, Actor
 from shared.reader.pages import Box, Page
 from shared.reader.released import released_page, released_picture
+from shared.text.folding import fold_case
 from shared.web.layout import uk_date
 
 HITS_AT_ONCE = 20
@@ -169,10 +170,10 @@ class Reader:
         for item, index in (one for one in indexes if one[1].done):
             text, guesses = self._indexer.text(index), self._indexer.open_guesses(index)
             pages, own = text.split(PAGE_END), query.passing_over(self._indexer.open_notes(index))
-            for number, plain in enumerate(folded(blank_example(text)).split(PAGE_END), start=1):
+            for number, plain in enumerate(fold_case(blank_example(text)).split(PAGE_END), start=1):
                 typed = own.finds(plain)
                 guess = guesses[number - 1] if not typed and number <= len(guesses) else ""
-                if not typed and not (guess and own.finds(f"{plain} | {folded(guess)}")):
+                if not typed and not (guess and own.finds(f"{plain} | {fold_case(guess)}")):
                     continue
                 by_item[item.id] += 1
                 total += within in {"", item.id}

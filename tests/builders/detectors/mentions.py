@@ -51,7 +51,7 @@ def plain(name: str) -> str:
 
 
 def _unaccented(text: str) -> str:
-    from services.redaction.detectors.text.folding import fold
+    from shared.text.folding import fold
 
     return fold(text).text
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import unicodedata
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -14,6 +13,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyKind
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
+from shared.text.words import split_words
 
 _MAX_ROWS, _MAX_ERRORS = 500, 10
 _HEADINGS = {
@@ -79,7 +79,7 @@ def import_rows(rows: Sequence[AgencyRow], *, by: str, uow: UnitOfWork, desk: De
 
 
 def _normalise(text: str) -> str:
-    return re.sub(r"[\W_]", "", unicodedata.normalize("NFKC", text).casefold())
+    return "".join(split_words(text))
 
 
 def _find_headings(sheet: Mapping[int, Sequence[str]]) -> tuple[int, dict[str, int]]:

@@ -16,8 +16,8 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.field_names import WORD, words_of
-from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.wordlist import words
+from shared.text.folding import fold
 
 LONGEST = 60
 """Characters of a heading."""

@@ -30,7 +30,7 @@ from services.redaction.detectors.tables.public_names import PUBLIC
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
-from services.redaction.detectors.text.folding import fold
+from shared.text.folding import fold
 
 WORD = re.compile(r"(?:[^\W\d_]|[\u0300-\u036f])+")
 _ROLES = TITLES | cues.RELATIONS

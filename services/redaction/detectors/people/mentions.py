@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from bisect import bisect_right
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
@@ -12,9 +13,11 @@ from services.redaction.detectors.registered.name_fit import split_name
 from services.redaction.detectors.structured.nominals import NOMINAL
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.domain.kinship import name_kin
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.name_forms import NameForm
 from services.redaction.domain.person_labels import forms_in
 from services.redaction.domain.spans import Span
+from shared.text.sentences import split_sentences
 
 _REACH = 32
 _RELATION = cues.any_of(cues.RELATIONS)
@@ -23,7 +26,6 @@ _KIN_AFTER = re.compile(
     rf"(?i)(?: \(|, (?=his |her |the|an? ))(?:[\w'\u2019]+ ){{0,2}}({_RELATION})[),.]"
 )
 _CLOSED = re.compile(r"[,.;)\n]| \(|\Z")
-_STOP = re.compile(r"[.!?][\"'\u201d\u2019)]*\s+(?![a-z])|\n(?![a-z])")
 _BREAK = re.compile(r"\n\s*\n|[.!?][\"'\u201d\u2019)]*\n|\t[^\t\n]*\n")
 _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
 _SURNAMES = re.compile(r"(?i)\b(?:sur|last ?|family )name\b")
@@ -54,11 +56,15 @@ class Mention(NamedTuple):
         return len(self.words) > 1 and len(self.words[0]) > 1 and len(self.words[-1]) > 1
 
 
-def read_mentions(text: str, spans: Sequence[Span]) -> list[Mention]:
+def read_mentions(
+    text: str, spans: Sequence[Span], labeller: Labeller | None = None
+) -> list[Mention]:
     """One for each of these spans, which are names and in order."""
-    found, sentence, paragraph, done = [], 0, 0, 0
-    for span, form in zip(spans, forms_in(text, [one[:2] for one in spans]), strict=True):
-        sentence += len(_STOP.findall(text, done, span.start))
+    found, paragraph, done = [], 0, 0
+    forms = forms_in(text, [one[:2] for one in spans], labeller)
+    ends = [end for _, end in split_sentences(text)] if spans else []
+    for span, form in zip(spans, forms, strict=True):
+        sentence = bisect_right(ends, span.start)
         paragraph += bool(_BREAK.search(text, done, span.start))
         title, words = split_name(text[span.start : span.end])
         found.append(

@@ -15,10 +15,11 @@ from itertools import product
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
-from services.redaction.detectors.text.folding import fold, squash
+from services.redaction.detectors.text.folding import squash
 from services.redaction.detectors.text.windows import near
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import Span
+from shared.text.folding import fold
 
 _LOST = "[?\ufffd]{1,3}"
 _ODD = re.compile("[?\ufffd\u00c0-\u036f\u1e00-\u1eff]")

@@ -46,12 +46,13 @@ from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
-from services.redaction.detectors.text.folding import fold, lowered
+from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
 from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.folding import fold
 
 _BASE = {
     FormKind.FULL: 0.99, FormKind.JOINED: 0.93, FormKind.GIVEN: 0.94, FormKind.SURNAME: 0.93,

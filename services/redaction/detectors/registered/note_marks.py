@@ -9,10 +9,10 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span
+from shared.text.folding import fold
 
 _RAISED = "⁰¹²³⁴⁵⁶⁷⁸⁹"
 _RUN = re.compile(f"[{_RAISED}]+")

@@ -10,10 +10,10 @@ import re
 
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span
+from shared.text.folding import fold
 
 _SOFT = "\u00ad"
 _JOINED = re.compile(rf"(?<![^\W\d_])[^\W\d_]+(?:{_SOFT}[^\W\d_]+)+")

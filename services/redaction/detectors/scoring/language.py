@@ -7,15 +7,18 @@ not have. A row of names in small letters is unknown words too, and is not taken
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from enum import Enum, auto
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables.function_words import ENGLISH, ONLY_WELSH, WELSH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.text.folding import fold
+from shared.text.folding import fold
+from shared.text.sentences import Layout, split_sentences
 
 NOT_ENGLISH = "not-english"
-_SENTENCE = re.compile(r"[^\W\d_](?:[^\n\t|.!?:;]|\.(?=\w))+")
+_CLAUSE = re.compile(r"[^\W\d_][^|:;]+")
+_CLOSING = ".!?\"')]"
 WORD = re.compile(r"(?<![\w@/.'-])[^\W\d_]+(?:['-][^\W\d_]+)*(?![\w@/]|\.\w)")
 _BREAK = re.compile(r"\n|; |\.\) ")
 _NAME = 3  # words: so few in small letters below a sentence may be who signed it
@@ -48,7 +51,7 @@ def foreign_sentences(text: str) -> list[tuple[int, int]]:
     foreign: list[tuple[int, int]] = []
     waiting: list[tuple[int, int]] = []
     last, end = _Verdict.ENGLISH, 0
-    for sentence in _SENTENCE.finditer(text):
+    for sentence in _find_clauses(text):
         goes_on = bool(foreign) and foreign[-1][1] == end
         goes_on = goes_on and _BREAK.fullmatch(text, end, sentence.start()) is not None
         verdict, end = _verdict(sentence.group(), goes_on=goes_on), sentence.end()
@@ -62,6 +65,12 @@ def foreign_sentences(text: str) -> list[tuple[int, int]]:
         if last is _Verdict.FOREIGN or verdict is _Verdict.ENGLISH:
             waiting = []
     return foreign
+
+
+def _find_clauses(text: str) -> Iterator[re.Match[str]]:
+    """Yield each clause from its first letter on, without the signs that close its sentence."""
+    for start, end in split_sentences(text, layout=Layout.LINES):
+        yield from _CLAUSE.finditer(text, start, start + len(text[start:end].rstrip(_CLOSING)))
 
 
 def _verdict(sentence: str, *, goes_on: bool = False) -> _Verdict | None:  # noqa: PLR0911 - one line a reading

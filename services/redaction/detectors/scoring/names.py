@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
-from services.redaction.detectors.text.folding import fold
 from services.redaction.detectors.wordlist import words
+from shared.text.folding import fold
 
 TITLES = cues.TITLES
 TITLE = re.compile(rf"(?i:{cues.any_of(cues.PLAIN_TITLES)})\b")

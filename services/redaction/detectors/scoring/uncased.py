@@ -6,9 +6,9 @@ import re
 from collections.abc import Iterator
 
 from services.redaction.detectors.scoring.chat_style import unkempt
+from shared.text.sentences import split_sentences
 
 _CELL = re.compile(r"[^\n\t|]+")
-_SENTENCE = re.compile(r"\S.*?(?:[.!?](?=\s|$)|$)")
 _SMALL = re.compile(r"(?<![\w@./'-])[a-z]{2,}(?![\w@/]|\.\w)")
 _CAPITAL = re.compile(r"(?<![\w'])[A-Z][a-z]")
 _ENDS = (".", "!", "?", ":")
@@ -31,16 +31,16 @@ def uncased_stretches(text: str) -> Iterator[tuple[int, int]]:
 
 def _sentences(text: str) -> Iterator[tuple[int, int]]:
     for cell in _CELL.finditer(text):
-        for sentence in _SENTENCE.finditer(text, *cell.span()):
-            small = list(_SMALL.finditer(text, *sentence.span()))
+        for start, end in split_sentences(text, *cell.span()):
+            small = list(_SMALL.finditer(text, start, end))
             if not small:
                 continue
             # A telephone gives a message its first capital, and nobody types the full stop.
             hurried = (
                 len(small) >= _FEW
-                and sentence.group() == cell.group().strip()
-                and not sentence.group().rstrip().endswith(_ENDS)
-                and not _CAPITAL.search(text, small[0].start(), sentence.end())
+                and text[start:end] == cell.group().strip()
+                and not text.endswith(_ENDS, start, end)
+                and not _CAPITAL.search(text, small[0].start(), end)
             )
             if hurried or unkempt(text, small[-1].start()):
-                yield sentence.span()
+                yield start, end

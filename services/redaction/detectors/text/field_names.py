@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.text.folding import fold
+from shared.text.folding import fold
 
 WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+")
 

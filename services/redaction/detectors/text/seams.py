@@ -15,6 +15,8 @@ from typing import NamedTuple
 
 from services.redaction.detectors.tables.function_words import AUXILIARIES, PREPOSITIONS
 from services.redaction.domain.reading import Block, Page
+from shared.text.sentences import ends_sentence
+from shared.text.words import WORD
 
 Range = tuple[int, int]
 
@@ -31,11 +33,9 @@ _TYPED_BREAK = re.compile(rf"(?im)\f|\n[ \t-]{{0,120}}+{_NUMBERED}[ \t-]*$")
 _TYPED_PIECE = re.compile(r"\S+(?: {1,2}\S+)*")
 _TYPED_COLUMNS = re.compile(r"(?m)^.*\S {3,}+\S.*")
 _ASIDE = re.compile(r"(\[[a-z][a-z\d ,-]{2,60})(?:\]|: ([^\[\]]{1,2000})\])")
-_SENTENCE_END = re.compile(r"(?:[a-z]{4}|\d{4}|\s[a-z]{2,3}(?<!no))[.!?][\"'\u201d\u2019)]?\Z")
 _PROSE = re.compile(r"(?<!\S)[a-z]{2,}(?!\S)|[A-Za-z]:|[A-Z]{2} [A-Z]{2,} [A-Z]{2}")
 _COMPLETE = re.compile(r"\d{1,4}([/.-])\d\d\1\d{2,4}|\d\d?:\d\d|")  # a date, a time, nothing
 _FIGURE = re.compile(r"\d")
-_WORD = re.compile(r"\w+")
 
 
 class Fit(IntEnum):
@@ -88,16 +88,12 @@ def _join(text: str, first: Range, second: Range, fit: Fit) -> Iterator[Seam]:
     first = max(first[0], first[1] - _REACH), first[1]
     second = second[0], min(second[1], second[0] + _REACH)
     left, right = text[slice(*first)], text[slice(*second)]
-    if not left.strip() or not right.strip() or _ends_sentence(text, first[1]):
+    if not left.strip() or not right.strip() or ends_sentence(left, right):
         return
     if left[-1] in "-\u00ad" and left[-2:-1].isalpha() and right[0].islower():
         yield Seam((first, second), max(fit, Fit.LIKELY))
     elif fit is Fit.SURE or _FIGURE.search(left.rsplit(None, 1)[-1] + right.split(None, 1)[0]):
         yield Seam((first, second), fit if fit is Fit.SURE or _PROSE.search(left) else Fit.POSSIBLE)
-
-
-def _ends_sentence(text: str, end: int) -> bool:
-    return _SENTENCE_END.search(text, max(0, end - _NEAR), end) is not None
 
 
 def _split_lines(page: Page) -> list[_Line]:
@@ -162,7 +158,8 @@ def _join_pages(text: str, pages: Sequence[Sequence[_Line]]) -> Iterator[Seam]:
             _guess_body_edges([one for one in lines if seen[keys[one]] == 1])
             for lines in (foot, head)
         )
-        unfinished = [one for one in foot if not _ends_sentence(text, one.end)]
+        # The next page may begin with a number, before which "No." or "14." ends nothing.
+        unfinished = [line for line in foot if not ends_sentence(text[line.start : line.end], "0")]
         figures = {one for one in head if _FIGURE.search(text, one.start, one.start + _NEAR)}
         figures |= {one for one in foot if _CUT.search(text, max(0, one.end - _NEAR), one.end)}
         for last, first in product(unfinished, head):
@@ -188,7 +185,7 @@ def _find_edges(text: str, lines: Sequence[_Line]) -> tuple[list[_Line], list[_L
 def _make_key(line: str, page: int) -> str:
     """What a running header or footer has in common with itself on another page."""
     number = str(page)
-    return "".join([word for word in _WORD.findall(line.lower()) if word != number])
+    return "".join([word for word in WORD.findall(line.lower()) if word != number])
 
 
 def _guess_body_edges(inwards: Sequence[_Line]) -> list[_Line]:

@@ -288,7 +288,14 @@ def _risks(
     found: dict[str, tuple[Risk, dict[str, tuple[str, ...]]]] = {}
     for file in files:
         item, reading = file.item.id, shelf.reading(file.item)
-        secrets = load_file_secrets(file.item, reading.text, register, units, shelf.vault)
+        secrets = load_file_secrets(
+            file.item,
+            reading.text,
+            register,
+            units,
+            shelf.vault,
+            has_earlier_sentences=reading.has_earlier_sentences,
+        )
         recipients = tuple(
             _describe_recipient(
                 one, withheld_from(one, item, passages, register, text_of), secrets, shelf, units

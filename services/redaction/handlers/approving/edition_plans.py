@@ -97,7 +97,16 @@ class FilePlans:
         undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
         withheld = withheld_from(audience, item.id, self._passages, register, self._open_text)
         secrets = (
-            None if open_too else load_file_secrets(item, reading.text, register, units, vault)
+            None
+            if open_too
+            else load_file_secrets(
+                item,
+                reading.text,
+                register,
+                units,
+                vault,
+                has_earlier_sentences=reading.has_earlier_sentences,
+            )
         )
         spans = sorted([*self._accepted, *undecided, *self._list_notes_on_hidden(audience)])
         if (self._purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
+from services.redaction.domain import earlier_text
 from services.redaction.domain.decisions import BY_RULES, Covered, accepted_spans
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.overlap import resolve
@@ -63,6 +64,8 @@ class FileSecrets:
     rules: CaseRules | None = None
     words: Mapping[Taken, Sequence[tuple[int, int]]] = field(default_factory=dict)
     """The binding words that the file may hold, each with its certain places."""
+    has_earlier_sentences: bool = False
+    """As the file's reading says."""
 
     def list_risks(self, audience: Audience, withheld: Sequence[Replacement]) -> Iterator[Risk]:
         """The questions for one audience, whose copy leaves out the ranges ``withheld``."""
@@ -138,11 +141,12 @@ class FileSecrets:
         copies = [one[:2] for one in places if one.certain and one not in shown]
         if copies and secret.document != self.item.document and secret.reason != LEFT_OUT:
             yield make_risk(item, RiskKind.WITHHELD_ELSEWHERE, copies)
+        widen = earlier_text.find_sentence if self.has_earlier_sentences else widen_to_sentence
         for label in set(wording.entries if secret.case == self.item.case else ()) - {
             audience.label
         }:
             sentences = {
-                widen_to_sentence(self.text, one.start, one.end)
+                widen(self.text, one.start, one.end)
                 for one in self.proposals
                 if (one.entry, one.category) == (label, Category.PERSON)
                 and self._is_shown(one.start, one.end, withheld)
@@ -184,7 +188,13 @@ class FileSecrets:
 
 
 def load_file_secrets(
-    item: Item, text: str, register: Register, units: UnitOfWorkFactory, vault: Vault
+    item: Item,
+    text: str,
+    register: Register,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    *,
+    has_earlier_sentences: bool = False,
 ) -> FileSecrets:
     """Open the case's rules, with what was found, decided and answered in one file."""
     rules = open_rules(item.case, units, vault, register)
@@ -207,7 +217,18 @@ def load_file_secrets(
     for taken, span in find_in_text(text, words):
         if is_certain(taken, span) and (taken.from_all or not dates.touches(*span[:2])):
             words[taken].append(span[:2])
-    return FileSecrets(item, text, register, proposals, described, hits, answered, rules, words)
+    return FileSecrets(
+        item,
+        text,
+        register,
+        proposals,
+        described,
+        hits,
+        answered,
+        rules,
+        words,
+        has_earlier_sentences,
+    )
 
 
 def describe_source(secret: Secret, documents: dict[str, str]) -> str:

@@ -11,7 +11,7 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain import person_labels
 from services.redaction.domain.boxes import get_label
-from services.redaction.domain.labels import Labeller, normal
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import (
     CaseRegister,
@@ -62,7 +62,8 @@ class Renaming:
             for mark in marks:
                 if mark.item == item.id and mark.category not in PEOPLE:
                     # A place is looked up under its mark's label, which is about to be the new one.
-                    before.keep(f"{label}|{normal(text[mark.start : mark.end])}", shown[mark.id])
+                    name = before.normal(text[mark.start : mark.end])
+                    before.keep(f"{label}|{name}", shown[mark.id])
         old = {shown[one.id] for one in marks}
         if was and old.isdisjoint({was, label}):
             raise Conflict("labels-changed", "Somebody changed this label meanwhile. Look again.")

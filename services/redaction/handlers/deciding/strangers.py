@@ -50,7 +50,7 @@ def case_strangers(
         for text, proposals in texts:
             labels = proposal_labels(text, proposals, secrets.register, labeller)
             people = list(filter(is_stranger, proposals))
-            forms = forms_in(text, [(one.start, one.end) for one in people])
+            forms = forms_in(text, [(one.start, one.end) for one in people], labeller)
             named += [
                 Named(one, text[one.start : one.end], label=labels[one.id], form=form)
                 for one, form in zip(people, forms, strict=True)

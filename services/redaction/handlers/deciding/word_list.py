@@ -79,7 +79,7 @@ def take_out_word(
 ) -> None:
     """Record that a word is a person's name, under a label of the case, wherever it is found."""
     record, labeller, uow = case.record, case.terms.labeller, deciding.uow
-    [label] = label_people([Mention(name_form(written), "Person")], labeller)
+    [label] = label_people([Mention(name_form(written, labeller=labeller), "Person")], labeller)
     uow.save(with_labels(record, labeller, vault))
     value = fingerprint(vault.open_value(record.id, SALT, record.sealed_salt), written)
     key = MarkKey(word.item.id, value, Category.PERSON, label, label, BY_HAND, 1.0, -1)

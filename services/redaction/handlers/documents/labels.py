@@ -16,7 +16,7 @@ from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import span_of
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import Labeller
+from services.redaction.domain.labels import EARLIER, Labeller
 from services.redaction.domain.person_labels import in_use
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
@@ -32,6 +32,7 @@ LABELS = "redaction-labels"
 REMOVED = "Removed"
 """The neutral label. It stands for no one person or place, so it is never renamed in the case."""
 T = TypeVar("T")
+_NO_LABEL = "~"
 _FIND_REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
 
 
@@ -69,8 +70,22 @@ def open_labels(record: CaseRegister, vault: Vault) -> Labeller:
 
 def open_assigned(record: CaseRegister, vault: Vault) -> dict[str, str]:
     """Their ``Labeller.assigned``."""
-    sealed = record.sealed_labels
-    return dict(json.loads(vault.open_value(record.id, LABELS, sealed))) if sealed else {}
+    if not record.sealed_labels:
+        return {}
+    stored = json.loads(vault.open_value(record.id, LABELS, record.sealed_labels))
+    if "labels" not in stored:  # releases up to 0.5.0 stored the keys and their labels alone
+        stored = {"labels": {}, "earlier": stored}
+    spellings = {_name_spelling(key): _NO_LABEL for key in stored["earlier"] if _has_name(key)}
+    return {**stored["earlier"], **stored["labels"], **spellings}
+
+
+def _has_name(key: str) -> bool:
+    return not key.startswith(("#|", "!|", ">|"))
+
+
+def _name_spelling(key: str) -> str:
+    """Return the key by which a labeller knows that an earlier release stored this key's name."""
+    return EARLIER + key.split("|")[1]
 
 
 def open_successors(record: CaseRegister, vault: Vault) -> Labeller:
@@ -82,7 +97,12 @@ def open_successors(record: CaseRegister, vault: Vault) -> Labeller:
 
 def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
     """The record with these labels, to be saved."""
-    text = json.dumps(labeller.assigned, sort_keys=True, ensure_ascii=False)
+    stored: dict[str, dict[str, str]] = {"labels": {}, "earlier": {}}
+    for key, label in labeller.assigned.items():
+        if not key.startswith(EARLIER):
+            is_earlier = _name_spelling(key) in labeller.assigned
+            stored["earlier" if is_earlier else "labels"][key] = label
+    text = json.dumps(stored, sort_keys=True, ensure_ascii=False)
     return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
 
 

@@ -12,6 +12,7 @@ from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
 from services.redaction.domain.file_titles import FileTitle
 from services.redaction.domain.found_names import FileFindings
+from services.redaction.domain.labels import EARLIER
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -132,7 +133,7 @@ def _forget_names(case: str, uow: UnitOfWork, vault: Vault) -> None:
     borne = {one.row.name for one in loaded.terms.list_all()}
     borne |= {one.name_row(labeller)[0] for its in rules.stored.values() for one in its}
     for key, label in list(labeller.assigned.items()):
-        if label not in borne and not key.startswith(("#|", "!|", ">|")):
+        if label not in borne and not key.startswith(("#|", "!|", ">|", EARLIER)):
             labeller.keep(f"#|{label}", labeller.assigned.pop(key))
     uow.save(with_labels(loaded.record, labeller, vault))
 

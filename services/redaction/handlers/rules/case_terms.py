@@ -38,7 +38,7 @@ from services.redaction.domain.terms import (
     note_words,
 )
 from services.redaction.engine.identifying import list_named
-from services.redaction.engine.secret_matching import join_wrapped_lines, widen_to_sentence
+from services.redaction.engine.secret_matching import widen_to_sentence
 from services.redaction.handlers.documents.by_document import (
     derive_from_documents,
     derive_from_some,
@@ -53,6 +53,7 @@ from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
+from shared.text.sentences import Layout
 
 _PURPOSE = "redaction-file-terms"
 _SENTENCE_KEY = 20  # characters
@@ -226,13 +227,21 @@ def open_words(
 def store_words(item: Item, text: str, uow: UnitOfWork, vault: Vault) -> FileWords:
     """Note the words of a file's present marks."""
     salt, keys = open_salt(item.case, uow, vault), name_key_set(item.case, item.document)
+    labeller = open_labels(uow.get(CaseRegister, item.case), vault)
+    # An agreed Keep names its sentences by their keys, so a mark keeps the key that it was first
+    # given, even by a release that ended the sentence elsewhere.
+    before = _open_noted(item.case, [item], uow, vault).get(item.id)
+    sentences = chain.from_iterable((before.sentences or {}).values()) if before else ()
+    known = {(start, end): key for start, end, key in sentences}
 
     def hash_sentence(start: int, end: int) -> str:
+        if (start, end) in known:
+            return known[start, end]
         return fingerprint(salt, text[slice(*widen_to_quotation(text, start, end))])[:_SENTENCE_KEY]
 
     marks = uow.find(Proposal, item=item.id)
-    people = list_named(text, map(span_of, marks))
-    noted = note_words(text, marks, hash_sentence)._replace(people=people)
+    people = list_named(text, map(span_of, marks), labeller)
+    noted = note_words(text, marks, hash_sentence, labeller)._replace(people=people)
     for (key,) in uow.tally(FileTerms, ("id",), item=item.id):
         uow.remove(FileTerms, key)
     for at, sealed in enumerate(seal_pieces(keys, _PURPOSE, noted, vault)):
@@ -246,9 +255,7 @@ def widen_to_quotation(text: str, start: int, end: int, *, whole: bool = True) -
     A ``whole`` sentence, as a Keep covers it, runs on over line breaks.
     """
     if whole:
-        at = max(0, start - _REACH)
-        near = join_wrapped_lines(text[at : end + _REACH])
-        first, last = (at + one for one in widen_to_sentence(near, start - at, end - at, _REACH))
+        first, last = widen_to_sentence(text, start, end, _REACH, layout=Layout.WRAPPED)
     else:
         first, last = widen_to_sentence(text, start, end)
     if first >= start and last <= end:

@@ -69,9 +69,9 @@ def identify_proposals(
     record = uow.get(CaseRegister, next(iter(made.values())).case)
     files = (one for one in load_files(record.id, None, uow, vault) if one.item.id not in texts)
     people = {one for file in files for one in _list_people(file)}
-    for item, its in by_item.items() if len(by_item) > 1 else ():
-        people.update(one for one, _ in list_named(texts[item], map(span_of, its)))
     labeller = open_labels(record, vault)
+    for item, its in by_item.items() if len(by_item) > 1 else ():
+        people.update(one for one, _ in list_named(texts[item], map(span_of, its), labeller))
     known = len(labeller.assigned)
     for item, its in by_item.items():
         found = identify_names(texts[item], map(span_of, its), register, sorted(people), labeller)

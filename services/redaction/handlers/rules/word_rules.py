@@ -21,7 +21,6 @@ from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.spans import BY_EVERYDAY, BY_TAKEN
 from services.redaction.domain.term_records import TermConfirmation, TermDecision
 from services.redaction.domain.terms import MarkKey, Owner, Term, derive_id
-from services.redaction.engine.secret_matching import fold_letters
 from services.redaction.engine.taken_words import TOKEN, Taken, TakenWords
 from services.redaction.handlers.documents.labels import REMOVED, open_successors
 from services.redaction.handlers.documents.stored_register import open_salt
@@ -34,6 +33,7 @@ from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
+from shared.text.folding import fold_letters
 
 _LABELLED = frozenset({str(Owner.LABEL), str(Owner.ENTRY)})
 _MOST_CASES = 16

@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import math
 import re
-import unicodedata
 from collections.abc import Sequence
 from functools import cache
 from typing import NamedTuple
@@ -18,6 +17,7 @@ from services.redaction.detectors.wordlist import WordFile
 from services.redaction.readers.base.lines import Box, Line, RawWord
 from services.redaction.readers.layout.hyphens import SOFT
 from shared.text.date_names import MONTHS
+from shared.text.folding import fold_case
 
 _MONTH = r"(?:[01]?\d|[A-Za-z]{3,9})"
 _DAY_AND_MONTH = rf"[0-3]?\d([/.-]){_MONTH}\1"
@@ -249,7 +249,7 @@ def _first_width(word: RawWord) -> float:
 
 
 def _is_word(letters: str) -> bool:
-    plain = unicodedata.normalize("NFKD", letters.lower()).encode("ascii", "ignore").decode()
+    plain = fold_case(letters).encode("ascii", "ignore").decode()
     if len(plain) <= _STUB:
         return plain in _SHORT_WORDS
     named = letters[0].isupper() and (plain in _MONTHS or plain in _listed(_NAMES))

@@ -13,6 +13,7 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, require_other_person
+from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import LEFT_OUT, REASONS, Passage
@@ -22,7 +23,7 @@ from services.redaction.domain.records import Item
 from services.redaction.domain.residual import BY_PARAGRAPH, Answer, RiskKind
 from services.redaction.editions.apply import is_withheld
 from services.redaction.engine.paragraphs import has_readable, list_paragraphs
-from services.redaction.engine.reported_speech import Range, split_sentences
+from services.redaction.engine.reported_speech import Range
 from services.redaction.handlers.approving import second_reading
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk, as_looked_at
 from services.redaction.handlers.deciding.withholding import unwithhold
@@ -131,7 +132,7 @@ class _Copy:
             _Paragraph(
                 place,
                 self.questions.get((item.id, place)),
-                list(map(read, split_sentences(text, *place))),
+                list(map(read, split_paragraph(reading, *place))),
                 [one for one in own if (one.start, one.end) == place],
                 [(one, read((one.start, one.end))[1]) for at, one in drawn if at in range(*place)],
             )

@@ -10,7 +10,8 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.redaction.detectors.base import spans_to_json
-from services.redaction.detectors.text.folding import fold, squash
+from services.redaction.detectors.text.folding import squash
+from shared.text.folding import fold
 from tests.builders.detectors.case_register import CASE, EMPTY
 from tests.builders.detectors.detecting import detect
 

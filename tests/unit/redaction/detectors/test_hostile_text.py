@@ -20,8 +20,8 @@ from services.redaction.detectors.structured.codes import CodeDetector
 from services.redaction.detectors.structured.dates import DateDetector
 from services.redaction.detectors.structured.identifiers import IdentifierDetector
 from services.redaction.detectors.structured.illegible import UnreadDetector
-from services.redaction.detectors.text.folding import fold
 from services.redaction.domain.spans import Span
+from shared.text.folding import fold
 from tests.builders.detectors.case_register import CASE
 from tests.builders.detectors.detecting import detect
 
