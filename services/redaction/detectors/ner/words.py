@@ -30,9 +30,10 @@ from services.redaction.detectors.tables.public_names import PUBLIC
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
-from shared.text.folding import fold
+from shared.text.folding import fold_word as fold_word  # noqa: PLC0414
+from shared.text.words import LETTER_WORD
 
-WORD = re.compile(r"(?:[^\W\d_]|[\u0300-\u036f])+")
+WORD = LETTER_WORD
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
 _CUES = (BEFORE_PERSON | _ROLES | PLURAL_TITLES) - ENGLISH - PREPOSITIONS
@@ -44,11 +45,6 @@ _LEADS = re.compile(r"(?:\A|[\n\t])[ >*-]*\Z")
 _ENDS = re.compile(r" ?[,!.:-]? *(?:[\n\t]|\Z)")
 _SHORT = 4  # letters
 _REACH = 80  # characters that show how a text is cased
-
-
-def fold_word(written: str) -> str:
-    """A word as the lists hold it."""
-    return (written if written.isascii() else fold(written).text).lower()
 
 
 def is_listed_name(low: str) -> bool:
