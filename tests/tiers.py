@@ -12,7 +12,7 @@ from tests.servers import mark_needs
 LEAK_VECTORS = "tests/security/test_leak_vectors.py"
 """Its cases carry their own marks."""
 _FILES = {
-    "architecture": "docs duties house licences one_word possessive_groups typed_text",
+    "architecture": "docs duties house licences one_reading one_word possessive_groups typed_text",
     "ports": "crash",
     "security": "leak_vectors vault_tamper",
     "security/sequences": "own_papers",
@@ -35,7 +35,9 @@ _FILES = {
     "unit/storage": "destruction keys_file leaving log log_vectors releases retention_rules vault web",
     "unit/web": "access_tokens again app body forms layout paths projection",
 }
-_FOLDERS = "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner text"
+_FOLDERS = (
+    "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner text"
+)
 IN_MAKE_TEST = (
     *(f"tests/unit/{folder}/" for folder in _FOLDERS.split()),
     *(f"tests/{at}/test_{name}.py" for at, names in _FILES.items() for name in names.split()),
