@@ -77,10 +77,8 @@ class FoldedText:
         chunk = bisect_right(self._starts, letter) - 1
         offset, left = chunk * _CHUNK, letter - self._starts[chunk] + 1
         while left > 0:
-            offset, left = (
-                offset + left,
-                left - len(fold_letters(self.text[offset : offset + left])),
-            )
+            step = self.text[offset : offset + left]
+            offset, left = offset + len(step), left - len(fold_letters(step))
         # A character such as "ß" is several letters, so the last step may have gone too far.
         while (left := left + len(fold_letters(self.text[offset - 1]))) <= 0:
             offset -= 1

@@ -5,6 +5,8 @@ from __future__ import annotations
 import re
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
 
 from services.intake.domain.letter_names import mark_names, use_labels
 from services.intake.domain.register_people import RegisteredPerson
@@ -22,7 +24,7 @@ from services.redaction.engine.taken_words import Taken, TakenWords, find_taken,
 from services.redaction.handlers.rules.case_terms import widen_to_quotation
 from services.storage.domain.passages import find_selection
 from services.storage.domain.search import Query
-from shared.text.folding import fold_case
+from shared.text.folding import fold_case, fold_letters
 from tests.builders.awkward_text import (
     DIFFERENT_NAMES,
     SAME_IN_OTHER_SCRIPTS,
@@ -86,6 +88,14 @@ def test_a_secret_is_not_found_in_another_name(secret, written) -> None:
     """It is found in itself."""
     assert not list(find_words(secret, FoldedText(written)))
     assert list(find_words(secret, FoldedText(secret)))
+
+
+@given(st.text("aß김ﬃ ,\u200b"))
+def test_each_letter_of_a_secret_leads_back_to_its_character(text: str) -> None:
+    """One character may be several letters, or none."""
+    owners = [offset for offset, char in enumerate(text) for _ in fold_letters(char)]
+    within = FoldedText(text)
+    assert [within.locate_letters(index, index + 1)[0] for index in range(len(owners))] == owners
 
 
 @pytest.mark.parametrize("part", [slice(0, 1), slice(1, 2), slice(0, 2)])
