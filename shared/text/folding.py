@@ -186,7 +186,8 @@ class Folded:
         first_moved = self.breaks[1]
         for index, span in enumerate(spans):
             if span[1] >= first_moved:
-                spans[index] = type(span)(self.start(span[0]), self.end(span[1]), *span[2:])
+                make_span: Callable[..., _Ranged] = type(span)
+                spans[index] = make_span(self.start(span[0]), self.end(span[1]), *span[2:])
         return spans
 
 

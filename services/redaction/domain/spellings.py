@@ -51,7 +51,8 @@ class Spellings:
         folded = fold_case(word)
         if word in self._words or word in self._initials:
             return word
-        if folded not in self._words and len(alike := self._by_fold.get(folded, ())) == 1:
+        alike = self._by_fold.get(folded, [])
+        if folded not in self._words and len(alike) == 1:
             return alike[0]
         return folded
 
