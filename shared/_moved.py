@@ -191,6 +191,10 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "services.redaction.detectors.ner.words": {
+        "WORD": "shared.text.words:LETTER_WORD",
+        "fold_word": "shared.text.folding:fold_word",
+    },
     "services.redaction.domain.dates": {
         "MONTHS": "shared.text.date_names:LOWER_MONTHS",
         "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",

@@ -9,7 +9,6 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 
 from services.redaction.detectors.ner.spreading import FIRM, find_mentions
-from services.redaction.detectors.ner.words import WORD, fold_word
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import BY_CASE
@@ -21,6 +20,8 @@ from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, BY_SENDER, Findings, Span, made_by
 from services.redaction.engine.guessed_words import allow_for_misreading
 from services.redaction.engine.past_notes import restore_spans
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _WITHIN_A_NAME = frozenset((" ", "\n", "-", ", "))
 _LONGEST = 5  # words of a name
@@ -34,7 +35,7 @@ def locate_names(reading: Reading, found: Findings) -> dict[str, list[int]]:
     starts: dict[str, list[int]] = {}
     sure: set[str] = set()
     for span in filter(_is_stranger, found if found.names else ()):
-        written = WORD.finditer(reading.text, span.start, span.end)
+        written = LETTER_WORD.finditer(reading.text, span.start, span.end)
         words = {low: one for one in written if (low := fold_word(one[0])) in found.names}
         for name in _add_pairs(list(words)):
             starts.setdefault(name, []).append(span.start)
@@ -49,9 +50,9 @@ def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
     words: set[str] = set()
     done = 0
     for start, end in sorted(one[:2] for one in spans if one.detector != BY_SENDER):
-        words.update(one[0] for one in WORD.finditer(text, done, start))
+        words.update(one[0] for one in LETTER_WORD.finditer(text, done, start))
         done = max(done, end)
-    words.update(one[0] for one in WORD.finditer(text, done))
+    words.update(one[0] for one in LETTER_WORD.finditer(text, done))
     return set(map(fold_word, words))
 
 
@@ -117,5 +118,5 @@ def _add_pairs(words: Sequence[str]) -> list[str]:
 
 
 def _pair_at(text: str, left: Span, right: Span) -> str:
-    words = [*WORD.findall(text, *left[:2])[-1:], *WORD.findall(text, *right[:2])[:1]]
+    words = [*LETTER_WORD.findall(text, *left[:2])[-1:], *LETTER_WORD.findall(text, *right[:2])[:1]]
     return " ".join(sorted(map(fold_word, words)))

@@ -6,8 +6,6 @@ from collections.abc import Iterator
 from functools import cache
 
 from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
     has_article,
     is_acronym,
     is_cued,
@@ -30,6 +28,8 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Findings
 from services.redaction.engine.taken_words import mask_proposed
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _APOSTROPHES = ("'", "\u2019")
 _ENDINGS = frozenset({"ll", "re", "ve"})
@@ -46,7 +46,7 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
     text, judge = reading.text, cache(_judge_word)
     mask, notes = mask_proposed(len(text), found), Covered(list_notes(reading))
     listed = Covered(one[:2] for one in found.listed)
-    for word in WORD.finditer(text):
+    for word in LETTER_WORD.finditer(text):
         (start, end), (low, always, named, rank) = word.span(), judge(word[0])
         if not low or mask[start] or _is_piece(text, start, end, low):
             continue

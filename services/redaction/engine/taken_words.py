@@ -20,7 +20,6 @@ import numpy as np
 
 from services.redaction.detectors.ner.spreading import is_mention
 from services.redaction.detectors.ner.words import (
-    fold_word,
     is_everyday,
     is_function_word,
     is_role,
@@ -36,7 +35,7 @@ from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_EVERYDAY, Span
 from services.redaction.engine.past_notes import restore_spans
 from services.redaction.engine.secret_matching import FoldedText, find_words
-from shared.text.folding import fold, fold_letters
+from shared.text.folding import fold, fold_letters, fold_word
 from shared.text.words import WORD
 
 TOKEN = re.compile(r"(?:[^\W_]|[\u0300-\u036f])+")

@@ -8,11 +8,13 @@ from collections.abc import Sequence
 from services.redaction.detectors.entities import runs
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding
-from services.redaction.detectors.ner.words import WORD, fold_word, is_everyday, is_function_word
+from services.redaction.detectors.ner.words import is_everyday, is_function_word
 from services.redaction.detectors.scoring.context import BEFORE_PERSON, after, before, is_deed
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED
 from services.redaction.domain.spans import Category, Span
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _BRACKETED = re.compile(r" \(([A-Z]{3,6})s?\)")
 _REACH = 120  # characters of the words that one stands for
@@ -39,7 +41,7 @@ def _is_spelt_out(text: str, letters: re.Match[str], taken: Covered) -> bool:
     """Whether the words right before the bracket begin with its letters, small words aside."""
     wanted = list(letters[1].lower())
     for word in reversed(
-        list(WORD.finditer(text, max(0, letters.start() - _REACH), letters.start()))
+        list(LETTER_WORD.finditer(text, max(0, letters.start() - _REACH), letters.start()))
     ):
         low = fold_word(word[0])
         if taken.touches(*word.span()) or not (is_everyday(low) or len(low) == 1):

@@ -13,8 +13,6 @@ from services.redaction.detectors.cells.headings import is_field
 from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Score, Scores
 from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
     has_article,
     is_acronym,
     is_alone,
@@ -44,6 +42,8 @@ from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
 from services.redaction.domain.spans import Category, Reason, Span, made_by
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 NAME = "ner-model"
 _POSSIBLE, _CERTAIN = 0.25, 0.9  # of the model's score
@@ -67,7 +67,7 @@ def find_names(text: str, spans: Sequence[Span], scores: Scores) -> list[Span]:
         one
         for one in scores.all
         if not taken.touches(one.start, one.end)
-        and WORD.fullmatch(text, one.start, one.end)
+        and LETTER_WORD.fullmatch(text, one.start, one.end)
         and fold_word(text[one.start : one.end]) not in _KEPT
         and not _is_said_of(text, one, taken)
     ]

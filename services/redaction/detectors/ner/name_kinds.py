@@ -9,16 +9,11 @@ from collections.abc import Collection, Iterable, Sequence
 
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, Scores
-from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
-    is_cued,
-    is_given_name,
-    is_role,
-    is_town,
-)
+from services.redaction.detectors.ner.words import is_cued, is_given_name, is_role, is_town
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _UNCUED = frozenset((learned.NAME, "recalled", "placed_names", "named_again"))
 """The rules that need no title, kinship term or given name."""
@@ -41,17 +36,17 @@ def label_guesses(
         for one in spans
         if one.category is Category.PLACE and one.confidence >= DROP_BELOW
     }
-    people = {fold_word(word) for one in shown for word in WORD.findall(text, *one[:2])}
+    people = {fold_word(word) for one in shown for word in LETTER_WORD.findall(text, *one[:2])}
 
     def is_bare(span: Span) -> bool:
         guessed = span.label == "Person" and span.rule in _UNCUED and not span.entry
-        return guessed and people.isdisjoint(map(fold_word, WORD.findall(text, *span[:2])))
+        return guessed and people.isdisjoint(map(fold_word, LETTER_WORD.findall(text, *span[:2])))
 
     return [_label_guess(text, one, scores, places) if is_bare(one) else one for one in spans]
 
 
 def _label_guess(text: str, span: Span, scores: Scores | None, places: Collection[str]) -> Span:
-    words = [fold_word(word) for word in WORD.findall(text, span.start, span.end)]
+    words = [fold_word(word) for word in LETTER_WORD.findall(text, span.start, span.end)]
     said = scores.find_best(span.start, span.end) if scores else None
     if not words or any(is_given_name(low) or is_role(low) or len(low) == 1 for low in words):
         return span

@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from functools import lru_cache
 
 from services.redaction.detectors.ner.words import (
-    fold_word,
     is_everyday,
     is_function_word,
     is_given_name,
@@ -17,6 +16,7 @@ from services.redaction.detectors.scoring.vocabulary import listed
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.detectors.tables.places import TOWNS
+from shared.text.folding import fold_word
 
 _MODAL = frozenset(("will", "may"))  # given names, but not with a small letter among capitals
 _SHORT = 4  # letters

@@ -13,8 +13,6 @@ from services.redaction.detectors.entities.name_shape import OPENERS
 from services.redaction.detectors.entities.runs import LINKING
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
     is_alone,
     is_cued,
     is_everyday,
@@ -35,6 +33,8 @@ from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.spans import Category, Reason, Span, made_by
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 NAME = "found-elsewhere"
 FIRM = 0.6
@@ -66,7 +66,7 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
         return scores is not None and scores.find_best(*word.span()).person >= FIRM
 
     people = (s for s in spans if s.category in PEOPLE and not s.entry and s.confidence >= FIRM)
-    words = ((word, span) for span in people for word in WORD.finditer(text, *span[:2]))
+    words = ((word, span) for span in people for word in LETTER_WORD.finditer(text, *span[:2]))
     return {low for word, span in words if is_name(word, low := fold_word(word[0]), span)}
 
 
@@ -75,7 +75,7 @@ def find_mentions(
 ) -> Iterator[Span]:
     """Where these words of ``list_names`` stand as names, outside the proposals."""
     taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
-    for word in WORD.finditer(text) if names else ():
+    for word in LETTER_WORD.finditer(text) if names else ():
         low, (start, end) = fold_word(word[0]), word.span()
         if low not in names or taken.touches(start, end):
             continue
@@ -91,7 +91,7 @@ def find_mentions(
 
 def is_mention(text: str, start: int, name: str) -> bool:
     """Return whether this folded word, which an officer took out, reads as a name at a place."""
-    word = None if start and WORD.match(text, start - 1) else WORD.match(text, start)
+    word = None if start and LETTER_WORD.match(text, start - 1) else LETTER_WORD.match(text, start)
     return word is not None and fold_word(word[0]) == name and _is_name(text, word, name, None)
 
 

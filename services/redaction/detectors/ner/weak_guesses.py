@@ -11,8 +11,6 @@ from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
     is_cued,
     is_given_name,
     is_listed_name,
@@ -24,6 +22,8 @@ from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _SMALL_NUMBERS = re.compile(r"[A-Z]?\d\d?|(?:\d\d?(?:st|nd|rd|th)(?:\W|and|to)*)+")
 _GOES_ON = re.compile(r" (?:the|an?|regards|wishes)\b")
@@ -38,9 +38,9 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
     firm = (
         one for one in people if one.entry or is_cued(text, *one[:2]) or one.rule == "run.titled"
     )
-    cued = {word for one in firm for word in WORD.findall(text, *one[:2])}
+    cued = {word for one in firm for word in LETTER_WORD.findall(text, *one[:2])}
     ruled = (one for one in people if one.rule not in _BY_LOOK)
-    named = cued | {word for one in ruled for word in WORD.findall(text, *one[:2])}
+    named = cued | {word for one in ruled for word in LETTER_WORD.findall(text, *one[:2])}
 
     def is_weak(span: Span) -> bool:
         word, heading = text[span.start : span.end], headings.get(span[:2])

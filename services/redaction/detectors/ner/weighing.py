@@ -14,8 +14,6 @@ from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.model.word_classes import AGENCY_WORDS
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, MOST, Scores
 from services.redaction.detectors.ner.words import (
-    WORD,
-    fold_word,
     has_article,
     is_acronym,
     is_cued,
@@ -33,6 +31,8 @@ from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
 
 _WEAK = 0.7  # of a rule's confidence
 _INITIALS = 3  # letters at most
@@ -82,7 +82,7 @@ def _rank(
         return span._replace(confidence=max(span.confidence, min(MOST, said.person)))
     if span.confidence >= _WEAK or span.category is Category.STAFF:
         return span
-    words = list(WORD.finditer(text, span.start, span.end))
+    words = list(LETTER_WORD.finditer(text, span.start, span.end))
     if _has_cue(text, span) or all(fold_word(word[0]) in named for word in words):
         return span
     plain = all(_is_plain(text, one, scores, defined) for one in words)
@@ -94,7 +94,7 @@ def _list_named(text: str, spans: Iterable[Span]) -> set[str]:
     """The words, folded, that some mention shows to be a person's name."""
     people = (one for one in spans if one.category in PEOPLE and one.confidence >= DROP_BELOW)
     sure = (one for one in people if one.confidence >= _WEAK or _has_cue(text, one))
-    return {fold_word(word) for one in sure for word in WORD.findall(text, *one[:2])}
+    return {fold_word(word) for one in sure for word in LETTER_WORD.findall(text, *one[:2])}
 
 
 def _has_cue(text: str, span: Span) -> bool:
@@ -116,7 +116,7 @@ def _rank_alone(text: str, span: Span, small: Collection[str]) -> Span:
         or span.category is Category.ORGANISATION
     ):
         return span
-    words = list(WORD.finditer(text, span.start, span.end))
+    words = list(LETTER_WORD.finditer(text, span.start, span.end))
     lows = [fold_word(word[0]) for word in words]
     rare = [low for low in lows if is_listed_name(low) or not ordinary(low)]
     plain = bool(rare) and all(low in small and is_mere_word(low) for low in rare)

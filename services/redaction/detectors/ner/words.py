@@ -30,10 +30,7 @@ from services.redaction.detectors.tables.public_names import PUBLIC
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
-from shared.text.folding import fold_word as fold_word  # noqa: PLC0414
-from shared.text.words import LETTER_WORD
 
-WORD = LETTER_WORD
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
 _CUES = (BEFORE_PERSON | _ROLES | PLURAL_TITLES) - ENGLISH - PREPOSITIONS

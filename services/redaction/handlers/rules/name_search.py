@@ -14,7 +14,6 @@ from itertools import chain
 from operator import attrgetter, itemgetter
 
 from services.redaction.detectors.ner.spreading import list_names
-from services.redaction.detectors.ner.words import fold_word
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.carried_decisions import MarkIndex
 from services.redaction.domain.decisions import proposed, span_of
@@ -74,6 +73,7 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
+from shared.text.folding import fold_word
 
 SEARCHER = Actor("redaction", "find-names")
 _describe = attrgetter("detector", "confidence", "label", "entry", "fingerprint", "from_all")
