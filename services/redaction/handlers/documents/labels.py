@@ -33,6 +33,8 @@ REMOVED = "Removed"
 """The neutral label. It stands for no one person or place, so it is never renamed in the case."""
 T = TypeVar("T")
 _NO_LABEL = "~"
+_SPELLINGS_NOTED = EARLIER
+"""A stored key without a name. It shows that earlier spellings, if any, are noted beside it."""
 _FIND_REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
 
 
@@ -72,11 +74,10 @@ def open_assigned(record: CaseRegister, vault: Vault) -> dict[str, str]:
     """Their ``Labeller.assigned``."""
     if not record.sealed_labels:
         return {}
-    stored = json.loads(vault.open_value(record.id, LABELS, record.sealed_labels))
-    if "labels" not in stored:  # releases up to 0.5.0 stored the keys and their labels alone
-        stored = {"labels": {}, "earlier": stored}
-    spellings = {_name_spelling(key): _NO_LABEL for key in stored["earlier"] if _has_name(key)}
-    return {**stored["earlier"], **stored["labels"], **spellings}
+    stored = dict(json.loads(vault.open_value(record.id, LABELS, record.sealed_labels)))
+    if stored.pop(_SPELLINGS_NOTED, None) is None:  # a release up to 0.5.0 spelt every name
+        stored |= {_name_spelling(key): _NO_LABEL for key in stored if _has_name(key)}
+    return stored
 
 
 def _has_name(key: str) -> bool:
@@ -97,11 +98,10 @@ def open_successors(record: CaseRegister, vault: Vault) -> Labeller:
 
 def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
     """The record with these labels, to be saved."""
-    stored: dict[str, dict[str, str]] = {"labels": {}, "earlier": {}}
-    for key, label in labeller.assigned.items():
-        if not key.startswith(EARLIER):
-            is_earlier = _name_spelling(key) in labeller.assigned
-            stored["earlier" if is_earlier else "labels"][key] = label
+    stored = {key: label for key, label in labeller.assigned.items() if not key.startswith(EARLIER)}
+    # A name that the case has forgotten must not last as a spelling.
+    spellings = {_name_spelling(key) for key in stored if _has_name(key)} & labeller.assigned.keys()
+    stored |= dict.fromkeys([*spellings, _SPELLINGS_NOTED], _NO_LABEL)
     text = json.dumps(stored, sort_keys=True, ensure_ascii=False)
     return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
 
