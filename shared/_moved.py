@@ -263,6 +263,7 @@ NAMES = {
     "services.redaction.domain.policy": {
         "age_band": "services.redaction.domain.age_labels:age_band",
         "days_from": "services.redaction.domain.date_labels:days_from",
+        "month_and_year": "services.redaction.domain.date_labels:month_and_year",
     },
     "services.redaction.domain.comparison": {"merged": "merge_ranges"},
     "shared.typesetting": {"fonts": "bundled_fonts"},

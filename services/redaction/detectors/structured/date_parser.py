@@ -56,7 +56,8 @@ _PLAIN = r"|(?P<plain>[0-9]{3,6})(?![0-9A-Za-z/]|[.,][0-9])"
 _NUMBER = re.compile(_IN_PARTS + ")")
 _NUMBER_OR_PLAIN = re.compile(_IN_PARTS + _PLAIN + ")")
 _ORDINAL_BEFORE = re.compile(
-    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:{ORDINAL})(?:[ \n]day)?(?:[ \n]of)?[ \n]$"
+    rf"(?i)(?<![A-Za-z-])(?:the[ \n])?(?:(?:{ORDINAL})[ \n](?:to|and|or|until)[ \n](?:the[ \n])?)?"
+    rf"(?:{ORDINAL})(?:[ \n]day)?(?:[ \n]of)?[ \n]$"
 )
 _ORDINAL_AFTER = re.compile(rf"(?i)[ \n](?:the[ \n])?((?:{ORDINAL})(?:[ \n]day)?)(?![a-z])")
 _SPELLED_YEAR = re.compile(
@@ -406,7 +407,7 @@ _MONTHS_LED = re.compile(
 
 def _month_and_year(text: str, start: int, end: int, word: str) -> Found:
     first = text.rindex(word, 0, start)
-    if spelled := _ORDINAL_BEFORE.search(text, max(0, first - 40), first):
+    if spelled := _ORDINAL_BEFORE.search(text, max(0, first - 60), first):
         return _locate(text, _led(text, spelled.start()), end, 0.9)
     led = _MONTHS_LED.search(text, max(0, first - 30), first)
     return _locate(text, first, end, 0.9)._replace(start=led.start() if led else first)
@@ -457,7 +458,7 @@ def worded(text: str, low: str) -> Iterator[Found]:
 
 
 def _month_word(text: str, start: int, end: int) -> Iterator[Found]:
-    led = _ORDINAL_BEFORE.search(text, max(0, start - 40), start)
+    led = _ORDINAL_BEFORE.search(text, max(0, start - 60), start)
     after = _ORDINAL_AFTER.match(text, end) if led is None and text[start].isupper() else None
     tail = _SPELLED_YEAR.match(text, after.end() if after else end)
     if after is not None:
