@@ -133,11 +133,9 @@ def copy_of(
         ):
             guarded[f"{at} {column}"] = HIDDEN
         elif births.touches(cell.start, cell.end) and (
-            day := read_when(said).start or find_date(said).start
+            read_when(said).start or find_date(said).start
         ):
-            # A birth on "14/09/38" has no place in 2038. The cell's label gives its true month.
-            is_ahead = day > get_today().isoformat()
-            guarded[f"{at} {column}"] = HIDDEN if is_ahead and day[:YEAR] not in said else BIRTH
+            guarded[f"{at} {column}"] = HIDDEN if _is_century_wrong(said) else BIRTH
         cells[at][column] = left = join_notes(shown_cell(cut.cells[0])).strip()
         if not left and unshown.touches(cell.start, cell.end):
             cells[at][column] = _UNSHOWN  # one label stands for all hidden rows, in the first
@@ -153,6 +151,12 @@ def copy_of(
         for own, row, line in zip(cells, rows, lines, strict=True)
     ]
     return Copy(shown, guarded, kept, date_style(wanted.audience, wanted.register))
+
+
+def _is_century_wrong(cell: str) -> bool:
+    """Return whether a cell with a birth was read as a day to come, as "14/09/38" is."""
+    day = read_when(cell).start
+    return day > get_today().isoformat() and day[:YEAR] not in cell
 
 
 def _find_swapped_births(reading: Reading, wanted: pipeline.Wanted) -> Iterator[Replacement]:

@@ -16,6 +16,7 @@ from functools import partial
 from operator import itemgetter
 from typing import Any
 
+from services.redaction.domain.birth_dates import UNCLEAR
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category, Span
 
 DROP_BELOW = 0.3
@@ -33,6 +34,7 @@ _NUMBERS = frozenset((
     Category.FINANCIAL, Category.DEVICE, Category.POSTCODE,
 ))  # fmt: skip
 _START = itemgetter(0)
+_SURELY_A_DATE = 0.925  # just under an announced birth
 _Rank = Callable[[Span], tuple[Any, ...]]
 SURE = 0.5  # a doubtful register match does not outrank a firm finding of another kind
 
@@ -157,6 +159,9 @@ def _settle(group: list[Span], text: str) -> list[Span]:
 
 def _rank_dates_last(rank: _Rank, span: Span) -> tuple[bool, tuple[Any, ...]]:
     """An ordinary date, which a reviewer reads, never hides what may be a birth."""
+    if span.label == UNCLEAR:
+        # It is surely a date, and no reference. Only whether it is a birth is in doubt.
+        span = span._replace(confidence=_SURELY_A_DATE)
     return span.category is Category.DATE and span.detector != BY_HAND, rank(span)
 
 

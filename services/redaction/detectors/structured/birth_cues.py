@@ -39,14 +39,27 @@ class Cue(Enum):
 
 _REACH = 100  # characters in which a word of birth is looked for
 _CLOSE = 24  # characters in which it counts even beside other events, or in another sentence
-_FIRST_LETTERS = ("born", "birth", "ob", "o.b", "o b", "o. b", "of b", "b.", "edd", "deliver")
+_IN_A_CLAUSE = 60  # characters in which it counts where nothing else is told of
+_FIRST_LETTERS = (
+    "born",
+    "birth",
+    "ob",
+    "o.b",
+    "o b",
+    "o. b",
+    "o/b",
+    "of b",
+    "b.",
+    "edd",
+    "deliver",
+)
 
-_DOB = r"d\.? ?o\.? ?b\b\.?|dates? (?:and place )?of birth|birth ?date|d of b\b"
+_DOB = r"d[./]? ?o[./]? ?bs?\b\.?|dates? (?:and place )?of birth|birth ?date|d of b\b"
 _WORD_OF_BIRTH = re.compile(
     r"\b(?:(?P<due>edd\b|(?:expected|estimated) (?:date of delivery|delivery date))"
     rf"|(?P<label>{_DOB}|birth(?= ?:))"
-    r"|(?P<born>born\b)|(?P<short>b\.)|(?P<birth>birth\b)"
-    r"|(?P<delivered>delivered\b)|(?P<delivery>date of delivery|delivery\b))"
+    r"|(?P<born>(?:still)?born\b)|(?P<short>b\.)|(?P<birth>birth\b)"
+    r"|(?P<delivered>delivered\b)|(?P<delivery>date of delivery|deliver(?:y|ies)\b))"
 )
 # What may stand between a word and the date that it announces.
 _AFTER_LABEL = re.compile(
@@ -63,17 +76,21 @@ _WORD_AFTER = re.compile(rf"(?P<gap>[^\n.]{{0,14}}?)\b(?:(?P<birthday>birthday)|
 _BEFORE_WORD_AFTER = re.compile(
     r"[ ,(\[-]*(?:(?:is|was|being) )?(?:(?:his|her|their|the|[a-z]+'s) )?"
 )
+_TELLS_OF_BIRTH = re.compile(
+    r"\b(?:(?:still)?born\b(?! in\b)|gave birth\b|(?<!date of )birth of\b)"
+)
 _NEXT_VALUE = re.compile(r"[\s=-]{0,4}(?:(?:is|was|on) )*(?P<value>[^\n\t;()]{0,24})")
 
 _AS_A_TIME = re.compile(r"\b(?:from|since|at|before|until) \Z")
 _KIN = cues.any_of(cues.KIN | {"family", "parent"})
 _NAMES_A_RELATIVE = re.compile(rf"[ -]{_KIN}(?:s|'s)?\b")
 _NAMES_A_SERVICE = re.compile(r"[ -](?:visit|contact|review|plan|control)s?\b")
+_JOINS_A_LIST = re.compile(r"(?i)[,&]|\b(?:and|or|to)\b")
 _LEADS_A_DATE = re.compile(r"\b(?:on|in|by|from|since|until|for) \Z")
 _CHILDBIRTH = re.compile(
     r"(?i:\b(?:bab(?:y|ies)|infant|newborn|neonate|twins?|boy|girl|son|daughter|sister|brother"
     r"|(?:fe)?male|pregnan\w+|labour|gestation|breech|vertex|placenta|forceps|ventouse|ca?esarean"
-    r"|section|svd|nvd|e[lm]?l?scs|vaginal\w*|spontaneous\w*|induced|premature\w*|weigh\w+"
+    r"|g\d ?p\d|section|svd|nvd|e[lm]?l?scs|vaginal\w*|spontaneous\w*|induced|premature\w*|weigh\w+"
     r"|arrived|followed|happened|occurred|took place|had (?:him|her|them))\b)|\bhad [A-Z]"
 )
 """Words by which a sentence may still speak of the birth itself."""
@@ -82,7 +99,7 @@ _SAYS = cues.SPEECH | {"gave", "given", "wrote"}
 _JOINS_CLAUSES = frozenset({"and", "but", "then", "who", "when", "while", "before", "after"})
 _FUNCTION_WORDS = ENGLISH | ADVERBS | AUXILIARIES | DETERMINERS | PREPOSITIONS | PRONOUNS
 _MAY_BE_IN_LABOUR = {"woman", "lady", "client", "pt"}
-_MAY_BE_A_BABY = {"one", "first", "second", "third", "youngest", "eldest", "head"}
+_MAY_BE_A_BABY = {"one", "first", "second", "third", "last", "youngest", "eldest", "head"}
 _SOMEBODY = cues.RELATIONS | heads.ROLE_NOUNS | _MAY_BE_IN_LABOUR | _MAY_BE_A_BABY
 _BEFORE_A_VERB = AUXILIARIES | ADVERBS | {"hand"}
 _LETTERS = re.compile(r"[A-Za-z]+")
@@ -91,7 +108,7 @@ _LETTERS = re.compile(r"[A-Za-z]+")
 def read_cue(text: str, low: str, start: int, end: int) -> Cue:
     """Return what the words around ``text[start:end]`` make of it. ``low`` is in lower case."""
     first = max(0, start - _REACH)
-    nearby = low[first : end + _CLOSE + len("date of birth")]
+    nearby = low[first : end + _IN_A_CLAUSE]
     if not any(letters in nearby for letters in _FIRST_LETTERS):
         return Cue.NONE  # nearly every date
     if _BEFORE_BIRTHDAY.search(low, first, start):
@@ -101,9 +118,32 @@ def read_cue(text: str, low: str, start: int, end: int) -> Cue:
     if words and _announces(text, low, words[-1], start):
         return Cue.DUE_DATE if words[-1]["due"] else Cue.BIRTH
     after = _read_word_after(low, end)
-    if after is Cue.NONE and any(_may_be_meant(text, low, word, start, end) for word in words):
-        return Cue.UNCLEAR
-    return after
+    if after is not Cue.NONE:
+        return after
+    is_meant = any(_may_be_meant(text, low, word, start, end) for word in words)
+    return Cue.UNCLEAR if is_meant or _dates_a_birth_after_it(text, low, end) else Cue.NONE
+
+
+def is_listed_with(text: str, birth_end: int, start: int) -> bool:
+    """Return whether a date may go on with a list of births: "born 3/3/17 and 4/3/17"."""
+    gap = text[birth_end:start]
+    if len(gap) > _CLOSE or not _JOINS_A_LIST.search(gap):
+        return False
+    # "DOB 3/3/17, date of visit: 4/3/24" is two fields, and "and seen 4/3/24" is another event.
+    has_own_label = re.search(r"(?i)[:\t\n.]|\bdate\b", gap)
+    return not has_own_label and not any(map(_is_verb, _LETTERS.findall(gap.lower())))
+
+
+def _dates_a_birth_after_it(text: str, low: str, end: int) -> bool:
+    """Return whether a date heads a row or a sentence about a birth: "On 3 May she gave birth"."""
+    word = _TELLS_OF_BIRTH.search(low, end, end + _IN_A_CLAUSE)
+    if word is None:
+        return False
+    row = text[end : word.end() + _IN_A_CLAUSE].partition("\n")[0]
+    _, stop = next(split_sentences(row, layout=Layout.PARAGRAPH), (0, 0))
+    if end + stop < word.end() or any(found.read.month for found in find_dates(row[:stop])):
+        return False  # it is in another sentence, or has a date of its own
+    return not _tells_of_another_event(text[end : word.start()])
 
 
 def _announces(text: str, low: str, word: re.Match[str], start: int) -> bool:
@@ -163,13 +203,21 @@ def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int
             is_other = _tells_of_another_event(lead) and _gives_a_time(lead)
         is_below = not gap.strip(" \t\n:")  # a form's answer, under its label
         return (is_close or is_below) and not is_other
-    return is_close or _reaches_through_sentence(word, gap)
+    if is_close:
+        return True
+    # "DOB wrong on the system, should be"
+    is_one_clause = len(gap) <= _IN_A_CLAUSE and not re.search(r"[\d:]", gap)
+    if (word["label"] or word["born"]) and is_one_clause and not _tells_of_another_event(gap):
+        return True
+    return _reaches_through_sentence(word, gap)
 
 
 def _reaches_through_sentence(word: re.Match[str], gap: str) -> bool:
     """Return whether a verb of birth may govern an "on" far off: "gave birth to ... on"."""
     if word["label"] or word["due"] or not gap.lower().endswith((" on ", " on the ")):
         return False
+    if word["birth"] and not gap.lower().startswith((" to ", " of ", " at ", " in ", " by ")):
+        return False  # "birth weight"
     if _has_day(gap):
         # "born on 3 May 2019 and his sister on", but not "born on 3 May 2019 and seen on"
         return not _tells_of_another_event(re.split(r"\d", gap)[-1])
@@ -181,11 +229,7 @@ def _speaks_of_something_else(text: str, low: str, word: re.Match[str], start: i
     """Return whether the word tells of no birth: "birth mother", "the parcel was delivered"."""
     gap = text[word.end() : start]
     if word["delivered"] or word["delivery"] == "delivery":
-        sentence = find_sentence(text, word.start(), word.end(), _REACH)
-        if _CHILDBIRTH.search(text, *sentence):
-            return False
-        before = text[sentence[0] : word.start()]
-        return bool(word["delivery"]) or _is_thing_delivered(before, gap)
+        return _is_other_delivery(text, word, gap)
     if not word["birth"]:
         return False
 
@@ -201,6 +245,21 @@ def _speaks_of_something_else(text: str, low: str, word: re.Match[str], start: i
     is_service = _NAMES_A_SERVICE.match(low, word.end())
     is_before_birth = low.endswith(("pre-", "pre "), 0, word.start())
     return bool(is_service or is_before_birth) and not _CHILDBIRTH.search(gap)
+
+
+def _is_other_delivery(text: str, word: re.Match[str], gap: str) -> bool:
+    """Return whether "delivered" or "delivery" speaks of something other than a baby."""
+    if word["delivery"] and _describes_next_word(gap):
+        return True  # "delivery suite"
+    sentence = find_sentence(text, word.start(), word.end(), _REACH)
+    if _CHILDBIRTH.search(text, *sentence):
+        return False
+    return bool(word["delivery"]) or _is_thing_delivered(text[sentence[0] : word.start()], gap)
+
+
+def _describes_next_word(after: str) -> bool:
+    following = re.match(r" ([a-z]+)", after)
+    return following is not None and following[1] != "date" and _is_thing(following[1])
 
 
 def _is_thing_delivered(before: str, after: str) -> bool:

@@ -7,7 +7,8 @@ record's other dates tell them apart: a birth is years before them.
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 from datetime import date, timedelta
 from itertools import pairwise
 
@@ -16,6 +17,7 @@ from services.redaction.domain.overlap import PEOPLE, SURE
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.dates import read_date
+from shared.text.folding import fold_case
 
 _YEAR = timedelta(days=365)
 _YEARS_BEFORE = 2 * _YEAR
@@ -26,49 +28,71 @@ _CERTAIN = 0.85
 
 def mark_births_after_names(text: str, spans: Sequence[Span], register: Register) -> list[Span]:
     """Return the spans, which are in order, with such dates as births or as unclear."""
-    named = {
-        span: name
-        for name, span in pairwise(spans)
-        if span.category is Category.DATE
-        and name.category in PEOPLE
-        and _STRAIGHT_AFTER.fullmatch(text, name.end, span.start)
-    }
-    if not named:
+    names = _find_names_before_dates(text, spans)
+    if not names:
         return list(spans)
-
     today = get_today()
-    days = {
-        span: day
-        for span in spans
-        if span.category is Category.DATE
-        if (day := _read_day(text[span.start : span.end], today))
-    }
-    period = sorted({day for span, day in days.items() if span not in named})
-    if not period:  # "Dr Patel 02/10/2024" may be the only date of a note
-        period = sorted({days[span] for span in days if named[span].category is Category.STAFF})
+    days = _read_days(text, spans, today)
+    period = _find_period(days, names)
+
+    labels = {}
+    for span in names.keys() & days.keys():
+        if label := _judge(days[span], period, register.incident, today):
+            labels[span] = label
+    days_by_name = defaultdict(set)
+    for span in labels:
+        days_by_name[_fold_name(text, names[span])].add(days[span])
 
     changed = {}
-    for span in named.keys() & days.keys():
-        label = _judge(days[span], period, register.incident, today)
-        if label == BIRTH and not _may_have_birth(text, named[span], span, register):
-            label = UNCLEAR
-        if label:
-            changed[span] = span._replace(
-                category=Category.DATE_OF_BIRTH,
-                label=label,
-                reason=Reason.DIRECT_ID,
-                confidence=_CERTAIN if label == BIRTH else SURE,
-            )
+    for span, label in labels.items():
+        # Nobody is born twice: one of two such days is a conviction or a move.
+        is_only_day = len(days_by_name[_fold_name(text, names[span])]) == 1
+        is_birth = (
+            label == BIRTH and is_only_day and _may_have_birth(text, names[span], span, register)
+        )
+        changed[span] = span._replace(
+            category=Category.DATE_OF_BIRTH,
+            label=BIRTH if is_birth else UNCLEAR,
+            reason=Reason.DIRECT_ID,
+            confidence=_CERTAIN if is_birth else SURE,
+        )
     return [changed.get(span, span) for span in spans]
 
 
-def _read_day(value: str, today: date) -> date | None:
-    """Return the day of a whole date. "14/09/38" is too far ahead to be anything but a birth."""
-    written = read_date(value)
-    day = written.read.exact() if written else None
-    if written and day and day > today + _FAR:
-        return read_as_birth(written, today).exact()
-    return day
+def _find_names_before_dates(text: str, spans: Sequence[Span]) -> dict[Span, Span]:
+    """Return, for each ordinary date that stands straight after a name, that name."""
+    names = {}
+    for name, span in pairwise(spans):
+        is_pair = name.category in PEOPLE and span.category is Category.DATE
+        if is_pair and _STRAIGHT_AFTER.fullmatch(text, name.end, span.start):
+            names[span] = name
+    return names
+
+
+def _fold_name(text: str, name: Span) -> str:
+    return fold_case(text[name.start : name.end])
+
+
+def _read_days(text: str, spans: Sequence[Span], today: date) -> dict[Span, date]:
+    """Return the day of each ordinary date that is whole."""
+    days = {}
+    for span in spans:
+        written = read_date(text[span.start : span.end]) if span.category is Category.DATE else None
+        day = written.read.exact() if written else None
+        if written and day and day > today + _FAR:
+            # "14/09/38" is too far ahead to be anything but a birth.
+            day = read_as_birth(written, today).exact()
+        if day:
+            days[span] = day
+    return days
+
+
+def _find_period(days: Mapping[Span, date], names: Mapping[Span, Span]) -> list[date]:
+    """Return the record's other days, in order."""
+    others = {day for span, day in days.items() if span not in names}
+    if not others:  # "Dr Patel 02/10/2024" may be the only date of a note
+        others = {day for span, day in days.items() if names[span].category is Category.STAFF}
+    return sorted(others)
 
 
 def _judge(day: date, period: Sequence[date], incident: date | None, today: date) -> str:
@@ -81,9 +105,12 @@ def _judge(day: date, period: Sequence[date], incident: date | None, today: date
         return BIRTH
     if day <= period[0] - _YEAR:
         return UNCLEAR
-    # One mention of 1985 must not put every adult's birth within the period.
-    is_isolated = day < period[-1] and all(abs(day - other) > _FAR for other in period)
-    return UNCLEAR if is_isolated else ""
+    # A record's few old dates, as in a medical history, must not put every birth in its period.
+    before_most = period[len(period) // 2] - day
+    if day < period[0]:
+        return UNCLEAR if before_most >= _YEARS_BEFORE else ""
+    is_isolated = all(abs(day - other) > _YEAR for other in period)
+    return UNCLEAR if is_isolated and before_most >= _FAR else ""
 
 
 def _may_have_birth(text: str, name: Span, span: Span, register: Register) -> bool:

@@ -19,7 +19,7 @@ from rapidfuzz.distance import OSA
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.ages import ages
-from services.redaction.detectors.structured.birth_cues import Cue, read_cue
+from services.redaction.detectors.structured.birth_cues import Cue, is_listed_with, read_cue
 from services.redaction.detectors.structured.births import (
     Mention,
     births_of,
@@ -89,7 +89,7 @@ class DateDetector:
         written, text = text, mended(text)
         low = lowered(text)
         dates = [*numbered(text, births), *worded(text, low)]
-        found = [_span(text, low, one, births) for one in dates]
+        found = _follow_lists(text, low, [_span(text, low, one, births) for one in dates])
         days = [span for span, one in zip(found, dates, strict=True) if one.read.day]
         names = {word for one in register.entries for name in one.names for word in name.split()}
         spoken = list(ages(text, low, names))
@@ -225,6 +225,26 @@ def _span(text: str, low: str, found: Found, births: Births) -> Span:
     # Without a year, a birthday is the day and month of the birth.
     label = BIRTH if cue is Cue.BIRTHDAY and not read.year else _LABELS[cue]
     return _birth_span(start, end, label, 0.93 if read.month else 0.7)
+
+
+def _follow_lists(text: str, low: str, spans: Sequence[Span]) -> list[Span]:
+    """Return the spans, with each ordinary date that is listed after a birth as unclear."""
+    judged = list(spans[:1])
+    for span in spans[1:]:
+        if span.category is Category.DATE and _goes_on_with_births(text, low, judged[-1], span):
+            judged.append(_birth_span(span.start, span.end, UNCLEAR, SURE))
+        else:
+            judged.append(span)
+    return judged
+
+
+def _goes_on_with_births(text: str, low: str, before: Span, span: Span) -> bool:
+    if before.category is not Category.DATE_OF_BIRTH or before.end > span.start:
+        return False
+    # A registered birthday may stand in any list, as in "seen on 17 May and 24 May".
+    is_announced = read_cue(text, low, before.start, before.end) is not Cue.NONE
+    is_of_births = is_announced or before.label == UNCLEAR
+    return is_of_births and is_listed_with(text, before.end, span.start)
 
 
 def _find_owners(

@@ -30,6 +30,7 @@ def read_dates_as(whom, text, register=NOBODY):
     [
         "DOB 03/06/2019",
         "D.O.B. 3.6.19",
+        "d/o/b 3-6-19 for her son",
         "Date of birth:\n3 June 2019",
         "Date of birth (dd/mm/yyyy): 03/06/2019",
         "Her date of birth is recorded as 3 June 2019.",
@@ -60,6 +61,16 @@ def test_an_announced_date_is_a_birth(text):
         "The midwife delivered him on 3 June 2019.",
         "Rose was delivered on 3 June 2019.",
         "Date of delivery: 3/6/19",
+        "G2P1, last delivered 04/03/2022",
+        "Last delivered 04/03/2022",
+        "DOB wrong on system, should be 21/02/2024",
+        "Born at the General Infirmary, Clarendon Wing, 15/03/2024",
+        "On 22/07/2024 the baby was born.",
+        "16/07/2024 - birth of second child",
+        "25/07/2024\tShe gave birth to a boy",
+        "She had a stillborn daughter 02/02/2018",
+        "The birth of second child 08/11/2020",
+        "Birth notification: 15/03/2024",
         "He was born in the bath\n03/06/2019",
         "He wanted dates of birth. I only knew hers, 3 June 2019.",
         "He was asked his date of birth. He said 3 June 2019.",
@@ -76,6 +87,36 @@ def test_an_unclear_date_is_hidden_and_not_called_a_birth(text):
         assert read_dates_as(whom, text) == ["[date]"]
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "DOBs 24/02/2016 & 25/02/2019",
+        "Twins born 03/03/2017 and 04/03/2017.",
+        "DOB changed from 22/02/2024 to 23/02/2024.",
+        "First born 17/02/2015, second 18/02/2018.",
+        "Previous deliveries: 13/04/2014 (girl), 16/09/2016 (boy)",
+    ],
+)
+def test_a_date_that_is_listed_with_a_birth_is_hidden_too(text):
+    """Nothing announces the second, so it is not called a birth."""
+    _, second = read_dates_as("REVIEWER", text)
+    assert second == "[date]"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Birth weight 3.2kg, weight on 05/08/2024 3.0kg",
+        "Admitted to delivery suite 18/07/2024, not in labour.",
+        "On 3 May 2024 he said that he was born in Leeds.",
+        "On 3 May 2024 the birth mother rang.",
+    ],
+)
+def test_a_date_of_something_else_is_no_question(text):
+    """Each has a word of birth nearby."""
+    assert read_dates_as("REVIEWER", text) == []
+
+
 def test_an_age_beside_a_date_is_hidden_and_not_called_a_birth():
     """The two give the birth away, but he was not seen on the day of it."""
     assert read_dates_as("REVIEWER", "Seen on 12 March 2021, aged 11 weeks.") == ["[date and age]"]
@@ -90,6 +131,8 @@ def test_an_age_beside_a_date_is_hidden_and_not_called_a_birth():
         ("Also there: Mia Pickersgill 03/05/2024.", ["[date]"]),
         ("See the report of Dr Patel 02/10/2019.", ["[date]"]),
         ("Convicted on 3 May 1980. Dean Hargreaves 04/02/1991 was there.", ["[date]"]),
+        ("She took an overdose on 12/05/2013. Kyle Brennan 17/08/2012 was there.", ["[date]"]),
+        ("Liam Foley 03/04/1989 is known.\nConviction: Liam Foley 15/08/2015.", ["[date]"] * 2),
         ("Examined by Dr Patel 02/10/2025.", []),
         ("Statement of Leanne Pickersgill 14/10/2025.", []),
         ("Dean Hargreaves was convicted on 04/02/2011.", []),
