@@ -46,7 +46,7 @@ IN_MAKE_TEST = (
 
 Tests elsewhere, those that need a server, and slow ones that use a program are marked `gate`.
 """
-LONGEST = ("tests/security/canary/test_canary.py", "tests/upgrade/test_fourth_release_folder.py")
+LONGEST = ("tests/security/canary/test_canary.py", "tests/upgrade/test_folder_of_0_5_0.py")
 """The files of the longest tests in the gate."""
 
 

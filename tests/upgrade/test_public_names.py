@@ -17,7 +17,7 @@ from tests.upgrade.public_names import parameters
 
 RELEASED = {
     version: json.loads((Path(__file__).parent / "names" / f"{version}.json").read_text())
-    for version in ("0.1.0", "0.2.0", "0.3.0", "0.4.0")
+    for version in ("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0")
 }
 
 

@@ -18,10 +18,8 @@ from services.commands.demo.people import PLAYERS
 from services.commands.demo.review_story import ReviewStory
 from services.redaction.domain.residual import BY_PARAGRAPH
 from tests.builders.intake.case_start import boxes
-from tests.builders.upgrade import whole_story as whole
-from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
+from tests.builders.upgrade.old_site import OldSite
 from tests.builders.upgrade.snapshot import find_losses, read_answer
-from tests.installations import PROJECT, fresh_settings
 
 RELEASE = "c3768a0e"
 WIDENER, LEAVER, DEPUTY = "housing-officer", "school-officer", "police-officer"
@@ -128,37 +126,17 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
     """Users read what they read, its export verifies, and only the team's doubtful places close."""
     if not ocr:
         request.getfixturevalue("without_ocr")
-    release, export = extract_release(RELEASE, tmp_path), tmp_path / "export"
-    settings = fresh_settings(tmp_path / "data")
-    assert lockgate(release, settings, "--version").split()[-1] == "0.3.0"
-    with run_site(release, settings):
-        play_whole_story(release, settings)
-        story = whole.resume_story(settings)
-        story._of_case("manager", "POST", "seats/name", json=whole.SEAT)
-        guests, note = whole.invite_guests(story), whole.withhold_passage(story)
-        guests_read = [whole.read_as_guest(story, one) for one in guests]
+    site = OldSite("0.3.0", RELEASE, tmp_path)
+    with site.play_whole_story() as story:
         keep_team(story)
-        whole.export_cases(story, release, settings, export)
-        published = story.public("reviews")
-        before = whole.read_everything(story, lambda _path, answer: answer)
+        site.remember_what_users_read()
         enter_deputy(story, WIDENER, WIDENER, "Partnership business manager", range(-1, 3000))
         wait_for("the deputy to let himself in", lambda: can_read_register(story, WIDENER))
-    bundles = [(who, path) for who, path in before if path.endswith("/bundle")]
-    assert {who for who, _ in bundles} >= {"reviewer", "family-one", "family-two"}
-    assert {key for key, _ in before} >= {"manager", "panel", *whole.RECIPIENTS}
 
-    lockgate(PROJECT, settings, "migrate")
-    with run_site(PROJECT, settings):
+    with site.upgrade():
         wait_for("the deputy to be taken off", lambda: not can_read_register(story, WIDENER))
-        whole.check_nothing_is_lost(story, before)
+        site.check_users_read_the_same()
         decide_rows(story)
-        check_board(story, before)
-        assert story.public("reviews") == published
-        whole.check_pages(story, note, guests)
-        whole.check_export(story, export)
-        whole.check_passage_is_the_cases(story, note)
-        assert [whole.read_as_guest(story, one) for one in guests] == guests_read
-        assert all(read_answer(story.players[w], path) == before[w, path] for w, path in bundles)
+        check_board(story, site.answers)
+        site.check_pages_copies_and_export()
         check_team(story)
-
-    whole.check_account_and_log(release, settings, export, tmp_path / "log")
