@@ -96,8 +96,8 @@ test-containers: dev assets ## Run the tests of PostgreSQL and RabbitMQ on conta
 	@docker version >/dev/null
 	@LOCKGATE_TEST_CONTAINERS=1 $(PYTEST) --dist worksteal -m "$(IN_GATE) and containers"
 
-test-long: dev assets $(AXE) ## Run the rest: large files, exhaustive vectors, faults, installing
-	@$(PYTEST) --dist loadfile -m long
+test-long: dev assets $(AXE) ## Run the rest: large files, faults, installing (hours; PART=name: one part)
+	@$(PYTEST) --dist loadfile -m long $(if $(PART),--part "$(PART)")
 
 bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside peers (hours; QUICK=1: shorter)
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)

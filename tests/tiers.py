@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.long_parts import PARTS, find_part
 from tests.servers import mark_needs
 
 LEAK_VECTORS = "tests/security/test_leak_vectors.py"
@@ -35,11 +36,18 @@ _FILES = {
     "unit/storage": "destruction keys_file leaving log log_vectors releases retention_rules vault web",
     "unit/web": "access_tokens again app body forms layout paths projection",
 }
-_FOLDERS = (
-    "crypto domain inspection panel_gateway redaction/detectors redaction/domain scanner text"
-)
+_FOLDERS = [
+    "crypto",
+    "domain",
+    "inspection",
+    "panel_gateway",
+    "redaction/detectors",
+    "redaction/domain",
+    "scanner",
+    "text",
+]
 IN_MAKE_TEST = (
-    *(f"tests/unit/{folder}/" for folder in _FOLDERS.split()),
+    *(f"tests/unit/{folder}/" for folder in _FOLDERS),
     *(f"tests/{at}/test_{name}.py" for at, names in _FILES.items() for name in names.split()),
 )
 """The quick tests of pure code, and each service and each guarantee once.
@@ -53,15 +61,22 @@ LONGEST = ("tests/security/canary/test_canary.py", "tests/upgrade/test_folder_of
 def pytest_addoption(parser: pytest.Parser) -> None:
     """``-m`` chooses only after every worker has imported every file."""
     parser.addoption("--quick", action="store_true", help="collect only the files of `make test`")
+    parser.addoption("--part", choices=PARTS, help="run only this part of the long tests")
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """With ``--quick``, pass over the files and folders that hold nothing of `make test`."""
+    """Pass over the files and folders that hold nothing of ``--quick`` or of ``--part``."""
     if config.getoption("quick"):
-        name = str(collection_path.relative_to(config.rootpath))
-        if not any(name.startswith(one) or one.startswith(f"{name}/") for one in IN_MAKE_TEST):
-            return True
-    return None
+        wanted = IN_MAKE_TEST
+    elif part := config.getoption("part"):
+        wanted = tuple(beginning.partition("::")[0] for beginning in PARTS[part])
+    else:
+        return None
+    name = str(collection_path.relative_to(config.rootpath))
+    is_wanted = f"{name}/".startswith(wanted)
+    holds_wanted = any(path.startswith(f"{name}/") for path in wanted)
+    # False would overrule pytest's own reasons to pass over a path.
+    return None if is_wanted or holds_wanted else True
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -72,10 +87,22 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     costly = marks >= {"outside", "slow"} and not item.nodeid.startswith(LEAK_VECTORS)
     if "server" in marks or costly or not item.nodeid.startswith(IN_MAKE_TEST):
         item.add_marker(pytest.mark.gate)
+    if "long" in marks and find_part(item.nodeid) is None:
+        # This fails the gate too, which collects every test. No scheduled job would run this one.
+        reason = "This long test is in no part. Add it to tests/long_parts.py."
+        report = pytest.CollectReport(item.nodeid, "failed", reason, result=[])
+        item.ihook.pytest_collectreport(report=report)
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Start the longest tests first, or they run alone at the end while the other workers wait."""
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Keep the tests of ``--part``, and put the longest tests first."""
+    if part := config.getoption("part"):
+        items[:] = [
+            item
+            for item in items
+            if item.get_closest_marker("long") and find_part(item.nodeid) == part
+        ]
+    # Otherwise they run alone at the end, while the other workers wait.
     items.sort(key=lambda item: not item.nodeid.startswith(LONGEST))
 
 
