@@ -93,7 +93,7 @@ def download_reports(story: ReviewStory) -> list[bytes]:
 @pytest.mark.slow
 @pytest.mark.usefixtures("with_model")
 @pytest.mark.parametrize(
-    "ocr", [False, pytest.param(True, marks=pytest.mark.long)], ids=["without-ocr", "ocr"]
+    "ocr", [True, pytest.param(False, marks=pytest.mark.long)], ids=["ocr", "without-ocr"]
 )
 def test_the_whole_story_of_the_fifth_release_opens_with_nothing_lost(
     ocr, request: pytest.FixtureRequest, tmp_path: Path

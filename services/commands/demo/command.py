@@ -113,6 +113,7 @@ def start(settings: Settings, **variables: str) -> subprocess.Popen[bytes]:
         "LOCKGATE_PORT": port,
         "LOCKGATE_DATABASE_URL": settings.database_url,
         "LOCKGATE_PANEL_MAILBOX": settings.panel_mailbox,  # with the mail folder: nothing leaves
+        "LOCKGATE_OCR": str(settings.ocr),
         "LOCKGATE_NER": str(settings.ner),
         "LOCKGATE_MODELS_DIR": str(settings.models_dir),
         **variables,
