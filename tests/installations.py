@@ -34,6 +34,8 @@ from tests.server_processes.process import Process
 
 PROJECT = Path(__file__).resolve().parents[1]
 PLACES = ("web", "work")
+KINDS = os.environ.get("JOURNEYS", "one-machine postgresql apart").split()
+"""The kinds of installation on which a journey is played."""
 
 
 def fresh_settings(folder: Path) -> Settings:

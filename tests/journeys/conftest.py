@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
-from tests.installations import Apart, Lockgate, fresh_settings, keep_password, on_servers
+from tests.installations import KINDS, Apart, Lockgate, fresh_settings, keep_password, on_servers
 from tests.server_processes.postgres import PostgresPair
 from tests.server_processes.rabbitmq import RabbitCluster
 from tests.simulators.collector import Collector
@@ -46,9 +45,6 @@ def clustered(
         yield running
     finally:
         running.stop()
-
-
-KINDS = os.environ.get("JOURNEYS", "one-machine postgresql apart").split()
 
 
 @pytest.fixture(params=KINDS)

@@ -9,7 +9,7 @@ import pytest
 from services.commands.demo.checks import check_promises, scan
 from services.commands.demo.command import write_received
 from services.commands.demo.story import Story
-from tests.installations import Apart
+from tests.installations import KINDS, Apart
 from tests.journeys.recalls import seconds_to_recall
 from tests.journeys.watching import (
     assert_each_upload_is_one_trace,
@@ -19,9 +19,14 @@ from tests.journeys.watching import (
 
 pytestmark = pytest.mark.slow
 
+# The gate's demo plays the same story on one machine.
+INSTALLATIONS = [
+    pytest.param(kind, marks=() if kind == "apart" else pytest.mark.long) for kind in KINDS
+]
 
-@pytest.mark.long
+
 @pytest.mark.usefixtures("with_model")
+@pytest.mark.parametrize("installation", INSTALLATIONS, indirect=True)
 def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) -> None:
     """From the agencies' uploads to the Panel's receipt, and every promise checked on the result.
 
@@ -45,6 +50,7 @@ def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) 
         assert_each_upload_is_one_trace(collector)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("without_ocr", "with_model")
 @pytest.mark.parametrize("installation", ["apart"], indirect=True)
 def test_the_story_keeps_them_without_ocr(installation, collector, tmp_path: Path) -> None:
