@@ -49,8 +49,10 @@ PARTS: dict[str, list[str]] = {
         "tests/browser/test_subject_access.py",
     ],
     "browser": ["tests/browser/"],
-    "journeys-story": ["tests/journeys/test_story.py", "tests/journeys/test_whole_story.py"],
-    "journeys-export": ["tests/journeys/test_export.py", "tests/journeys/test_restore.py"],
+    "journeys-story": ["tests/journeys/test_story.py"],
+    "journeys-whole-story": ["tests/journeys/test_whole_story.py"],
+    "journeys-export": ["tests/journeys/test_export.py"],
+    "journeys-restore": ["tests/journeys/test_restore.py"],
     "journeys-files": [
         "tests/journeys/test_bad_files.py",
         "tests/journeys/test_benchmark_case.py",
