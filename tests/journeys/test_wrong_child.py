@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import sqlite3
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
 from email import message_from_bytes, policy
 from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -21,6 +24,12 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
 WORDS = "Well child, no concerns"
 wait_for = partial(patiently, patience=90)
+
+
+def count_upload_parts(data_dir: Path) -> int:
+    """Return how many parts of uploads intake has not yet discarded."""
+    with closing(sqlite3.connect(data_dir / "databases" / "intake.sqlite3")) as database:
+        return database.execute("SELECT count(*) FROM upload_part").fetchone()[0]
 
 
 def test_wrong_child_upload(lockgate, tmp_path):
@@ -78,6 +87,8 @@ def test_wrong_child_upload(lockgate, tmp_path):
         assert manager.attempt("POST", deletion, json=answer).status_code == 422
         story.players["la-partner"].api("POST", deletion, json=answer)
 
+    # A periodic sweep discards the upload's parts, whatever the hold, so they must not be counted.
+    wait_for("the parts to be swept", lambda: count_upload_parts(tmp_path / "data") == 0)
     blobs = [one for one in (tmp_path / "data").glob("**/objects/*/*/*") if one.is_file()]
     agree_after("PUT", "hold", "police")
     wait_for("the hold to stop it", lambda: mailed("A file was not deleted"))
