@@ -46,6 +46,7 @@ from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.name_ends import (
     close_full_names,
     cut_at_line_ends,
+    drop_borrowed_surnames,
     lower_opening_words,
 )
 from services.redaction.detectors.registered.note_marks import across_note_marks, without_note_marks
@@ -205,6 +206,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
         else:
             found += stamped(detector.name, detector.find(text, register))
         if detector is REGISTERED:
+            found = drop_borrowed_surnames(text, found)
             text = close_full_names(lower_opening_words(text, found), found)
     found = stamped("completed", completed(text, drop_plain_facts(text, found)))
     found += stamped("postcode", list(find_named_homes(text, found)))

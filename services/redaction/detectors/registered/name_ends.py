@@ -123,3 +123,20 @@ def _begins_anew(word: re.Match[str], *, in_field: bool) -> bool:
         return False
     label = _LABEL if _is_plain(low) or low in CARRY_ON else _BARE_LABEL
     return (_is_plain(low) or low in _NAMES_AND_LABELS) and bool(label.match(text, word.end()))
+
+
+def drop_borrowed_surnames(text: str, spans: Sequence[Span]) -> list[Span]:
+    """Return the spans without a surname and small initial where that surname ends another name.
+
+    In "Gemma Whitaker s/b GP" the surname is Gemma's, so the "s" is nobody's initial.
+    """
+    people = [span for span in spans if span.detector == "register" and span.category in PEOPLE]
+    whole_names = {span.end: span for span in people if " " in text[span.start : span.end]}
+    borrowed = set()
+    for span in people:
+        surname, _, initial = text[span.start : span.end].rpartition(" ")
+        owner = whole_names.get(span.start + len(surname))
+        is_small_initial = len(initial) == 1 and initial.islower() and surname[:1].isupper()
+        if is_small_initial and owner and owner.start < span.start:
+            borrowed.add(span)
+    return [span for span in spans if span not in borrowed] if borrowed else list(spans)

@@ -10,7 +10,7 @@ from services.redaction.domain.register import load_register
 from services.redaction.proof.needles import derive
 from services.redaction.proof.register import read_values
 from services.redaction.proof.search import View, search
-from tests.builders.detectors.detecting import detection
+from tests.builders.detectors.detecting import detect, detection
 
 PEOPLE = {
     "Child A": "Tamsin Rae Holdcroft", "Father": "Łukasz Żółkiewski", "Aunt": "Siobhán O'Dwyer",
@@ -105,3 +105,12 @@ def test_an_action_about_the_child_is_not_its_owners_name(verb):
     """A given name in that place still goes."""
     assert label(f"{verb} Tamsin Holdcroft\tNamed nurse") == f"{verb} [Child A]\tNamed nurse"
     assert "Hope" not in label("Hope Tamsin Holdcroft\tNamed nurse")
+
+
+def test_a_small_letter_after_a_whole_name_is_not_a_relatives_initial():
+    """In "Gemma Whitaker s/b GP" the surname is Gemma's, and "s/b" is "seen by"."""
+    names = {"Mother": ["Gemma Whitaker"], "Grandmother": ["Susan Whitaker", "S. Whitaker"]}
+    entries = [{"label": label, "kind": "person", "names": names[label]} for label in names]
+    register = load_register(json.dumps({"entries": entries}))
+    spans = detect("Gemma Whitaker s/b GP today.", register)
+    assert [(span.start, span.end, span.label) for span in spans] == [(0, 14, "Mother")]
