@@ -2,7 +2,7 @@
 
 A mother reads "Isla Whitaker", and not "Whitaker, S.". The search takes a text as bare words or
 bare letters, in which "Whitaker's" and "is Whitaker" spell that too. Only a letter that plainly
-belongs to another word is passed, and only where the surname by itself is no finding.
+belongs to another word is passed, and only where the surname by itself may be read or is sought.
 """
 
 from __future__ import annotations
@@ -48,6 +48,20 @@ def is_chance_phrase(
         return False
     # "Isla Whitaker, S." may be two cells of a table, so the readable name alone is not enough.
     return not _is_written_as_initials(folded, tokens, first_initial, start + len(form) - 1)
+
+
+def is_possessive(
+    needle: Needle, needles: Needles, folded: str, tokens: Sequence[Token], start: int
+) -> bool:
+    """Return whether a surname and initial are "Whitaker's", and the surname is sought by itself.
+
+    It is then found as that surname, and a person's decision about the surname holds for it.
+    """
+    surname = needle.surname
+    if not surname or tuple(needle.form.split()[:-1]) != surname:
+        return False
+    is_sought = any(form == surname for form, _ in needles.phrases.get(surname[0], ()))
+    return is_sought and _ends_contraction(folded, tokens, start + len(surname), scanned=False)
 
 
 def is_chance_run(needle: Needle, folded: str, needles: Needles) -> bool:

@@ -9,7 +9,7 @@ from functools import partial
 from itertools import chain
 from urllib.parse import unquote
 
-from services.redaction.proof._initials import is_chance_phrase, is_chance_run
+from services.redaction.proof._initials import is_chance_phrase, is_chance_run, is_possessive
 from services.redaction.proof.fold import (
     Token,
     Tokens,
@@ -170,6 +170,8 @@ def _phrases(
                 continue
             only_initials = needles.hides_only_initials(needle)
             if only_initials and is_chance_phrase(needle, folded, found, at, excused):
+                continue
+            if is_possessive(needle, needles, folded, found, at):
                 continue
             if not (len(form) == 1 and needle.capital and plainly_a_word(folded, found, at)):
                 yield needle

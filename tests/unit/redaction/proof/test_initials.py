@@ -102,9 +102,10 @@ def test_a_relatives_initial_still_stops_the_copy(text):
     assert find_forms(text)
 
 
-def test_nothing_is_passed_for_a_recipient_who_may_not_read_the_surname():
-    """Every form is found as it is without a name that may be read."""
-    assert "whitaker s" in find_forms("Whitaker's", audience="PANEL")
+def test_a_possessive_is_found_as_the_surname_that_it_is():
+    """So a Keep of that surname, as in a bakery's name, lets the copy through."""
+    assert find_forms("Whitaker's", audience="PANEL") == {"whitaker"}
+    assert "whitaker s" in find_forms("Whitaker s", audience="PANEL")
 
 
 @pytest.mark.parametrize(
