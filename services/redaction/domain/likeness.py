@@ -30,6 +30,7 @@ from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import Category
+from shared.text.words import split_words
 
 _RUN = 4
 _SPACE = 1 << 64
@@ -40,7 +41,7 @@ _FEWEST = 6
 NEAR = 0.4
 """The share of the smaller file's sample that the other holds, from which two files are near."""
 
-_WORD = re.compile(r"\w+")
+_EARLIER_WORD = re.compile(r"\w+")
 _SPACES = re.compile(r"\s+")  # any white space is one space
 _UNTIL_SPARE_SPACE = re.compile(r"(?s)(.*?(?:\s(?=\s)|\Z))\s*")
 _AROUND = 2
@@ -53,10 +54,15 @@ _SHORTEST = 2
 def sketch(salt: bytes, text: str) -> bytes:
     """Return the hashes of a text's runs of words, sorted, in eight bytes each."""
     key = hashlib.sha256(b"shingle\0" + salt).digest()
-    words = [word.group().casefold() for word in _WORD.finditer(text)]
-    runs = {" ".join(words[at : at + _RUN]) for at in range(max(0, len(words) - _RUN + 1))}
+    runs = _list_runs(split_words(text))
+    # Sketches of releases up to 0.5.0 have "Paweł" unfolded, and must still be matched.
+    runs |= _list_runs([word.casefold() for word in _EARLIER_WORD.findall(text)])
     hashes = sorted(_hash(key, run) for run in runs)[:_MOST]
     return struct.pack(f">{len(hashes)}Q", *hashes)
+
+
+def _list_runs(words: Sequence[str]) -> set[str]:
+    return {" ".join(words[start : start + _RUN]) for start in range(len(words) - _RUN + 1)}
 
 
 def _hash(key: bytes, run: str) -> int:
@@ -251,8 +257,8 @@ def _meets(here: tuple[str, str], there: tuple[str, str]) -> bool:
 
 def _around(text: str, start: int, end: int) -> tuple[str, str]:
     """The two words before and after a place."""
-    before = _WORD.findall(text[max(0, start - 60) : start].casefold())[-_AROUND:]
-    after = _WORD.findall(text[end : end + 60].casefold())[:_AROUND]
+    before = split_words(text[max(0, start - 60) : start])[-_AROUND:]
+    after = split_words(text[end : end + 60])[:_AROUND]
     return (
         " ".join(before) if len(before) == _AROUND else "",
         " ".join(after) if len(after) == _AROUND else "",

@@ -8,7 +8,7 @@ from random import Random
 import pytest
 
 from services.redaction.domain.copies import PagedWords, match_pages, match_within
-from services.redaction.domain.likeness import PageSamples, sketch
+from services.redaction.domain.likeness import NEAR, PageSamples, likeness, sketch
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 VOCABULARY = (
@@ -90,3 +90,10 @@ def test_a_scan_with_the_same_words_is_not_the_same():
     [page] = make_pages(Random(1), 1)
     [match] = match_pages(PagedWords(worded_pages(" ".join(page))), [1], file_of([page]))
     assert (match.same, match.differences) == (False, ())
+
+
+def test_notes_that_differ_only_in_special_letters_are_near():
+    """Whether or not a system could store the "ł"."""
+    note = "Phone call. Paweł rang about the greenhouse fire. Michal was safe."
+    other = "Phone call. Pawel rang about the greenhouse fire. Michał was safe."
+    assert likeness(sketch(b"salt", note), sketch(b"salt", other)) >= NEAR
