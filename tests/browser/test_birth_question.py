@@ -25,6 +25,6 @@ def test_an_officer_answers_with_one_key(served):
     expect(marks.last).to_have_attribute("data-state", "rejected")
     answers = sorted(served.site.proposals("doc-1"), key=lambda mark: mark.start)
     assert [(mark.label, mark.state) for mark in answers] == [
-        ("date of birth", "accepted"), ("date (it may be a birth)", "rejected"),
+        ("date of birth (confirmed)", "accepted"), ("date (it may be a birth)", "rejected"),
     ]  # fmt: skip
     assert served.faults == []

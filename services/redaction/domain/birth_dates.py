@@ -1,7 +1,7 @@
 """The labels of dates that are, or may be, a birth, and what a copy writes for them.
 
 All of them have the category ``DATE_OF_BIRTH``, so no recipient reads their day. A label with a
-remark in brackets is written without the remark, and without a month.
+remark in brackets is written without the remark and, unless it is confirmed, without a month.
 """
 
 from __future__ import annotations
@@ -24,7 +24,14 @@ UNCLEAR = "date (it may be a birth)"
 """The officer is asked. If she keeps it, it is an ordinary date and follows the rules for those."""
 UNCLEAR_IN_PAPER = "date (it may be a birth, in the partnership's own paper)"
 """If this is kept it stays as written, since only people change the partnership's own papers."""
-QUESTIONS = frozenset({UNCLEAR, UNCLEAR_IN_PAPER})
+CONFIRMED = {
+    UNCLEAR: "date of birth (confirmed)",
+    UNCLEAR_IN_PAPER: "date of birth (confirmed, in the partnership's own paper)",
+}
+"""The label of each once the officer has said that it is a birth."""
+_UNCONFIRMED = {confirmed: unclear for unclear, confirmed in CONFIRMED.items()}
+QUESTIONS = frozenset({*CONFIRMED, *CONFIRMED.values()})
+"""Marks with these labels are answered each in its own place, and never for the whole case."""
 
 _CENTURY = 100
 _PREGNANCY = timedelta(days=366)
@@ -67,6 +74,16 @@ def read_as_birth(written: WrittenDate, today: date) -> PartialDate:
     return replace(read, year=year - _CENTURY)
 
 
+def forget_answer(label: str) -> str:
+    """Return a mark's label as it was before an officer confirmed a birth."""
+    return _UNCONFIRMED.get(label, label)
+
+
+def is_confirmed(label: str) -> bool:
+    """Return whether an officer said that the date with this label is a birth."""
+    return label in _UNCONFIRMED
+
+
 def name_birth(span: Span) -> str:
     """Return what a recipient who reads nothing of a birth is told of it."""
     return span.label.partition(" (")[0]
@@ -78,9 +95,9 @@ def write_birth(text: str, span: Span, register: Register) -> str:
     if len(dates) != 1:
         return name_birth(span)
     written = dates[0]
-    if span.label in QUESTIONS and not (written.read.day or written.short_year):
+    if span.label in CONFIRMED and not (written.read.day or written.short_year):
         return _add_month("date", written.read)  # true and harmless, whether a birth or not
-    if "(" in span.label:
+    if "(" in span.label and not is_confirmed(span.label):
         return name_birth(span)
 
     entry = register.entry(span.entry) if span.entry else None

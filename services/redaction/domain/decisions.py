@@ -16,7 +16,13 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
 
-from services.redaction.domain.birth_dates import BIRTH, QUESTIONS, UNCLEAR
+from services.redaction.domain.birth_dates import (
+    CONFIRMED,
+    QUESTIONS,
+    UNCLEAR,
+    forget_answer,
+    is_confirmed,
+)
 from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.records import (
     Item,
@@ -157,8 +163,9 @@ def is_identified(proposal: Proposal) -> bool:
 
 def confirm_birth(proposal: Proposal, person: str, at: datetime) -> Proposal:
     """Return an unclear date as the birth that an officer says it is, and taken out."""
+    label = CONFIRMED[forget_answer(proposal.label)]
     return replace(
-        proposal, label=BIRTH, state=ProposalState.ACCEPTED, decided_by=person, decided_at=at
+        proposal, label=label, state=ProposalState.ACCEPTED, decided_by=person, decided_at=at
     )
 
 
@@ -250,21 +257,38 @@ def carry_forward(fresh: Sequence[Proposal], earlier: Sequence[Proposal]) -> lis
     no register entry is involved, since a registered name in new surroundings needs a person's eye.
     A decision to keep, made without a register entry or for another, does not bind one with.
     """
-    by_anchor = _unanimous(earlier, "anchor", ignore_open=True)
-    by_value = _unanimous(earlier, "fingerprint", ignore_open=False)
+    # "It is no birth" is said of one sentence, and is no Keep of the same words in another.
+    decided = [mark for mark in earlier if mark.label not in QUESTIONS]
+    by_anchor = _unanimous(decided, "anchor", ignore_open=True)
+    by_value = _unanimous(decided, "fingerprint", ignore_open=False)
+    answers = _unanimous(earlier, "anchor", ignore_open=True)
     overruled = {key: p for p in earlier if _overrules(p) for key in (p.id, p.anchor)}
     places = {p.id: p for p in earlier}
     alike: dict[str, list[Proposal]] = {}
-    for one in earlier:
-        alike.setdefault(one.anchor, []).append(one)
-    return [
-        _as_overruled(p, said)
-        if (said := overruled.get(p.id if p.id in places else p.anchor))
-        else _carry_choice(p, [places[p.id]] if p.id in places else alike.get(p.anchor, []))
-        if p.candidates
-        else _with_decision(p, by_anchor.get(p.anchor), by_value.get(p.fingerprint))
-        for p in fresh
-    ]
+    for mark in earlier:
+        alike.setdefault(mark.anchor, []).append(mark)
+
+    def carry(mark: Proposal) -> Proposal:
+        if said := overruled.get(mark.id if mark.id in places else mark.anchor):
+            return _as_overruled(mark, said)
+        if mark.candidates:
+            same = [places[mark.id]] if mark.id in places else alike.get(mark.anchor, [])
+            return _carry_choice(mark, same)
+        if mark.label in QUESTIONS:
+            return _carry_answer(mark, answers.get(mark.anchor))
+        return _with_decision(mark, by_anchor.get(mark.anchor), by_value.get(mark.fingerprint))
+
+    return [carry(mark) for mark in fresh]
+
+
+def _carry_answer(fresh: Proposal, same_mention: Proposal | None) -> Proposal:
+    """An unclear date keeps only what a person said of it in the very same words."""
+    if same_mention is None or not same_mention.decided_by:
+        return fresh
+    decided = _with_decision(fresh, same_mention, None)
+    if is_confirmed(same_mention.label):
+        return replace(decided, label=CONFIRMED[forget_answer(fresh.label)])
+    return decided
 
 
 def _as_overruled(fresh: Proposal, earlier: Proposal) -> Proposal:
@@ -316,10 +340,6 @@ def _with_decision(
     decided = replace(
         fresh, state=earlier.state, decided_by=earlier.decided_by, decided_at=earlier.decided_at
     )
-    is_answered = fresh.label in QUESTIONS and earlier.label == BIRTH and bool(earlier.decided_by)
-    if is_answered and same_mention and earlier.confidence == fresh.confidence:
-        # The confidence shows that this very question was asked. An earlier release asked none.
-        return replace(decided, label=BIRTH)
     if earlier.detector != BY_HAND or fresh.entry or fresh.category != earlier.category:
         return decided
     # A rule finds by now what a person had to add: what the person said of it still holds.
@@ -362,7 +382,7 @@ def as_answered(proposal: Proposal) -> Proposal:
     Keeping it says only that it is no birth. If it were left as written, the Panel would read one
     exact day among days that are counted from the incident, and could work out all the others.
     """
-    if proposal.label != UNCLEAR or proposal.state is not ProposalState.REJECTED:
+    if forget_answer(proposal.label) != UNCLEAR or proposal.state is not ProposalState.REJECTED:
         return proposal
     return replace(
         proposal,

@@ -206,7 +206,7 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by found_in",
         "page start end",
-        "doubt mine case_label registered handwritten by_case keep_waits may_be_birth",
+        "doubt mine case_label registered handwritten by_case keep_waits may_be_birth is_birth",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )

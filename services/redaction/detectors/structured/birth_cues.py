@@ -63,10 +63,10 @@ _WORD_OF_BIRTH = re.compile(
 )
 # What may stand between a word and the date that it announces.
 _AFTER_LABEL = re.compile(
-    r"(?:\([^()]{1,20}\)|\b(?:of|for) (?:the )?[a-z'-]+(?: [a-z'-]+)??(?=:| is | was )"
-    r"|\W|\b(?:is|was|being|given|recorded|listed|stated|as|of|the)\b)*+"
+    r"(?>(?:\([^()]{1,20}\)|\b(?:of|for) (?:the )?[a-z'-]+(?: [a-z'-]+)??(?=:| is | was )"
+    r"|\W|\b(?:is|was|being|given|recorded|listed|stated|as|of|the)\b)*)"
 )
-_AFTER_BORN = re.compile(r"(?:[\s:(=-]|\b(?:on|in|the|about|around|circa|approx\w*)\b)*+")
+_AFTER_BORN = re.compile(r"(?>(?:[\s:(=-]|\b(?:on|in|the|about|around|circa|approx\w*)\b)*)")
 _HOW_BORN = re.compile(r" (?:at|in|by|to|via|weighing|early|late|[a-z]+ly) [^,;()\n\t]*\bon ")
 _BEFORE_BIRTHDAY = re.compile(
     r"birthday(?:[\s,:(-]|\b(?:is|was|on|falls|fell|which|party|celebrat\w{0,4}|the|of|in|being)\b)"

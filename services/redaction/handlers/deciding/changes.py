@@ -12,7 +12,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any, cast
 
-from services.redaction.domain.birth_dates import BIRTH, QUESTIONS
+from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
     BY_RULES,
@@ -350,10 +350,10 @@ def _confirm_birth(work: _Work, change: Change) -> int:
     """Answer that unclear dates are births, so that copies say so and may give their month."""
     seen, by = change["marks"], work.by
     marks = work.marks(list(seen))
-    if any(mark.label not in {*QUESTIONS, BIRTH} for mark in marks):
+    if any(mark.label not in QUESTIONS for mark in marks):
         raise Invalid("birth-not-asked", "Lockgate did not ask whether this is a date of birth.")
     changed = 0
-    for mark in (mark for mark in marks if mark.label in QUESTIONS):
+    for mark in (mark for mark in marks if not is_confirmed(mark.label)):
         if is_overtaken(mark, seen[mark.id], ProposalState.ACCEPTED, by.person):
             work.conflicts.append(mark.id)
         else:

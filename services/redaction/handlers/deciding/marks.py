@@ -12,7 +12,7 @@ from functools import partial
 from typing import Any
 
 from services.redaction.detectors.tables.nicknames import NICKNAMES
-from services.redaction.domain.birth_dates import QUESTIONS
+from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import in_doubt
 from services.redaction.domain.groups import NAMED, Group, grouped
@@ -150,8 +150,8 @@ def _inputs(review: Review, items: tuple[str, ...], uow: UnitOfWork) -> Hashable
         Proposal, ("id",), item=items, state=ProposalState.REJECTED, entry="", category=tuple(NAMED)
     )
     whose = uow.tally(Proposal, ("id", "label"), item=items, detector=("register", BY_RESOLVER))
-    unanswered = uow.tally(Proposal, ("id",), item=items, label=tuple(QUESTIONS))
-    return review.id, review.revision, *map(frozenset, (chosen, kept, whose, unanswered))
+    asked = uow.tally(Proposal, ("id", "label"), item=items, label=tuple(QUESTIONS))
+    return review.id, review.revision, *map(frozenset, (chosen, kept, whose, asked))
 
 
 def _labels(
@@ -189,7 +189,7 @@ def _mark(
     if is_handwritten(proposal, file.reading):
         mark["handwritten"] = True
     if proposal.label in QUESTIONS:
-        mark["may_be_birth"] = True
+        mark |= {"may_be_birth": True, "is_birth": is_confirmed(proposal.label)}
     if label in may_be:
         mark["may_be"] = [{"label": other, "name": name} for other, name in may_be[label].items()]
     return mark

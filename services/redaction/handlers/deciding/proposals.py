@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
+from services.redaction.domain.birth_dates import forget_answer
 from services.redaction.domain.decisions import is_overtaken, places_of, proposed
 from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import (
@@ -262,6 +263,7 @@ def set_state(
         uow.save(
             replace(
                 proposal,
+                label=forget_answer(proposal.label),
                 state=state,
                 decided_by="" if reopened else person,
                 decided_at=None if reopened else now,

@@ -9,6 +9,7 @@ from functools import cached_property, partial
 from itertools import chain, filterfalse
 from typing import Any, NamedTuple
 
+from services.redaction.domain.birth_dates import QUESTIONS
 from services.redaction.domain.case_table import Decisions, Row, RowState, list_rows
 from services.redaction.domain.decisions import fingerprint, span_of
 from services.redaction.domain.overlap import PEOPLE
@@ -275,7 +276,8 @@ def _count_marks(
     for row, many in chain(people.items(), every.items()):
         item, value, kind, label, entry, detector, confidence, state, by, *start = row
         named = is_stranger(kind, entry, detector)
-        if named is bool(start) and item in found and detector not in IN_PLACE:
+        has_row = detector not in IN_PLACE and label not in QUESTIONS
+        if named is bool(start) and item in found and has_row:
             at = start[0] if named else -1
             key = MarkKey(item, value, kind, label, entry, detector, confidence, at)
             found[item].append(Marks(key, state, by, many))

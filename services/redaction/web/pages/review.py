@@ -12,7 +12,7 @@ from marshmallow import Schema, ValidationError, fields, validate, validates_sch
 from PIL import Image, ImageDraw
 from werkzeug.wrappers import Response as Redirect
 
-from services.redaction.domain.birth_dates import QUESTIONS
+from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
 from services.redaction.domain.reading import Reading, SpotKind, Word
@@ -529,6 +529,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "categories": CATEGORIES,
         "reasons": REASONS,
         "birth_questions": QUESTIONS,
+        "is_confirmed": is_confirmed,
         "reason_words": dict(REASONS),
     }
 

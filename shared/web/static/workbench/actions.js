@@ -70,14 +70,15 @@ function describeDecision(marks, state, { scope, everywhere }) {
 }
 
 const BIRTH_ANSWERS = {
-  open: ["To decide", "If it is, nobody reads its day. If it is not, it is treated like any other date."],
-  accepted: ["Taken out", "Until you say, nobody reads its day, and no copy calls it a birth."],
+  open: ["To decide", "If it is, its day is hidden here. If it is not, it is treated like any other date."],
+  birth: ["A birth", "Its day is hidden here. To hide that day wherever it stands, ask the manager to put it on the register."],
+  accepted: ["Taken out", "Until you say, it is written as [date]."],
   rejected: ["Not a birth", "You said that it is not, so it is treated like any other date."],
 };
 
 // The question about a date that may be a birth. An answer holds for this place: the same day may be a visit elsewhere.
 function askIfBirth(bench, thing, all, otherActions) {
-  const [state, fact] = BIRTH_ANSWERS[thing.state];
+  const [state, fact] = BIRTH_ANSWERS[thing.is_birth ? "birth" : thing.state];
   const answer = (said, wanted, marks = [thing]) => () => bench.decide(said, decision(marks, wanted, { scope: "here" }));
   const confirm = () => bench.decide("Taken out as a date of birth.", { op: "confirm-birth", marks: { [thing.id]: thing.state } });
   return {
@@ -86,7 +87,7 @@ function askIfBirth(bench, thing, all, otherActions) {
     asks: true,
     facts: ["Is this a date of birth?", fact],
     actions: [
-      ["1", "Yes, a birth", confirm],
+      !thing.is_birth && ["1", "Yes, a birth", confirm],
       thing.state !== "rejected" && ["2", "No, another date", answer("Treated like any other date.", "rejected")],
       thing.state !== "accepted" && ["t", "Cannot tell", answer("Taken out.", "accepted")],
       all.length > 1 && ["a", `Take out all ${all.length}`, answer(`Taken out: ${counted(all.length, "place")}.`, "accepted", all)],

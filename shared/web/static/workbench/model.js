@@ -26,12 +26,12 @@ function put(view, type, thing, page = pageOf(view, thing.item, thing.page)) {
 const EXPECTED = {
   decide(view, { marks, state, everywhere }) {
     const ids = Object.keys(marks);
-    alter(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, { state, by_case: false });
+    alter(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, { state, by_case: false, is_birth: false });
   },
   visit: (view, { faults }) => setState(view, faults, "visited"),
   label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted" }),
   identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry }) }),
-  "confirm-birth": (view, { marks }) => alter(view, Object.keys(marks), { state: "accepted", label: "date of birth", may_be_birth: false }),
+  "confirm-birth": (view, { marks }) => alter(view, Object.keys(marks), { state: "accepted", is_birth: true }),
   select: (view, change) => put(view, "mark", { label: REMOVED, category: "other", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
   box(view, change) {
     put(view, "box", { ...change, id: change.key, unsaved: true });

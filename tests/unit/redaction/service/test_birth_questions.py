@@ -1,14 +1,19 @@
 """The officer is asked whether an unclear date is a birth, and each answer changes the copies."""
 
+from dataclasses import replace
 from functools import partial
+from types import SimpleNamespace
 
 import pytest
 
-from services.redaction.domain.decisions import CERTAIN
-from services.redaction.domain.records import EditionState
+from services.redaction.domain import birth_dates
+from services.redaction.domain.decisions import CERTAIN, carry_forward, confirm_birth, proposed
+from services.redaction.domain.records import EditionState, ProposalState
+from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.term_records import TermDecision
 from tests.builders.journeys.own_documents import words_of
 from tests.builders.redaction.room import CASE
-from tests.builders.redaction.site import make_site
+from tests.builders.redaction.site import OFFICER, make_site
 from tests.builders.redaction.withholding import copy_for
 from tests.builders.redaction.workbench import Bench
 
@@ -72,10 +77,52 @@ def test_each_answer_gives_its_own_copies(bench, answer, reviewer, panel):
 def test_an_answer_can_be_undone(bench):
     """The question is asked again."""
     result = confirm(bench, UNCLEAR)
-    assert "may_be_birth" not in bench.marks(UNCLEAR)[0]
+    assert bench.marks(UNCLEAR)[0]["is_birth"]
     bench.undo(result)
     [mark] = bench.marks(UNCLEAR)
     assert (mark["state"], mark["may_be_birth"]) == ("open", True)
+
+
+def test_a_birth_that_is_reopened_is_a_question_again(bench):
+    """Otherwise a mistaken Yes could only be mended by a Keep, which shows the Panel the day."""
+    confirm(bench, UNCLEAR)
+    bench.decide(bench.marks(UNCLEAR), "open")
+    bench.decide(bench.marks(UNCLEAR), "accepted")
+    [mark] = bench.marks(UNCLEAR)
+    assert (mark["may_be_birth"], mark["is_birth"]) == (True, False)
+
+
+@pytest.mark.parametrize("answer", ["rejected", "accepted"])
+@pytest.mark.parametrize("reach", [{}, {"scope": "case"}])
+def test_an_answer_holds_for_its_own_place_alone(bench, answer, reach):
+    """The same day may be a visit in one record and a birth in the next."""
+    bench.decide(bench.marks(UNCLEAR), answer, **reach)
+    later = bench.another("doc-2", f"The aunt gave birth on {UNCLEAR}.")
+    assert later.states(UNCLEAR) == ["open"]
+    with bench.site.units() as uow:
+        assert uow.count(TermDecision, case=CASE) == 0
+
+
+def mark_date(text, label, state=ProposalState.OPEN):
+    """The mark on the unclear date of a text; an officer decided it unless it is open."""
+    start = text.index(UNCLEAR)
+    kind = Category.DATE_OF_BIRTH, label, Reason.DIRECT_ID
+    span = Span(start, start + len(UNCLEAR), *kind, "dates", 0.5)
+    item = SimpleNamespace(id=text, document="doc", case=CASE)
+    [mark] = proposed(item, text, [span], b"salt")
+    return replace(mark, state=state, decided_by="" if state is ProposalState.OPEN else OFFICER)
+
+
+def test_a_correction_keeps_an_answer_only_in_the_same_words():
+    """Elsewhere it is asked again, and a No never shows a date that is now announced as a birth."""
+    asked = mark_date(NOTE, birth_dates.UNCLEAR)
+    yes = confirm_birth(asked, OFFICER, None)
+    no = mark_date(NOTE, birth_dates.UNCLEAR, ProposalState.REJECTED)
+    assert [carry_forward([asked], [answer]) for answer in (yes, no)] == [[yes], [no]]
+    reworded = mark_date(f"She gave birth on {UNCLEAR}.", birth_dates.UNCLEAR)
+    announced = mark_date(f"He was born on {UNCLEAR}.", birth_dates.BIRTH)
+    for answer in (yes, no):
+        assert carry_forward([reworded, announced], [answer]) == [reworded, announced]
 
 
 def test_no_other_mark_can_be_called_a_birth(bench):
