@@ -204,7 +204,15 @@ NAMES = {
         "full_year": "shared.text.dates:full_year",
         "parse_date": "shared.text.date_lists:parse_date",
     },
-    "services.redaction.chronology.when": {"LEAP_YEAR": "shared.text.dates:LEAP_YEAR"},
+    "services.redaction.chronology.when": {
+        "MONTHS": "shared.text.date_names:LOWER_MONTHS",
+        "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
+        "month_number": "shared.text.date_names:month_number",
+        "LEAP_YEAR": "shared.text.dates:LEAP_YEAR",
+        "full_year": "shared.text.dates:full_year",
+        "unicodedata": "shared.text.dates:unicodedata",  # `import *` gave it
+    },
+    "services.redaction.domain.terms": {"normal": "services.redaction.domain.labels:normal"},
     "services.redaction.detectors.structured.date_parser": {
         "SPELLED": "shared.text.numbers:ORDINAL"
     },
@@ -264,6 +272,7 @@ NAMES = {
         "age_band": "services.redaction.domain.age_labels:age_band",
         "days_from": "services.redaction.domain.date_labels:days_from",
         "month_and_year": "services.redaction.domain.date_labels:month_and_year",
+        "read_dates": "shared.text.date_lists:read_dates",
     },
     "services.redaction.domain.comparison": {"merged": "merge_ranges"},
     "shared.typesetting": {"fonts": "bundled_fonts"},

@@ -18,7 +18,7 @@ MONTH_NUMBERS = {
     name.lower(): number
     for names in (MONTHS, SHORT_MONTHS, WELSH_MONTHS)
     for number, name in enumerate(names, 1)
-} | {"sept": 9, "febuary": 2}
+} | {"sept": 9}
 """Every name of a month that is read, in lower case."""
 
 

@@ -21,7 +21,7 @@ DAYS = {
     "04/03/2024": date(2024, 3, 4),
     "21 Sept 2023": date(2023, 9, 21),
     "the twenty-first of September 2023": date(2023, 9, 21),
-    "29 Febuary 2024": date(2024, 2, 29),
+    "29 February 2024": date(2024, 2, 29),
     "14/09/85": date(1985, 9, 14),
 }  # fmt: skip
 MONTHS = dict.fromkeys(["March 2024", "Mar-24", "Mar '24", "03/2024", "March of 2024"], (2024, 3))
