@@ -198,7 +198,11 @@ def find_stopped_faults(
             # The pages of a copy that is typeset afresh are not those of its original.
             has_boxes = uow.count(Region, item=file.item.id) > 0
         paged = has_boxes or file.reading.edition is not EditionKind.TEXT
-        if vault and (stops := open_stops(edition, vault)):
+        stops = open_stops(edition, vault) if vault else []
+        # A finding of an unknown kind is a fault in Lockgate only if it is about the file itself.
+        # Any other may be a leak, so the officer is told to look.
+        is_of_the_file = any(place.startswith("file") for place in edition.places)
+        if any(stop.reason in _BY_REASON or is_of_the_file for stop in stops):
             faults += [_describe_stop(stop, file, paged=paged) for stop in stops]
         else:
             faults += _search_places(edition, file, register, units, paged=paged)
@@ -234,9 +238,9 @@ def _quote_copy(stop: Stop) -> str:
 def _search_places(
     edition: Edition, file: OpenFile, register: Register, units: UnitOfWorkFactory, *, paged: bool
 ) -> Iterator[Fault]:
-    """Yield the faults of an edition that release 0.5.0 or an earlier one stopped.
+    """Yield the faults of an edition of which only the kinds of places and the pages are known.
 
-    Those kept only kinds of places and pages, so the verifier's search is run on the reading.
+    So it is where a release up to 0.5.0 stopped it. The verifier's search is run on the reading.
     """
     item = file.item.id
     with units() as uow:
