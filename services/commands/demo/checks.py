@@ -91,7 +91,8 @@ def _fathers_apart(out: Path) -> Verdict:
             ],
         }
     )
-    report = verify_files(register, [(path.name, path) for path in files])
+    # ``_nothing_leaks`` has read these files' pixels for the same names, which takes minutes.
+    report = verify_files(register, [(path.name, path) for path in files], ocr=False)
     return Verdict(
         "P1 Father B reads nothing about Father A",
         report.clean and bool(files),
