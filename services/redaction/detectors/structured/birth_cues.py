@@ -40,19 +40,8 @@ class Cue(Enum):
 _REACH = 100  # characters in which a word of birth is looked for
 _CLOSE = 24  # characters in which it counts even beside other events, or in another sentence
 _IN_A_CLAUSE = 60  # characters in which it counts where nothing else is told of
-_FIRST_LETTERS = (
-    "born",
-    "birth",
-    "ob",
-    "o.b",
-    "o b",
-    "o. b",
-    "o/b",
-    "of b",
-    "b.",
-    "edd",
-    "deliver",
-)
+# Each word of birth holds one of these, which are far quicker to look for.
+_TRACES = ("born", "birth", "ob", "o.b", "o b", "o. b", "o/b", "of b", "b.", "edd", "deliver")
 
 _DOB = r"d[./]? ?o[./]? ?bs?\b\.?|dates? (?:and place )?of birth|birth ?date|d of b\b"
 _WORD_OF_BIRTH = re.compile(
@@ -109,7 +98,7 @@ def read_cue(text: str, low: str, start: int, end: int) -> Cue:
     """Return what the words around ``text[start:end]`` make of it. ``low`` is in lower case."""
     first = max(0, start - _REACH)
     nearby = low[first : end + _IN_A_CLAUSE]
-    if not any(letters in nearby for letters in _FIRST_LETTERS):
+    if not any(letters in nearby for letters in _TRACES):
         return Cue.NONE  # nearly every date
     if _BEFORE_BIRTHDAY.search(low, first, start):
         return Cue.BIRTHDAY
@@ -187,9 +176,8 @@ def _may_be_meant(text: str, low: str, word: re.Match[str], start: int, end: int
     gap = text[word.end() : start]
     if _speaks_of_something_else(text, low, word, start):
         return False
-    is_close = len(gap.removesuffix("\n")) <= _CLOSE and not re.search(
-        r"[\d\n]", gap.removesuffix("\n")
-    )
+    same_line = gap.removesuffix("\n")  # the date may open the next
+    is_close = len(same_line) <= _CLOSE and not re.search(r"[\d\n]", same_line)
     if word["short"]:
         return is_close and not _tells_of_another_event(gap)
 
