@@ -95,7 +95,8 @@ def write_birth(text: str, span: Span, register: Register) -> str:
     if len(dates) != 1:
         return name_birth(span)
     written = dates[0]
-    if span.label in CONFIRMED and not (written.read.day or written.short_year):
+    is_unanswered = span.label in {UNCLEAR, UNCLEAR_IN_PAPER}
+    if is_unanswered and not (written.read.day or written.short_year):
         return _add_month("date", written.read)  # true and harmless, whether a birth or not
     if "(" in span.label and not is_confirmed(span.label):
         return name_birth(span)
