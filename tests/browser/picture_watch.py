@@ -28,7 +28,8 @@ class PictureWatch:
     def __init__(self, browser: Any) -> None:
         self._browser = browser
         self._broken: dict[str, str] = {}
-        self._interrupted: set[str] = set()
+        # The page's own error for these says nothing new, and may arrive after they were taken.
+        self._never_arrived: set[str] = set()
         self._not_shown: set[str] = set()
 
     def listen_to(self, context: Any) -> None:
@@ -45,21 +46,21 @@ class PictureWatch:
         """
         for context in self._browser.contexts:
             context.cookies()  # Playwright hands over events only while it waits for an answer.
-        broken = dict.fromkeys(self._not_shown - self._interrupted, "it cannot be shown")
+        broken = dict.fromkeys(self._not_shown - self._never_arrived, "it cannot be shown")
         broken |= self._broken
         self._broken, self._not_shown = {}, set()
         return [f"{address}: {why}" for address, why in sorted(broken.items())]
 
     def _hear_response(self, response: Any) -> None:
         if response.request.resource_type == "image" and response.status >= _FIRST_REFUSAL:
+            self._never_arrived.add(response.url)
             self._broken[response.url] = f"status {response.status}"
 
     def _hear_failure(self, request: Any) -> None:
         if request.resource_type != "image":
             return
-        if request.failure in _NO_FAULT_OF_THE_SITE:
-            self._interrupted.add(request.url)
-        else:
+        self._never_arrived.add(request.url)
+        if request.failure not in _NO_FAULT_OF_THE_SITE:
             self._broken.setdefault(request.url, request.failure)
 
     def _hear_console(self, message: Any) -> None:

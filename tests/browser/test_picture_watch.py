@@ -66,3 +66,11 @@ def test_a_picture_whose_page_is_left_before_it_comes_is_no_fault(browser, pictu
         page.evaluate("document.body.innerHTML = '<img src=slow.png>'")
     page.goto(f"{SITE}/next")
     assert picture_watch.take_broken() == []
+
+
+def test_a_refused_picture_is_reported_once_however_late_its_page_hears(browser, picture_watch):
+    """The page's error follows the response, so a test may take the picture between the two."""
+    page = open_page(browser, "<img src=missing.png>")
+    assert picture_watch.take_broken() == [f"{SITE}/missing.png: status 404"]
+    page.evaluate("document.images[0].dispatchEvent(new Event('error'))")
+    assert picture_watch.take_broken() == []
