@@ -6,12 +6,12 @@ They are for an officer to judge. Nothing is withheld for a likeness.
 from __future__ import annotations
 
 import json
+from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import replace
 from functools import cache, partial
-from itertools import islice
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from PIL import Image
 
@@ -43,10 +43,7 @@ from shared.ports.vault import Vault
 SHOWN = 10
 """How many sentences are listed for one passage."""
 _DPI = 100
-_SPOTS = frozenset({SpotKind.PICTURE, SpotKind.FACE})
-_KEYPOINTS: Cache[list[tuple[int, Keypoints]]] = Cache(
-    None, 15 * MINUTE, 1000, lambda its: len(its) + 1
-)
+_PICTURE_SPOTS = frozenset({SpotKind.PICTURE, SpotKind.FACE})
 
 
 class Alike(NamedTuple):
@@ -58,19 +55,45 @@ class Alike(NamedTuple):
     page: int = 0
 
 
+class _Picture(NamedTuple):
+    page: int
+    keypoints: Keypoints
+
+
+_PICTURES_BY_FILE: Cache[list[_Picture]] = Cache(
+    None, 15 * MINUTE, 1000, lambda pictures: len(pictures) + 1
+)
+
+
 def list_likenesses(
     case: str, uow: UnitOfWork, secrets: Collection[str] | None = None
 ) -> list[Alike]:
-    """Those of these passages, or of all, in the files under review: likeliest first."""
-    where: dict[str, Any] = {} if secrets is None else {"secret": secrets}
-    rows, found = uow.find(Likeness, case=case, **where), list[Alike]()
-    live = {one.id for one in list_files(case, uow)} if rows else set()
+    """Return what resembles these passages, or any passage, in the files under review.
+
+    Each passage's pictures come first, and then its likeliest sentences.
+    """
+    if secrets is None:
+        rows = uow.find(Likeness, case=case)
+    else:
+        rows = uow.find(Likeness, case=case, secret=secrets)
+    if not rows:
+        return []
+    under_review = {item.id for item in list_files(case, uow)}
+
+    found = []
     for row in rows:
-        pages = (one.rpartition(":") for one in row.pictures)
-        found += [Alike(item, page=int(page)) for item, _, page in pages if item in live]
-        sentences = (Alike(*json.loads(one)[:3]) for one in row.sentences)
-        found += islice((one for one in sentences if one.item in live), SHOWN)
+        for picture in row.pictures:
+            item_id, _, page = picture.rpartition(":")
+            if item_id in under_review:
+                found.append(Alike(item_id, page=int(page)))
+        sentences = [sentence for sentence in _read_sentences(row) if sentence.item in under_review]
+        likeliest = sentences[:SHOWN]
+        found += [Alike(sentence.item, sentence.start, sentence.end) for sentence in likeliest]
     return list(dict.fromkeys(found))
+
+
+def _read_sentences(row: Likeness) -> list[Sentence]:
+    return [Sentence(*json.loads(sentence)) for sentence in row.sentences]
 
 
 def compare_files(case: str, units: UnitOfWorkFactory, vault: Vault, sandbox: Sandbox) -> None:
@@ -82,113 +105,163 @@ def compare_files(case: str, units: UnitOfWorkFactory, vault: Vault, sandbox: Sa
 
 def _compare(case: str, units: UnitOfWorkFactory, vault: Vault, sandbox: Sandbox) -> None:
     with units() as uow:
-        secrets, known = (
-            [one for one in list_withheld(case, uow) if one.reason != LEFT_OUT],
-            {one.secret: one for one in uow.find(Likeness, case=case)},
-        )
-        if not secrets and not known:
+        secrets = [secret for secret in list_withheld(case, uow) if secret.reason != LEFT_OUT]
+        stored = {row.secret: row for row in uow.find(Likeness, case=case)}
+        if not secrets and not stored:
             return
         files = list_files(case, uow)
-        unsearched, hits = list_unsearched(case, files, uow), uow.find(SecretHit, case=case)
-        whole = [one for one in hits if WHOLE_FILE in one.places]
-        items = {one.id: one for one in uow.find(Item, id=[hit.item for hit in whole])}
-        pictured = uow.tally(Spot, ("item", "kind"), case=case) if whole else {}
-    copies = {(one.secret, one.item): [at[:2] for at in one.places if at.certain] for one in hits}
+        unsearched = list_unsearched(case, files, uow)
+        hits = uow.find(SecretHit, case=case)
+        whole_file_hits = [hit for hit in hits if WHOLE_FILE in hit.places]
+        pictures = _PictureComparer(case, whole_file_hits, uow, vault, sandbox)
 
-    @cache
-    def find_pictures(item: Item) -> list[tuple[int, Keypoints]]:
-        if item.file_type in PICTURES or any((item.id, kind) in pictured for kind in _SPOTS):
-            with pass_over(item), suppress(Invalid):  # one that cannot be drawn is in no copy
-                return _KEYPOINTS.get(
-                    (case, item.id), partial(_draw_pictures, item, vault, sandbox)
-                )
-        return []
+    # A passage's own copies are no likenesses, so a file waits until it was searched for them.
+    searched = [item for item in files if item not in unsearched]
+    rows = {
+        secret.id: _start_row(case, secret, stored.get(secret.id), whole_file_hits)
+        for secret in secrets
+    }
+    due_files = {
+        secret_id: {item.id for item in searched}.difference(row.files)
+        for secret_id, row in rows.items()
+    }
+    due_secrets = [secret for secret in secrets if due_files[secret.id]]
+    rankings = _resume_rankings(due_secrets, rows, units, vault)
+    copies = {(hit.secret, hit.item): _list_copies(hit) for hit in hits}
 
-    rows = {one.id: _start(case, one, known.get(one.id), whole) for one in secrets}
-    due = {
-        key: {one.id for one in files if one not in unsearched} - {*row.files}
-        for key, row in rows.items()
-    }
-    worded = [one for one in secrets if due[one.id] and one.kind is SecretKind.PASSAGE]
-    rankings = {
-        key: Ranking(
-            wording, rows[key].counts, (Sentence(*json.loads(one)) for one in rows[key].sentences)
-        )
-        for key, wording in open_wordings(worded, units, vault).items()
-    }
-    for item in files:
-        read = cache(partial(_stem_file, item, vault))
-        for key in (key for key in rows if item.id in due[key]):
-            if key in rankings:
-                rankings[key].add_file(item.id, read(), Covered(copies.get((key, item.id), ())))
-            row = rows[key]
-            hidden = [points for one in row.withheld for _, points in find_pictures(items[one])]
-            own = find_pictures(item) if hidden and item.id not in row.withheld else []
-            alike = {
-                f"{item.id}:{page}"
-                for page, points in own
-                if any(look_alike(one, points) for one in hidden)
-            }
-            rows[key] = replace(
-                row, files=(*row.files, item.id), pictures=(*row.pictures, *sorted(alike))
+    for item in searched:
+        get_sentences = cache(partial(_stem_file, item, vault))
+        for secret in due_secrets:
+            if item.id not in due_files[secret.id]:
+                continue
+            if secret.id in rankings:
+                own_copies = Covered(copies.get((secret.id, item.id), ()))
+                rankings[secret.id].add_file(item.id, get_sentences(), own_copies)
+            row = rows[secret.id]
+            alike = pictures.list_alike(item, row.withheld)
+            rows[secret.id] = replace(
+                row, files=(*row.files, item.id), pictures=(*row.pictures, *alike)
             )
-    for key, one in rankings.items():
-        rows[key] = replace(
-            rows[key], counts=tuple(one.counts), sentences=tuple(map(json.dumps, one.best))
+
+    for secret_id, ranking in rankings.items():
+        sentences = tuple(json.dumps(sentence) for sentence in ranking.best)
+        rows[secret_id] = replace(
+            rows[secret_id], counts=tuple(ranking.counts), sentences=sentences
         )
-    _store(rows, known, units)
+    _store(rows, stored, units)
 
 
-def _start(
-    case: str, secret: Secret, known: Likeness | None, whole: Sequence[SecretHit]
+def _list_copies(hit: SecretHit) -> list[tuple[int, int]]:
+    return [(place.start, place.end) for place in hit.places if place.certain]
+
+
+def _start_row(
+    case: str, secret: Secret, stored: Likeness | None, whole_file_hits: Sequence[SecretHit]
 ) -> Likeness:
-    """What is known, unless the passage has taken further files with it since."""
-    withheld = tuple(sorted(one.item for one in whole if one.secret == secret.id))
-    if known and known.withheld == withheld:
-        return known
-    return Likeness(
-        derive_id(case, secret.id),
-        case,
-        secret.id,
-        withheld,
-        revision=known.revision if known else 0,
-    )
+    """Return the stored row, or an empty one if the files that the passage takes have changed."""
+    withheld = tuple(sorted(hit.item for hit in whole_file_hits if hit.secret == secret.id))
+    empty = Likeness(derive_id(case, secret.id), case, secret.id, withheld)
+    if stored is None:
+        return empty
+    if stored.withheld == withheld:
+        return stored
+    return replace(empty, revision=stored.revision)
+
+
+def _resume_rankings(
+    secrets: Sequence[Secret], rows: Mapping[str, Likeness], units: UnitOfWorkFactory, vault: Vault
+) -> dict[str, Ranking]:
+    """Return each passage's ranking of sentences as it was stored. A whole file has none."""
+    passages = [secret for secret in secrets if secret.kind is SecretKind.PASSAGE]
+    rankings = {}
+    for secret_id, wording in open_wordings(passages, units, vault).items():
+        row = rows[secret_id]
+        rankings[secret_id] = Ranking(wording, row.counts, _read_sentences(row))
+    return rankings
 
 
 def _store(
-    rows: Mapping[str, Likeness], known: Mapping[str, Likeness], units: UnitOfWorkFactory
+    rows: Mapping[str, Likeness], stored: Mapping[str, Likeness], units: UnitOfWorkFactory
 ) -> None:
     with units() as uow:
-        for key in known.keys() - rows.keys():
-            uow.remove(Likeness, known[key].id)
-        for key, row in rows.items():
-            if row != known.get(key):
-                (uow.save if key in known else uow.add)(row)
+        for secret_id in stored.keys() - rows.keys():
+            uow.remove(Likeness, stored[secret_id].id)
+        for secret_id, row in rows.items():
+            if secret_id not in stored:
+                uow.add(row)
+            elif row != stored[secret_id]:
+                uow.save(row)
         uow.commit()
 
 
 def _stem_file(item: Item, vault: Vault) -> Stemmed:
+    """Return the stems of each sentence that the sender wrote, or none if the file is damaged."""
     with pass_over(item):
         return stem_sentences(blank_notes(*open_noted_text(item, vault, SEARCHER)))
     return ()
 
 
-def _draw_pictures(item: Item, vault: Vault, sandbox: Sandbox) -> list[tuple[int, Keypoints]]:
-    """With its page: a file that is one picture, and each picture pointed out on a page."""
-    reading, found = open_reading(item, vault, SEARCHER), []
-    boxes = [
-        (one.page, one.x0, one.y0, one.x1, one.y1) for one in reading.spots if one.kind in _SPOTS
-    ]
-    if item.file_type in PICTURES:
-        boxes += [(one.number, 0, 0, one.width, one.height) for one in reading.pages[:1]]
+class _PictureComparer:
+    """Compares a file's pictures with those of the files that are withheld whole."""
+
+    def __init__(
+        self,
+        case: str,
+        whole_file_hits: Sequence[SecretHit],
+        uow: UnitOfWork,
+        vault: Vault,
+        sandbox: Sandbox,
+    ) -> None:
+        self._vault = vault
+        self._sandbox = sandbox
+        withheld_files = uow.find(Item, id=[hit.item for hit in whole_file_hits])
+        self._withheld_files = {item.id: item for item in withheld_files}
+        self._files_with_spots: set[str] = set()
+        if whole_file_hits:
+            spots = uow.tally(Spot, ("item", "kind"), case=case)
+            self._files_with_spots = {item_id for item_id, kind in spots if kind in _PICTURE_SPOTS}
+        self._get_pictures = cache(self._find_pictures)
+
+    def list_alike(self, item: Item, withheld: Sequence[str]) -> list[str]:
+        """Return, as ``item:page``, the pages with a picture like one in the ``withheld`` files."""
+        hidden: list[_Picture] = []
+        for item_id in withheld:
+            hidden += self._get_pictures(self._withheld_files[item_id])
+        if not hidden or item.id in withheld:
+            return []
+        pages = set()
+        for picture in self._get_pictures(item):
+            if any(look_alike(other.keypoints, picture.keypoints) for other in hidden):
+                pages.add(f"{item.id}:{picture.page}")
+        return sorted(pages)
+
+    def _find_pictures(self, item: Item) -> list[_Picture]:
+        if item.file_type in PICTURES or item.id in self._files_with_spots:
+            draw = partial(_draw_pictures, item, self._vault, self._sandbox)
+            with pass_over(item), suppress(Invalid):  # A file that cannot be drawn is in no copy.
+                return _PICTURES_BY_FILE.get((item.case, item.id), draw)
+        return []
+
+
+def _draw_pictures(item: Item, vault: Vault, sandbox: Sandbox) -> list[_Picture]:
+    """Return each picture that was pointed out on a page, and the file itself if it is one."""
+    reading = open_reading(item, vault, SEARCHER)
+    boxes_by_page: dict[int, list[tuple[float, float, float, float]]] = defaultdict(list)
+    for spot in reading.spots:
+        if spot.kind in _PICTURE_SPOTS:
+            boxes_by_page[spot.page].append((spot.x0, spot.y0, spot.x1, spot.y1))
+    if item.file_type in PICTURES and reading.pages:
+        first_page = reading.pages[0]
+        boxes_by_page[first_page.number].append((0, 0, first_page.width, first_page.height))
+
+    pictures = []
     source = vault.open(item.object, source_context(item), SEARCHER)
-    for raw in render_pages(sandbox, source, _DPI, tuple(sorted({one[0] for one in boxes}))):
-        page = reading.pages[raw.number - 1]
-        drawn = raw.upright(page)
-        image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
-        for _, *edges in (one for one in boxes if one[0] == page.number):
-            left, top, right, bottom = (int(one * image.width / page.width) for one in edges)
-            found.append(
-                (page.number, find_keypoints(image.crop((left, top, right + 1, bottom + 1))))
-            )
-    return found
+    for rendered in render_pages(sandbox, source, _DPI, tuple(sorted(boxes_by_page))):
+        page = reading.pages[rendered.number - 1]
+        upright = rendered.upright(page)
+        image = Image.frombytes(upright.mode, (upright.width_px, upright.height_px), upright.pixels)
+        for box in boxes_by_page[page.number]:
+            left, top, right, bottom = (int(edge * image.width / page.width) for edge in box)
+            cropped = image.crop((left, top, right + 1, bottom + 1))
+            pictures.append(_Picture(page.number, find_keypoints(cropped)))
+    return pictures

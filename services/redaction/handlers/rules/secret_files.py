@@ -8,7 +8,6 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
-from itertools import starmap
 
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.decisions import Covered
@@ -25,90 +24,148 @@ from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 
 WHOLE_FILE = SecretPlace(0, TO_THE_END)
+_WHOLE_RANGE = (WHOLE_FILE.start, WHOLE_FILE.end)
 
 
 def _list_carried_from(passage: Passage, uow: UnitOfWork) -> Iterator[Passage]:
-    """The same withholding of the whole document in each version before, whose bytes differ."""
-    document, passed = passage.document, set()
-    while document and document not in passed:
-        passed.add(document)
-        same = uow.find(Passage, document=document, whole=True, withheld_at=passage.withheld_at)
-        yield from (one for one in same if one.audiences == passage.audiences)
+    """Yield the same withholding of the whole document in this version and each one before.
+
+    Each version has other bytes, and a file that is identical to any of them is withheld.
+    """
+    document = passage.document
+    visited = set()
+    while document and document not in visited:
+        visited.add(document)
+        for earlier in uow.find(
+            Passage, document=document, whole=True, withheld_at=passage.withheld_at
+        ):
+            if earlier.audiences == passage.audiences:
+                yield earlier
         review = uow.get(Review, document)
+        # ``carried_from`` is None if an earlier release read the document.
         document = review.replaces if review.carried_from is None else review.carried_from
+
+
+def _overlaps_any(start: int, end: int, ranges: Iterable[Range]) -> bool:
+    return any(start < other_end and other_start < end for other_start, other_end in ranges)
 
 
 class SecretFiles:
     """One search's view of a case's files. ``new`` are the files of a document not yet stored."""
 
     def __init__(self, units: UnitOfWorkFactory, vault: Vault, new: Sequence[Item] = ()) -> None:
-        self._units, self._vault, self._new = units, vault, new
-        self._hash = cache(lambda item: vault.describe(item.object).sha256)
-        self._list_tree = cache(self._load_tree)
-        self._get_withheld = cache(self._find_withheld)
-        self._inside: dict[str, set[str]] = defaultdict(set)
+        self._units = units
+        self._vault = vault
+        self._new = new
+        self._get_hash = cache(lambda item: vault.describe(item.object).sha256)
+        self._get_files = cache(self._load_files)
+        self._get_withheld_ranges = cache(self._find_withheld_ranges)
+        # By a secret's id, the files that lie inside a copy of it, such as an email's attachments.
+        self._files_inside: dict[str, set[str]] = defaultdict(set)
 
     def widen(
         self, secret: Secret, item: Item, text: str, places: Sequence[SecretPlace]
     ) -> list[SecretPlace]:
-        """The places of a secret in a file, given those found by its words.
+        """Return all places of a secret in a file, given the ``places`` found by its words.
 
-        To be asked of a file before the files inside it.
+        Call it for a file before the files inside it, because it notes which of those go too.
         """
-        if item.id in self._inside[secret.id]:
+        if item.id in self._files_inside[secret.id]:
             return [WHOLE_FILE]
-        ranges = self._get_withheld(secret).get(self._hash(item), [])
-        if WHOLE_FILE[:2] in ranges:
+        withheld_ranges = self._get_withheld_ranges(secret).get(self._get_hash(item), [])
+        if _WHOLE_RANGE in withheld_ranges:
             return [WHOLE_FILE]
-        copies = [one[:2] for one in places if one.certain]
-        missed = [(a, b) for a, b in ranges if not any(a < end and at < b for at, end in copies)]
+
+        copies = [(place.start, place.end) for place in places if place.certain]
         if copies:
-            self._inside[secret.id].update(one.id for one in self._list_inside(item, copies))
-        kept = [p for p in places if not any(a < p.end and p.start < b for a, b in missed)]
-        found = [*kept, *(SecretPlace(a, min(b, len(text))) for a, b in missed if a < len(text))]
-        hidden = [*ranges, *copies]
-        if hidden and (reading := self._open(item)):
-            notes = list_anchored(reading, hidden)
-            found = [p for p in found if p.certain or not Covered(notes).touches(p.start, p.end)]
-            found += starmap(SecretPlace, notes)
-        return sorted(found)
+            inside = self._list_files_inside(item, copies)
+            self._files_inside[secret.id].update(file.id for file in inside)
 
-    def _find_withheld(self, secret: Secret) -> dict[str, list[Range]]:
-        """By the hash of a file, what any version of the secret's document withheld of it."""
+        # An identical file loses the same ranges, even where their words were not recognised.
+        missed = [
+            (start, end) for start, end in withheld_ranges if not _overlaps_any(start, end, copies)
+        ]
+        found = [place for place in places if not _overlaps_any(place.start, place.end, missed)]
+        for start, end in missed:
+            if start < len(text):
+                found.append(SecretPlace(start, min(end, len(text))))
+        return sorted(self._add_notes(item, found, [*withheld_ranges, *copies]))
+
+    def _add_notes(
+        self, item: Item, places: list[SecretPlace], hidden: Sequence[Range]
+    ) -> list[SecretPlace]:
+        """Return the places with the footnotes and comments that belong to the hidden ranges."""
+        if not hidden:
+            return places
+        reading = self._open_reading(item)
+        if not reading:
+            return places
+        notes = list_anchored(reading, hidden)
+        # A note is withheld whole, so a doubt inside it needs no question.
+        covered = Covered(notes)
+        kept = [
+            place
+            for place in places
+            if place.certain or not covered.touches(place.start, place.end)
+        ]
+        return kept + [SecretPlace(start, end) for start, end in notes]
+
+    def _find_withheld_ranges(self, secret: Secret) -> dict[str, list[Range]]:
+        """Return, by the hash of a file, what any version of the secret's document withheld."""
+        ranges_by_hash: dict[str, list[Range]] = defaultdict(list)
+        for passage in self._list_passages(secret):
+            files = self._get_files(passage.document, passage.version)
+            if passage.whole:
+                whole_files = files
+            else:
+                item = next(file for file in files if file.id == passage.item)
+                ranges_by_hash[self._get_hash(item)].append((passage.start, passage.end))
+                whole_files = self._list_files_inside(item, [(passage.start, passage.end)])
+            for file in whole_files:
+                ranges_by_hash[self._get_hash(file)].append(_WHOLE_RANGE)
+        return ranges_by_hash
+
+    def _list_passages(self, secret: Secret) -> list[Passage]:
+        """Return the secret's passage in each version of its document that has its words."""
         with self._units() as uow:
-            chosen = find_origins((secret.id, secret.origin), uow)
-            chosen += uow.find(Passage, case=secret.case, secret=secret.id, repeat=False)
-            chosen += [old for one in chosen if one.whole for old in _list_carried_from(one, uow)]
-        found: dict[str, list[Range]] = defaultdict(list)
-        for passage in {one.id: one for one in chosen if not one.lost}.values():
-            whole = tree = self._list_tree(passage.document, passage.version)
-            if not passage.whole:
-                item = next(one for one in tree if one.id == passage.item)
-                found[self._hash(item)].append((passage.start, passage.end))
-                whole = self._list_inside(item, [(passage.start, passage.end)])
-            for one in whole:
-                found[self._hash(one)].append(WHOLE_FILE[:2])
-        return found
+            passages = find_origins((secret.id, secret.origin), uow)
+            passages += uow.find(Passage, case=secret.case, secret=secret.id, repeat=False)
+            whole_documents = [passage for passage in passages if passage.whole]
+            for passage in whole_documents:
+                passages.extend(_list_carried_from(passage, uow))
+        placed = {passage.id: passage for passage in passages if not passage.lost}
+        return list(placed.values())
 
-    def _list_inside(self, item: Item, ranges: Sequence[Range]) -> list[Item]:
-        """The files inside some ranges of a file, at any depth; all, if it cannot be opened."""
-        below = {
-            one: int(one.path.removeprefix(f"{item.path}.").partition(".")[0])
-            for one in self._list_tree(item.document, item.version)
-            if one.path.startswith(f"{item.path}.")
+    def _list_files_inside(self, item: Item, ranges: Sequence[Range]) -> list[Item]:
+        """Return the files inside some ranges of a file, at any depth.
+
+        If the file cannot be opened, nobody can say where they lie, so all of them are returned.
+        """
+        prefix = f"{item.path}."
+        # Below the path "1", the file "1.3.2" belongs to part 3.
+        part_numbers = {
+            file: int(file.path.removeprefix(prefix).partition(".")[0])
+            for file in self._get_files(item.document, item.version)
+            if file.path.startswith(prefix)
         }
-        if below and WHOLE_FILE[:2] not in ranges and (reading := self._open(item)):
-            numbers = find_parts_inside(reading, set(below.values()), ranges)
-            return [one for one, number in below.items() if number in numbers]
-        return list(below)
+        if not part_numbers or _WHOLE_RANGE in ranges:
+            return list(part_numbers)
+        reading = self._open_reading(item)
+        if not reading:
+            return list(part_numbers)
+        parts_inside = find_parts_inside(reading, set(part_numbers.values()), ranges)
+        return [file for file, number in part_numbers.items() if number in parts_inside]
 
-    def _load_tree(self, document: str, version: int) -> Iterable[Item]:
-        if new := [one for one in self._new if (one.document, one.version) == (document, version)]:
+    def _load_files(self, document: str, version: int) -> Iterable[Item]:
+        new = [file for file in self._new if file.document == document and file.version == version]
+        if new:
             return new
         with self._units() as uow:
             return uow.find(Item, document=document, version=version)
 
-    def _open(self, item: Item) -> Reading | None:
-        with ignore_destroyed_key():
-            return open_reading(item, self._vault, SEARCHER) if item.reading else None
+    def _open_reading(self, item: Item) -> Reading | None:
+        """Return the file's reading, or None if it has none or was destroyed."""
+        if item.reading:
+            with ignore_destroyed_key():
+                return open_reading(item, self._vault, SEARCHER)
         return None

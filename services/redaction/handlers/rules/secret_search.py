@@ -55,12 +55,15 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.web.titles import titles_of
 
-_MOST_ASKED = 50  # files, beyond which the whole case is asked for
+_MOST_ASKED = 50  # files: for more than these, the rows of the whole case are fetched
 
 
 @dataclass(frozen=True, slots=True)
 class _Found:
-    """The places of one secret, whose text is ``words``, in the ``text`` of one file."""
+    """The places of one secret, whose text is ``words``, in the ``text`` of one file.
+
+    ``keys`` holds the case's register. It is opened only once some place has been found.
+    """
 
     secret: Secret
     words: str
@@ -71,15 +74,23 @@ class _Found:
 
 
 def list_unsearched(case: str, files: Iterable[Item], uow: UnitOfWork) -> dict[Item, list[Secret]]:
-    """Those of the files that are not up to date, each with the passages that it lacks."""
-    secrets, items = {one.id: one for one in list_withheld(case, uow)}, list(files)
-    where: dict[str, Any] = (
-        {"case": case} if len(items) > _MOST_ASKED else {"id": [one.id for one in items]}
-    )
-    done, due = {one.id: one for one in uow.find(SecretSearch, **where)}, {}
-    for item in items if secrets or done else ():
-        search = done.get(item.id) or SecretSearch(item.id, case, ())
-        lacking = [one for one in secrets.values() if search.lacks(one)]
+    """Return the files that are not up to date, each with the secrets to search it for.
+
+    The list is empty for a file that only has to forget a secret that was undone.
+    """
+    secrets = {secret.id: secret for secret in list_withheld(case, uow)}
+    items = list(files)
+    where: dict[str, Any] = {"id": [item.id for item in items]}
+    if len(items) > _MOST_ASKED:
+        where = {"case": case}
+    searches = {search.id: search for search in uow.find(SecretSearch, **where)}
+    if not secrets and not searches:
+        return {}
+
+    due = {}
+    for item in items:
+        search = searches.get(item.id, SecretSearch(item.id, case, ()))
+        lacking = [secret for secret in secrets.values() if search.lacks(secret)]
         if lacking or set(search.secrets) != secrets.keys():
             due[item] = lacking
     return due
@@ -88,12 +99,12 @@ def list_unsearched(case: str, files: Iterable[Item], uow: UnitOfWork) -> dict[I
 def search_stored_files(
     case: str, due: Mapping[Item, Sequence[Secret]], units: UnitOfWorkFactory, vault: Vault
 ) -> Callable[[UnitOfWork], None]:
-    """``search_files`` with their stored texts. A damaged file is left unsearched."""
+    """Call ``search_files`` with the files' stored texts. A damaged file is left unsearched."""
     with ThreadPoolExecutor(OPENED_AT_ONCE) as pool:
         texts = {item: pool.submit(open_text, item, vault) for item in due if due[item]}
-    damaged = [item for item, text in texts.items() if isinstance(text.exception(), Corrupt)]
-    whole = {item: due[item] for item in due if item not in damaged}
-    return search_files(case, whole, lambda item: texts[item].result(), units, vault)
+    damaged = {item for item, text in texts.items() if isinstance(text.exception(), Corrupt)}
+    undamaged = {item: secrets for item, secrets in due.items() if item not in damaged}
+    return search_files(case, undamaged, lambda item: texts[item].result(), units, vault)
 
 
 def search_files(
@@ -108,74 +119,124 @@ def search_files(
 
     ``new`` are all the files of a document that is not stored yet.
     """
-    secrets = list({one.id: one for wanted in due.values() for one in wanted}.values())
+    secrets_by_id = {secret.id: secret for wanted in due.values() for secret in wanted}
+    secrets = list(secrets_by_id.values())
     wordings = case_secrets.open_wordings(secrets, units, vault)
-    matchers = {one.id: SecretMatcher(one.kind, wordings[one.id]) for one in secrets}
-    found: dict[str, list[_Found]] = {item.id: [] for item in due}
-    keys, files = None, SecretFiles(units, vault, new)
-    for item, wanted in sorted(due.items(), key=lambda one: len(one[0].path)):
-        within = FoldedText(blank_pictures(get_text(item)) if wanted else "")
-        for one in wanted:
-            itself = one.kind is SecretKind.FILE and within.text in wordings[one.id].text
-            if itself and one.document == item.document:
-                places = [SecretPlace(0, len(within.text))] if within.text else []
-            else:
-                places = matchers[one.id].find_places(within)
-            places = files.widen(one, item, within.text, places)
+    matchers = {secret.id: SecretMatcher(secret.kind, wordings[secret.id]) for secret in secrets}
+    files = SecretFiles(units, vault, new)
+    keys = None
+    found_by_file: dict[str, list[_Found]] = {item.id: [] for item in due}
+
+    # ``SecretFiles.widen`` must see a file before the files inside it, whose paths are longer.
+    for item in sorted(due, key=lambda item: len(item.path)):
+        if not due[item]:
+            continue
+        folded = FoldedText(blank_pictures(get_text(item)))
+        for secret in due[item]:
+            words = wordings[secret.id].text
+            places = _find_by_words(secret, words, matchers[secret.id], item, folded)
+            places = files.widen(secret, item, folded.text, places)
             if places and keys is None:
                 with units() as uow:
                     record = uow.get(CaseRegister, case)
                 keys = open_register(record, vault, SEARCHER)
-            found[item.id].append(
-                _Found(one, wordings[one.id].text, item, within.text, places, keys)
-            )
-    return partial(_store, case, found)
+            found_by_file[item.id].append(_Found(secret, words, item, folded.text, places, keys))
+    return partial(_store, case, found_by_file)
 
 
-def _store(case: str, found: Mapping[str, Sequence[_Found]], uow: UnitOfWork) -> None:
-    current = {one.id: one for one in list_withheld(case, uow)}
-    searches = {one.id: one for one in uow.find(SecretSearch, id=tuple(found))}
-    changed = set()
-    for review, item in list_files_with_reviews(case, uow) if current or searches else ():
-        if item.id not in found:
+def _find_by_words(
+    secret: Secret, words: str, matcher: SecretMatcher, item: Item, folded: FoldedText
+) -> list[SecretPlace]:
+    """Return the places at which a file holds or resembles a secret's ``words``."""
+    is_own_file = secret.kind is SecretKind.FILE and secret.document == item.document
+    if is_own_file and folded.text in words:
+        # All of this file is part of the secret, so there is nothing to align.
+        if not folded.text:
+            return []
+        return [SecretPlace(0, len(folded.text))]
+    return matcher.find_places(folded)
+
+
+def _store(case: str, found_by_file: Mapping[str, Sequence[_Found]], uow: UnitOfWork) -> None:
+    """Store a search's outcome. The secrets are listed again: they may have changed meanwhile."""
+    secrets = {secret.id: secret for secret in list_withheld(case, uow)}
+    searches = {search.id: search for search in uow.find(SecretSearch, id=tuple(found_by_file))}
+    if not secrets and not searches:
+        return
+
+    changed_documents = set()
+    for review, item in list_files_with_reviews(case, uow):
+        if item.id not in found_by_file:
             continue
         search = searches.get(item.id, SecretSearch(item.id, case, ()))
-        done = current.keys() & set(search.secrets)
-        origins = {one.origin for one in current.values()}.intersection(search.origins or ())
-        undone = tuple(set(search.secrets) - current.keys())
-        for hit in uow.find(SecretHit, item=item.id, secret=undone) if undone else ():
+
+        for hit in _list_undone_hits(search, secrets, uow):
             _remove_hit(hit, uow)
-            changed.add(item.document)
-        for one in found[item.id]:
-            if one.secret.id in current and search.lacks(one.secret):
-                done.add(one.secret.id)
-                origins.add(one.secret.origin)
-                if one.places and _add_hit(one, uow) and review.state is ReviewState.SUBMITTED:
-                    changed.add(item.document)
+            changed_documents.add(item.document)
+
+        fresh = [
+            found
+            for found in found_by_file[item.id]
+            if found.secret.id in secrets and search.lacks(found.secret)
+        ]
+        for found in fresh:
+            has_new_places = _add_hit(found, uow)
+            if has_new_places and review.state is ReviewState.SUBMITTED:
+                changed_documents.add(item.document)
+
+        search = _update_search(search, secrets, [found.secret for found in fresh])
         write = uow.save if item.id in searches else uow.add
-        write(replace(search, secrets=tuple(sorted(done)), origins=tuple(sorted(origins))))
-    for document in changed:
-        uow.save(uow.get(Review, document))  # an approval from an earlier look is then refused
+        write(search)
+
+    for document in changed_documents:
+        uow.save(uow.get(Review, document))  # An approval from an earlier look is then refused.
+
+
+def _list_undone_hits(
+    search: SecretSearch, secrets: Mapping[str, Secret], uow: UnitOfWork
+) -> list[SecretHit]:
+    """Return a file's hits of the secrets that the case has stopped withholding."""
+    undone = tuple(set(search.secrets) - secrets.keys())
+    if not undone:
+        return []
+    return uow.find(SecretHit, item=search.id, secret=undone)
+
+
+def _update_search(
+    search: SecretSearch, secrets: Mapping[str, Secret], searched_now: Sequence[Secret]
+) -> SecretSearch:
+    """Return the record of a file's search with ``searched_now``, and without what was undone."""
+    searched_for = secrets.keys() & set(search.secrets)
+    origins = {secret.origin for secret in secrets.values()}.intersection(search.origins or ())
+    for secret in searched_now:
+        searched_for.add(secret.id)
+        origins.add(secret.origin)
+    return replace(search, secrets=tuple(sorted(searched_for)), origins=tuple(sorted(origins)))
 
 
 def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
     """Act on the places that no earlier search found, and return whether there are any."""
+    if not found.places:
+        return False
     secret, item = found.secret, found.item
     assert found.keys is not None
-    key = _derive_id("hit", secret.id, item.id)
-    known = uow.find(SecretHit, id=key)
-    hit = (
-        known[0]
-        if known
-        else SecretHit(key, item.case, secret.id, item.document, item.id, (), (), ())
-    )
-    new = [one for one in found.places if one not in hit.places]
-    if not new:
+    hit_id = _derive_id("hit", secret.id, item.id)
+    stored = uow.find(SecretHit, id=hit_id)
+    if stored:
+        hit = stored[0]
+    else:
+        hit = SecretHit(
+            hit_id, item.case, secret.id, item.document, item.id, found=(), marks=(), withdrawn=()
+        )
+    new_places = [place for place in found.places if place not in hit.places]
+    if not new_places:
         return False
-    copies = [one for one in new if one.certain]
+
+    copies = [place for place in new_places if place.certain]
     if secret.reason == LEFT_OUT and _is_report(item, uow):
-        copies = []  # its second reader is asked instead
+        copies = []  # A report may tell what was only left out, so its second reader is asked.
     _withhold_copies(found, copies, uow)
+
     outdated = [
         one
         for one in (uow.find(Edition, document=item.document, state=LIVE) if copies else ())
@@ -184,13 +245,16 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
     ]
     withdraw_for_approval(outdated, uow)
     outdated += [e for e in uow.find(Edition, item=item.id) if e.withdrawn_for == secret.origin]
-    (uow.save if known else uow.add)(
-        replace(
-            hit,
-            found=tuple(".".join(map(str, one)) for one in found.places),
-            withdrawn=tuple(sorted({*hit.withdrawn, *(one.audience for one in outdated)})),
-        )
+
+    hit = replace(
+        hit,
+        found=tuple(f"{place.start}.{place.end}.{place.match}" for place in found.places),
+        withdrawn=tuple(sorted({*hit.withdrawn, *(edition.audience for edition in outdated)})),
     )
+    if stored:
+        uow.save(hit)
+    else:
+        uow.add(hit)
     return True
 
 
@@ -199,45 +263,61 @@ def _is_report(item: Item, uow: UnitOfWork) -> bool:
 
 
 def _remove_hit(hit: SecretHit, uow: UnitOfWork) -> None:
-    """Take back what an undone secret did."""
+    """Remove the hit of a secret that was undone, and the passages that it withheld."""
     uow.remove(SecretHit, hit.id)
     for passage in uow.find(Passage, document=hit.document, item=hit.item, secret=hit.secret):
         uow.remove(Passage, passage.id)
 
 
 def _withhold_copies(found: _Found, copies: Sequence[SecretPlace], uow: UnitOfWork) -> None:
+    """Withhold each copy of a secret, unless a person has already withheld as much there."""
     secret, item = found.secret, found.item
-    withheld = [
-        one
-        for one in uow.find(Passage, document=item.document, version=item.version, repeat=False)
-        if set(secret.audiences) <= set(one.audiences)
-        and (
-            secret.shown_to is None
-            or set(one.shown_to or ()) <= {*secret.shown_to}
-            or not names_relative(secret.audiences)
-        )
-    ]
-    for start, end, _ in copies:
-        if any(
-            one.whole or (one.item == item.id and one.start <= start and end <= one.end)
-            for one in withheld
-        ):
+    chosen = uow.find(Passage, document=item.document, version=item.version, repeat=False)
+    as_strict = [passage for passage in chosen if _is_as_strict(passage, secret)]
+    for copy in copies:
+        if any(_covers(passage, item, copy) for passage in as_strict):
             continue
         implied = (
             secret.document == item.document
-            and end != WHOLE_FILE.end
-            and is_repeated_exactly(found.words, found.text[start:end])
+            and copy.end != WHOLE_FILE.end
+            and is_repeated_exactly(found.words, found.text[copy.start : copy.end])
         )
-        key = _derive_id("passage", secret.id, item.id, start)
-        uow.remove(Passage, key)  # the words that were found before the whole file was
-        uow.add(
-            Passage(
-                key, item.id, item.document, item.case, item.version, start, end, whole=False,
-                audiences=secret.audiences, reason=secret.reason, withheld_by="",
-                withheld_at=secret.added_at, secret=secret.id, repeat=True, implied=implied,
-                shown_to=secret.shown_to,
-            )
-        )  # fmt: skip
+        repeat = Passage(
+            id=_derive_id("passage", secret.id, item.id, copy.start),
+            item=item.id,
+            document=item.document,
+            case=item.case,
+            version=item.version,
+            start=copy.start,
+            end=copy.end,
+            whole=False,
+            audiences=secret.audiences,
+            reason=secret.reason,
+            withheld_by="",
+            withheld_at=secret.added_at,
+            secret=secret.id,
+            repeat=True,
+            implied=implied,
+            shown_to=secret.shown_to,
+        )
+        # Words at the start of a file may have been found before the whole file was.
+        uow.remove(Passage, repeat.id)
+        uow.add(repeat)
+
+
+def _is_as_strict(passage: Passage, secret: Secret) -> bool:
+    """Return whether a passage is withheld from everybody from whom the secret is."""
+    if not set(secret.audiences) <= set(passage.audiences):
+        return False
+    if secret.shown_to is None or not names_relative(secret.audiences):
+        return True
+    return set(passage.shown_to or ()) <= set(secret.shown_to)
+
+
+def _covers(passage: Passage, item: Item, place: SecretPlace) -> bool:
+    if passage.whole:
+        return True
+    return passage.item == item.id and passage.start <= place.start and place.end <= passage.end
 
 
 def _derive_id(prefix: str, *parts: object) -> str:
