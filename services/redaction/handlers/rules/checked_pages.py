@@ -1,15 +1,19 @@
-"""Pages that were checked in another document, worked out from today's decisions on both.
+"""Works out which repeated pages count as checked, from today's decisions on both documents.
 
-A submitted document is opened again, and its copies are withdrawn, once the same page of another
-document hides something that it shows, or once a page that it relied on is gone. One that was sent
-back loses the copies that it still has.
+A ``PageCopy`` says that a page repeats a page of another file, its source. The officer need not
+look at it if a colleague checked the source, and all that is hidden there is hidden here too.
+
+A submitted document is opened again, and its copies are withdrawn, once the source hides something
+that it shows, or once a source that it relied on is gone. A document that was sent back loses the
+copies that it still has.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
+from datetime import datetime
 from functools import cache
 from typing import Any
 
@@ -37,46 +41,54 @@ from services.redaction.handlers.rules.secret_origins import list_withheld
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 
+_LoadHidden = Callable[[str], Hidden]
+"""A function that returns what is hidden in the file with a given id."""
+
 
 def list_checked(review: Review, uow: UnitOfWork) -> list[PageCopy]:
-    """The pages of a document that need no look of their own now.
+    """Return the pages of a document that need no look of their own now.
 
     An officer saw the same page and submitted it, nothing on it is withheld, and all that is hidden
     there is hidden here.
     """
-    copies = [one for one in uow.find(PageCopy, document=review.id, same=True) if one.checked_by]
-    sources, load = _load_sources(copies, uow), _make_loader(uow)
-    return [
-        one
-        for one in copies
-        if one.id in sources
-        and sources[one.id].state is ReviewState.SUBMITTED
-        and not has_passage(one, load(one.source_item))
-        and not list(list_unmatched(one, load(one.source_item), load(one.item)))
-    ]
+    repeated = uow.find(PageCopy, document=review.id, same=True)
+    spared = [page for page in repeated if page.checked_by]
+    sources = _load_sources(spared, uow)
+    load_hidden = _make_loader(uow)
+    checked = []
+    for page in spared:
+        source = sources.get(page.id)
+        if source is None or source.state is not ReviewState.SUBMITTED:
+            continue
+        if has_passage(page, load_hidden(page.source_item)):
+            continue
+        if not _list_hidden_only_in_source(page, load_hidden):
+            checked.append(page)
+    return checked
 
 
 def list_hidden_there(copies: Sequence[PageCopy], uow: UnitOfWork) -> set[str]:
-    """The ids of those of the copies that are the same as a page on which a person hid more."""
-    load = _make_loader(uow)
-    return {
-        one.id
-        for one in copies
-        if one.same and any(list_unmatched(one, load(one.source_item), load(one.item)))
-    }
+    """Return the ids of those pages that are the same as a page on which a person hid more."""
+    load_hidden = _make_loader(uow)
+    page_ids = set()
+    for page in copies:
+        # A mark that no person decided has no time, and does not count here.
+        if page.same and any(_list_hidden_only_in_source(page, load_hidden)):
+            page_ids.add(page.id)
+    return page_ids
 
 
 def keep_relied_on(review: Review, uow: UnitOfWork) -> None:
-    """At submission: forget the checks that no longer spare a page, so that none is relied on."""
-    checked = {one.id for one in list_checked(review, uow)}
-    for one in uow.find(PageCopy, document=review.id, same=True):
-        if one.checked_by and one.id not in checked:
-            uow.save(replace(one, checked_by=""))
+    """Forget, at submission, the checks that spare no page now, so that none is relied on later."""
+    still_checked = {page.id for page in list_checked(review, uow)}
+    for page in uow.find(PageCopy, document=review.id, same=True):
+        if page.checked_by and page.id not in still_checked:
+            uow.save(replace(page, checked_by=""))
 
 
 def require_still_checked(review: Review, uow: UnitOfWork) -> None:
     """Raise Conflict ``checked-page-changed`` if ``reopen_twins`` would open the document again."""
-    if list(_find_broken(review.case, uow, document=review.id)):
+    if _find_broken(review.case, uow, document=review.id):
         raise Conflict(
             "checked-page-changed",
             "A page was checked in another document, which has changed since. Send this one back.",
@@ -84,129 +96,193 @@ def require_still_checked(review: Review, uow: UnitOfWork) -> None:
 
 
 def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = None) -> None:
-    """Open again what a change to the documents ``sources``, or to any of the case, outdates.
+    """Open again the documents whose repeated pages are outdated by a change to ``sources``.
 
-    Their copies are withdrawn, their officers are told, and each such page needs a look.
+    Without ``sources``, any document of the case may have changed. The copies of the opened
+    documents are withdrawn, their officers are told, and each such page needs a look.
     """
     if sources is None:
-        sources = [key for (key,) in uow.tally(Review, ("id",), case=case)]
-    _reopen_pages(case, list(_find_broken(case, uow, source_document=tuple(sources))), uow)
+        sources = [document for (document,) in uow.tally(Review, ("id",), case=case)]
+    broken = _find_broken(case, uow, source_document=tuple(sources))
+    _reopen_pages(case, broken, uow)
 
 
 def reopen_unseen(case: str, spared: Sequence[PageCopy], uow: UnitOfWork) -> None:
-    """The same for pages that were wrongly spared a look, if nobody saw them after all."""
-    unseen = [
-        one
-        for one in spared
-        if not _is_seen_anywhere(one, uow)
-        and (
-            _is_relied_on(one, uow.get(Review, one.document))
-            or uow.count(Edition, item=one.item, state=LIVE)
-        )
-    ]
+    """Open again the documents whose pages were wrongly spared a look, if nobody saw those."""
+    unseen = []
+    for page in spared:
+        if _is_seen_anywhere(page, uow):
+            continue
+        review = uow.get(Review, page.document)
+        if _is_relied_on(page, review) or uow.count(Edition, item=page.item, state=LIVE):
+            unseen.append(page)
     _reopen_pages(case, unseen, uow)
 
 
 def _reopen_pages(case: str, broken: Sequence[PageCopy], uow: UnitOfWork) -> None:
-    for item, page in sorted({(one.item, one.page) for one in broken}):
-        for one in uow.find(PageCopy, item=item, page=page):
-            uow.save(replace(one, checked_by=""))
-        for views in uow.find(PageViews, id=item):
-            uow.save(replace(views, seen=tuple(one for one in views.seen if one != page)))
-    for document in sorted({one.document for one in broken}):
-        review = uow.get(Review, document)
-        uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
-        pages = [NamedPlace(one.item, page=one.page) for one in broken if one.document == document]
-        note_reopening(review, Why.REPEATED_PAGE, uow, pages)
-        withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
-        announce_names(case, document, uow)
-        proposals = uow.count(Proposal, document=document)
-        body = {"document": document, "version": review.version, "proposals": proposals}
-        uow.emit("document.proposed", case=case, aggregate=document, body=body)
+    """Have an officer look at these pages again, and give their documents back for that."""
+    for item, number in sorted({(page.item, page.page) for page in broken}):
+        _forget_looks(item, number, uow)
+    for document in sorted({page.document for page in broken}):
+        places = [
+            NamedPlace(page.item, page=page.page) for page in broken if page.document == document
+        ]
+        _reopen_document(case, document, places, uow)
 
 
-def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> Iterator[PageCopy]:
-    """The pages whose check does not hold, of documents that are submitted or still have copies."""
-    copies = [one for one in uow.find(PageCopy, same=True, **where) if one.item != one.source_item]
-    if not copies:
-        return
-    documents = tuple({one.document for one in copies})
-    twins = {one.id: one for one in uow.find(Review, id=documents, state=UNDER_REVIEW)}
-    if not twins:
-        return
-    approvals = uow.tally(Edition, ("item", "approved_at"), document=tuple(twins), state=LIVE)
-    shared = dict(sorted(approvals, reverse=True))  # the earliest of each file
-    current = uow.tally(Item, ("id", "version"), document=tuple(twins))
-    copies = [
-        one
-        for one in copies
-        if one.document in twins
-        and (one.item, twins[one.document].version) in current
-        and (one.item in shared or twins[one.document].state is ReviewState.SUBMITTED)
-    ]
-    sources, load = _load_sources(copies, uow), _make_loader(uow)
-    unsearched = _find_unsearched(case, {one.item for one in copies}, uow)
-    for one in copies:
-        twin, source = twins[one.document], sources.get(one.id)
+def _forget_looks(item: str, number: int, uow: UnitOfWork) -> None:
+    """Make a page of a file count as neither checked elsewhere nor seen."""
+    for page in uow.find(PageCopy, item=item, page=number):
+        uow.save(replace(page, checked_by=""))
+    for views in uow.find(PageViews, id=item):
+        other_pages = tuple(seen for seen in views.seen if seen != number)
+        uow.save(replace(views, seen=other_pages))
+
+
+def _reopen_document(case: str, document: str, places: list[NamedPlace], uow: UnitOfWork) -> None:
+    review = uow.get(Review, document)
+    uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
+    note_reopening(review, Why.REPEATED_PAGE, uow, places)
+    withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
+    announce_names(case, document, uow)
+    proposals = uow.count(Proposal, document=document)
+    body = {"document": document, "version": review.version, "proposals": proposals}
+    uow.emit("document.proposed", case=case, aggregate=document, body=body)
+
+
+def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> list[PageCopy]:
+    """Return the pages whose check does not hold, in documents that are submitted or have copies.
+
+    ``where`` selects the ``PageCopy`` records to look at.
+    """
+    repeated = uow.find(PageCopy, same=True, **where)
+    pages = [page for page in repeated if page.item != page.source_item]
+    if not pages:
+        return []
+    documents = tuple({page.document for page in pages})
+    reviews = {review.id: review for review in uow.find(Review, id=documents, state=UNDER_REVIEW)}
+    if not reviews:
+        return []
+    first_approvals = _find_first_approvals(tuple(reviews), uow)
+    item_versions = uow.tally(Item, ("id", "version"), document=tuple(reviews))
+
+    def has_left_its_officer(page: PageCopy) -> bool:
+        review = reviews.get(page.document)
+        if review is None or (page.item, review.version) not in item_versions:
+            return False
+        return page.item in first_approvals or review.state is ReviewState.SUBMITTED
+
+    pages = [page for page in pages if has_left_its_officer(page)]
+    sources = _load_sources(pages, uow)
+    load_hidden = _make_loader(uow)
+    unsearched = _find_unsearched(case, {page.item for page in pages}, uow)
+
+    broken = []
+    for page in pages:
+        review = reviews[page.document]
+        source = sources.get(page.id)
         if source is None:
-            if one.checked_by and not _is_seen_anywhere(one, uow):
-                yield one
-        elif _can_compare(twin, source) and one.item not in unsearched:
-            hidden = list(list_unmatched(one, load(one.source_item), load(one.item)))
-            since = twin.submitted_at or shared.get(one.item, twin.received_at)
-            if (hidden and _is_relied_on(one, twin)) or any(at and at >= since for at in hidden):
-                yield one
+            # The source was corrected or withdrawn, so its check vouches for nothing.
+            if page.checked_by and not _is_seen_anywhere(page, uow):
+                broken.append(page)
+            continue
+        if not _can_compare(review, source) or page.item in unsearched:
+            continue
+        sent_on_at = review.submitted_at or first_approvals.get(page.item, review.received_at)
+        if _shows_too_much(page, review, sent_on_at, load_hidden):
+            broken.append(page)
+    return broken
 
 
-def _is_relied_on(copy: PageCopy, twin: Review) -> bool:
-    return bool(copy.checked_by) and twin.state is ReviewState.SUBMITTED
+def _shows_too_much(
+    page: PageCopy, review: Review, sent_on_at: datetime, load_hidden: _LoadHidden
+) -> bool:
+    """Return whether a page that was sent on needs another look, because its source hides more."""
+    hidden_times = _list_hidden_only_in_source(page, load_hidden)
+    if _is_relied_on(page, review):
+        # Nobody looked at this page, so any difference from its source counts.
+        return bool(hidden_times)
+    # Its own officer looked at it, so only what a person has hidden since then counts.
+    return any(hidden_at and hidden_at >= sent_on_at for hidden_at in hidden_times)
 
 
-def _can_compare(twin: Review, source: Review) -> bool:
-    """Not while one of the two is yet to be read against a new register, which asks again."""
-    return (
-        twin.id != source.id
-        and twin.register_version == source.register_version
-        and PARTNERSHIP not in {twin.agency, source.agency}
-    )
+def _find_first_approvals(documents: tuple[str, ...], uow: UnitOfWork) -> dict[str, datetime]:
+    """Return when the earliest live copy of each file was approved, by the file's id."""
+    approvals = uow.tally(Edition, ("item", "approved_at"), document=documents, state=LIVE)
+    first_approvals: dict[str, datetime] = {}
+    for item, approved_at in sorted(approvals):
+        first_approvals.setdefault(item, approved_at)
+    return first_approvals
+
+
+def _list_hidden_only_in_source(page: PageCopy, load_hidden: _LoadHidden) -> list[datetime | None]:
+    """Return, for each thing that the source hides and this page shows, when a person hid it."""
+    return list(list_unmatched(page, load_hidden(page.source_item), load_hidden(page.item)))
+
+
+def _is_relied_on(page: PageCopy, review: Review) -> bool:
+    """Return whether the page's document was submitted on the strength of the source's check."""
+    return bool(page.checked_by) and review.state is ReviewState.SUBMITTED
+
+
+def _can_compare(review: Review, source: Review) -> bool:
+    """Return whether the marks of two documents can be held against each other now."""
+    if review.id == source.id or PARTNERSHIP in {review.agency, source.agency}:
+        return False
+    # Otherwise one of them is yet to be read against a new register, and that compares them again.
+    return review.register_version == source.register_version
 
 
 def _find_unsearched(case: str, items: Collection[str], uow: UnitOfWork) -> set[str]:
-    """The files that a secret is yet to reach. The search asks again when it has."""
-    secrets = {one.id for one in list_withheld(case, uow)} if items else set()
+    """Return the files that are yet to be searched for a withheld passage.
+
+    They cannot be compared until then, and that search compares them when it ends.
+    """
+    if not items:
+        return set()
+    secrets = {secret.id for secret in list_withheld(case, uow)}
     if not secrets:
         return set()
-    done = uow.find(SecretSearch, id=tuple(items))
-    return set(items) - {one.id for one in done if secrets.issubset(one.secrets)}
+    searches = uow.find(SecretSearch, id=tuple(items))
+    searched = {search.id for search in searches if secrets.issubset(search.secrets)}
+    return set(items) - searched
 
 
-def _is_seen_anywhere(copy: PageCopy, uow: UnitOfWork) -> bool:
-    """Whether an officer was shown the page itself, or it was checked in a document in force."""
-    if any(copy.page in one.seen for one in uow.find(PageViews, id=copy.item)):
+def _is_seen_anywhere(page: PageCopy, uow: UnitOfWork) -> bool:
+    """Return whether an officer saw the page itself, or checked it in a document under review."""
+    if any(page.page in views.seen for views in uow.find(PageViews, id=page.item)):
         return True
-    others = uow.find(PageCopy, document=copy.document, item=copy.item, page=copy.page)
-    return bool(_load_sources([one for one in others if one.checked_by], uow))
+    repeats = uow.find(PageCopy, document=page.document, item=page.item, page=page.page)
+    checked = [repeat for repeat in repeats if repeat.checked_by]
+    return bool(_load_sources(checked, uow))
 
 
-def _load_sources(copies: Sequence[PageCopy], uow: UnitOfWork) -> dict[str, Review]:
-    """By the id of each copy, its source's document if that version is still under review."""
-    wanted = defaultdict(list)
-    for one in copies:
-        wanted[one.source_document, one.source_version].append(one.id)
-    documents = tuple({document for document, _ in wanted})
-    reviews = uow.find(Review, id=documents, state=UNDER_REVIEW) if documents else []
-    return {key: one for one in reviews for key in wanted[one.id, one.version]}
+def _load_sources(pages: Sequence[PageCopy], uow: UnitOfWork) -> dict[str, Review]:
+    """Return the document of each page's source, by the page's id, if that version is in force."""
+    page_ids = defaultdict(list)
+    for page in pages:
+        page_ids[page.source_document, page.source_version].append(page.id)
+    documents = tuple({document for document, _version in page_ids})
+    if not documents:
+        return {}
+    sources = {}
+    for review in uow.find(Review, id=documents, state=UNDER_REVIEW):
+        for page_id in page_ids[review.id, review.version]:
+            sources[page_id] = review
+    return sources
 
 
-def _make_loader(uow: UnitOfWork) -> Callable[[str], Hidden]:
+def _make_loader(uow: UnitOfWork) -> _LoadHidden:
+    """Return a function that loads what is hidden in a file, once for each file."""
+
     @cache
-    def load(key: str) -> Hidden:
-        item = uow.get(Item, key)
+    def load_hidden(item_id: str) -> Hidden:
+        item = uow.get(Item, item_id)
         passages = uow.find(Passage, document=item.document, version=item.version)
         return Hidden(
-            MarkIndex(uow.find(Proposal, item=key, state=ProposalState.ACCEPTED)),
-            uow.find(Region, item=key),
-            [one for one in passages if one.whole or one.item == key],
+            marks=MarkIndex(uow.find(Proposal, item=item_id, state=ProposalState.ACCEPTED)),
+            boxes=uow.find(Region, item=item_id),
+            passages=[passage for passage in passages if passage.whole or passage.item == item_id],
         )
 
-    return load
+    return load_hidden

@@ -1,16 +1,18 @@
-"""Which names a case has, derived from what was found and decided in the documents under review.
+"""Works out which names a case has, from what was found and decided in its documents.
 
-A file gives a name until an officer has kept all its proposals of it.
+A file gives a name to its case until an officer has kept all its proposals of that name. A name is
+handled only as its key, a hash under the case's salt. If a name turns up after a document was sent
+on, it cannot be proposed there, so this module turns it into a question for the second reader.
 """
 
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from itertools import chain
-from typing import Any
+from typing import NamedTuple
 
 from services.redaction.domain.decisions import Covered, list_covering
 from services.redaction.domain.found_names import (
@@ -40,74 +42,143 @@ from shared.ports.unit_of_work import UnitOfWork
 
 _ELSEWHERE = "another document"
 NameDocuments = Callable[[], Mapping[str, str]]
-"""Gives what the documents of a case are called, by id."""
-_Giver = tuple[int, str, str, set[int]]
-"""A document's number and id, one of its files, and the keys of the names that this gives."""
+"""A function that returns what the documents of a case are called, by id."""
+
+
+class _FileNames(NamedTuple):
+    """The keys of the names that one file gives its case. These sort in order of arrival."""
+
+    document_number: int
+    document: str
+    item: str
+    keys: set[int]
+
+
+class _Origin(NamedTuple):
+    """The document of a file, and the keys of the names that the file gives."""
+
+    document: str
+    keys: set[int]
+
+
+class _TakenOut(NamedTuple):
+    """Words that are taken out in a document. Marks that did not come from elsewhere sort first."""
+
+    came_from_elsewhere: bool
+    document: str
+    key: int
+
+
+class _Mark(NamedTuple):
+    """The columns of a proposal that say whether a mention under it needs a question."""
+
+    start: int
+    end: int
+    category: str
+    detector: str
+    state: ProposalState
+
+
+class _Phrase(NamedTuple):
+    """Mentions that follow one another, such as a first name and a surname."""
+
+    keys: tuple[int, ...]
+    start: int
+    end: int
+
+
+class _LateName(NamedTuple):
+    """A question about a name, with the key of the name's first word."""
+
+    key: int
+    question: Risk
 
 
 class CaseNames:
     """The keys of a case's names, as they are now. ``new`` are findings that are not stored yet."""
 
     def __init__(self, case: str, uow: UnitOfWork, new: Iterable[FileFindings] = ()) -> None:
-        load = partial(_load_givers, uow)
-        self._given, self._files = derive_from_documents(case, uow, "names", load, _join_givers)
-        for one in new:
-            keys = _list_given(one.names, ())
-            self._given = self._given | {one.id: (one.document, keys)}
-            self._files = self._files + Counter(keys)
+        self._origins, self._file_counts = derive_from_documents(
+            case, uow, "names", partial(_load_file_names, uow), _join_file_names
+        )
+        for findings in new:
+            keys = _list_given_keys(findings.names, kept_starts=())
+            # Both values are shared through a cache, so they are copied and never changed.
+            self._origins = self._origins | {findings.id: _Origin(findings.document, keys)}
+            self._file_counts = self._file_counts + Counter(keys)
 
     def select_for(self, item: str, keys: Iterable[int]) -> set[int]:
-        """Those of the keys that another file than ``item`` gives."""
-        _, own = self._given.get(item, ("", set()))
-        return {key for key in self._files.keys() & keys if self._files[key] > (key in own)}
+        """Return those of the keys that a file other than ``item`` gives."""
+        own_keys = self._origins[item].keys if item in self._origins else set()
+        selected = set()
+        for key in self._file_counts.keys() & keys:
+            if key not in own_keys or self._file_counts[key] > 1:
+                selected.add(key)
+        return selected
 
     def list_keys(self) -> frozenset[tuple[int, bool]]:
-        """Each key, and whether several files give it: all that ``select_for`` asks of others."""
-        return frozenset((key, many > 1) for key, many in self._files.items())
+        """Return each key, and whether several files give it.
+
+        While this stays the same, so does the answer of ``select_for`` for an unchanged file.
+        """
+        return frozenset((key, count > 1) for key, count in self._file_counts.items())
 
     def find_origin(self, item: str, key: int) -> str:
-        """The first document in which another file than ``item`` gives a name, if any does."""
-        givers = (
-            doc for other, (doc, keys) in self._given.items() if other != item and key in keys
-        )
-        return next(givers, "")
+        """Return the first document in which a file other than ``item`` gives a name, or ""."""
+        for other_item, origin in self._origins.items():
+            if other_item != item and key in origin.keys:
+                return origin.document
+        return ""
 
 
-def _load_givers(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_Giver]]:
+def _load_file_names(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_FileNames]]:
+    """Return the names that each file gives, by document. Only versions under review count."""
     reviews = uow.tally(Review, ("number", "id", "version"), id=documents, state=UNDER_REVIEW)
-    order = {(document, version): number for number, document, version in reviews}
-    kept, found = defaultdict(set), defaultdict(list)
-    for item, start in uow.tally(
-        Proposal, ("item", "start"), document=documents, state=ProposalState.REJECTED,
+    numbers = {(document, version): number for number, document, version in reviews}
+
+    kept_names = uow.tally(
+        Proposal,
+        ("item", "start"),
+        document=documents,
+        state=ProposalState.REJECTED,
         category=tuple(PEOPLE),
-    ):  # fmt: skip
-        kept[item].add(start)
+    )
+    kept_starts = defaultdict(set)
+    for item, start in kept_names:
+        kept_starts[item].add(start)
+
+    by_document = defaultdict(list)
     columns = ("document", "version", "id", "names")
     for document, version, item, names in uow.tally(FileFindings, columns, document=documents):
-        if (number := order.get((document, version))) is not None:
-            found[document].append((number, document, item, _list_given(names, kept[item])))
-    return found
+        number = numbers.get((document, version))
+        if number is not None:
+            keys = _list_given_keys(names, kept_starts[item])
+            by_document[document].append(_FileNames(number, document, item, keys))
+    return by_document
 
 
-def _list_given(names: bytes, kept: Collection[int]) -> set[int]:
-    flat = unpack_numbers(names)
-    return {key for key, at in zip(flat[::2], flat[1::2], strict=True) if at not in kept}
+def _list_given_keys(names: bytes, kept_starts: Collection[int]) -> set[int]:
+    """Return the keys in ``FileFindings.names`` that have a proposal which nobody has kept."""
+    numbers = unpack_numbers(names)
+    keys, starts = numbers[::2], numbers[1::2]
+    return {key for key, start in zip(keys, starts, strict=True) if start not in kept_starts}
 
 
-def _join_givers(
-    by_document: Mapping[str, list[_Giver]],
-) -> tuple[dict[str, tuple[str, set[int]]], Counter[int]]:
-    """By file its document and its names, and by name how many files give it."""
+def _join_file_names(
+    by_document: Mapping[str, list[_FileNames]],
+) -> tuple[dict[str, _Origin], Counter[int]]:
+    """Return each file's names in order of arrival, and how many files give each name."""
     files = sorted(chain.from_iterable(by_document.values()))
-    given = {item: (document, keys) for _, document, item, keys in files}
-    return given, Counter(chain.from_iterable(keys for *_, keys in files))
+    origins = {file.item: _Origin(file.document, file.keys) for file in files}
+    file_counts = Counter(chain.from_iterable(file.keys for file in files))
+    return origins, file_counts
 
 
 def list_found_by_rules(items: Sequence[Item], uow: UnitOfWork) -> list[Item]:
-    """The readable files among these that no model has read."""
-    ids = tuple(one.id for one in items)
-    by_model = uow.tally(FileFindings, ("id",), id=ids, by_model=True)
-    return [one for one in items if one.state == "read" and (one.id,) not in by_model]
+    """Return the readable files among these that the name model has not read."""
+    item_ids = tuple(item.id for item in items)
+    read_by_model = uow.tally(FileFindings, ("id",), id=item_ids, by_model=True)
+    return [item for item in items if item.state == "read" and (item.id,) not in read_by_model]
 
 
 def announce_names(case: str, document: str, uow: UnitOfWork) -> None:
@@ -118,133 +189,207 @@ def announce_names(case: str, document: str, uow: UnitOfWork) -> None:
 def describe_origins(
     proposals: Iterable[Proposal], name_documents: NameDocuments, uow: UnitOfWork
 ) -> dict[str, str]:
-    """By id, the document in which the name was found, for the proposals that come from one."""
-    spread = [one for one in proposals if one.detector in {BY_CASE, *SPREAD}]
-    if not spread:
+    """Return, for each proposal that another document gave rise to, what that document is called.
+
+    The answer is by the proposal's id. A document in which the words were taken out is preferred
+    to one in which they were only found.
+    """
+    from_elsewhere = [mark for mark in proposals if mark.detector in {BY_CASE, *SPREAD}]
+    if not from_elsewhere:
         return {}
-    names, called = CaseNames(spread[0].case, uow), name_documents()
-    rows = uow.find(FileFindings, id=tuple({one.item for one in spread}))
-    keys = {(row.id, start): key for row in rows for key, start, _ in row.list_mentions()}
-    find_origin, takers, found = cache(names.find_origin), _list_takers(spread[0].case, uow), {}
-    for one in spread:
-        inside = (keys.get((one.item, at)) for at in range(one.start, one.end))
-        key = next(filter(None, inside), 0)
-        found[one.id] = called.get(takers.get(key) or find_origin(one.item, key), _ELSEWHERE)
-    return found
+    case = from_elsewhere[0].case
+    find_origin = cache(CaseNames(case, uow).find_origin)
+    titles = name_documents()
+    mention_keys = {}
+    for findings in uow.find(FileFindings, id=tuple({mark.item for mark in from_elsewhere})):
+        for key, start, _end in findings.list_mentions():
+            mention_keys[findings.id, start] = key
+    taken_out_in = _find_where_taken_out(case, uow)
+
+    origins = {}
+    for mark in from_elsewhere:
+        key = _find_first_key(mark, mention_keys)
+        document = taken_out_in.get(key) or find_origin(mark.item, key)
+        origins[mark.id] = titles.get(document, _ELSEWHERE)
+    return origins
 
 
-def _list_takers(case: str, uow: UnitOfWork) -> dict[int, str]:
-    """By their key, a document in which words are taken out."""
+def _find_first_key(mark: Proposal, mention_keys: Mapping[tuple[str, int], int]) -> int:
+    """Return the key of the first mention that starts inside a mark, or 0 if none does."""
+    for position in range(mark.start, mark.end):
+        key = mention_keys.get((mark.item, position))
+        if key:
+            return key
+    return 0
 
-    def load(documents: Sequence[str]) -> dict[str, list[tuple[bool, str, int]]]:
-        found = defaultdict(list)
-        for detector, document, value in uow.tally(
-            Proposal, ("detector", "document", "fingerprint"), document=documents,
-            state=ProposalState.ACCEPTED, category=SOUGHT,
-        ):  # fmt: skip
-            found[document].append((detector in SPREAD, document, shorten_fingerprint(value)))
-        return found
 
-    def join(by_document: Mapping[str, list[tuple[bool, str, int]]]) -> dict[int, str]:
-        last_wins = sorted(chain.from_iterable(by_document.values()), reverse=True)
-        return {key: document for _, document, key in last_wins}
+def _find_where_taken_out(case: str, uow: UnitOfWork) -> dict[int, str]:
+    """Return a document in which words are taken out, by the key of the words."""
 
-    return derive_from_documents(case, uow, "takers", load, join)
+    def load(documents: Sequence[str]) -> dict[str, list[_TakenOut]]:
+        marks = uow.tally(
+            Proposal,
+            ("detector", "document", "fingerprint"),
+            document=documents,
+            state=ProposalState.ACCEPTED,
+            category=SOUGHT,
+        )
+        by_document = defaultdict(list)
+        for detector, document, fingerprint in marks:
+            key = shorten_fingerprint(fingerprint)
+            by_document[document].append(_TakenOut(detector in SPREAD, document, key))
+        return by_document
+
+    def join(by_document: Mapping[str, list[_TakenOut]]) -> dict[int, str]:
+        documents: dict[int, str] = {}
+        for taken_out in sorted(chain.from_iterable(by_document.values())):
+            documents.setdefault(taken_out.key, taken_out.document)
+        return documents
+
+    return derive_from_documents(case, uow, "taken-out-in", load, join)
 
 
 def list_late_names(
     review: Review, uow: UnitOfWork, name_documents: NameDocuments | None = None
 ) -> list[Risk]:
-    """A question for each name that was found after a document was sent on, and is not proposed.
+    """Return a question for each name that was found after a document was sent on, and has no mark.
 
-    With ``name_documents``, each says where its name was found.
+    With ``name_documents``, each question says where its name was found.
     """
-    late = _find_late_names([review], uow)[review.id]
-    if not late or name_documents is None:
-        return [risk for _, risk in late]
-    names, called = CaseNames(review.case, uow), name_documents()
-    takers = _list_takers(review.case, uow)
+    late_names = _find_late_names([review], uow).get(review.id, [])
+    if not late_names or name_documents is None:
+        return [late.question for late in late_names]
+    names = CaseNames(review.case, uow)
+    titles = name_documents()
+    taken_out_in = _find_where_taken_out(review.case, uow)
 
-    def describe(key: int, item: str) -> str:
-        if key in takers:
-            return f"Taken out in {called.get(takers[key], 'the whole case')}"
-        return f"Found as a name in {called.get(names.find_origin(item, key), _ELSEWHERE)}"
-
-    return [replace(risk, source=describe(key, risk.item)) for key, risk in late]
+    questions = []
+    for key, question in late_names:
+        if key in taken_out_in:
+            title = titles.get(taken_out_in[key], "the whole case")
+            source = f"Taken out in {title}"
+        else:
+            title = titles.get(names.find_origin(question.item, key), _ELSEWHERE)
+            source = f"Found as a name in {title}"
+        questions.append(replace(question, source=source))
+    return questions
 
 
 def is_readable(risk: Risk, withheld: Sequence[tuple[int, int]]) -> bool:
-    """Whether any place of a question lies outside the withheld ranges."""
-    return not all(any(a <= start and end <= b for a, b in withheld) for start, end in risk.places)
+    """Return whether any place of a question is not wholly inside one of the withheld ranges."""
+    for start, end in risk.places:
+        if not any(first <= start and end <= last for first, last in withheld):
+            return True
+    return False
 
 
 def list_shared_late_names(review: Review, uow: UnitOfWork) -> list[Risk]:
-    """Those that can be read in a copy, for whose recipient no second reader has answered them."""
+    """Return the questions of ``list_late_names`` that concern a live copy.
+
+    The name can be read in that copy, and no second reader has answered for its recipient.
+    """
     return find_shared_late_names([review], uow).get(review.id, [])
 
 
 def find_shared_late_names(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, list[Risk]]:
-    """``list_shared_late_names`` by document, with a fixed number of queries."""
-    readers = defaultdict(set)
-    for key, item, audience in uow.tally(
-        Edition, ("document", "item", "audience"), state=LIVE, document=[r.id for r in reviews]
-    ):
-        readers[key, item].add(audience)
-    shared = {key for key, _ in readers}
-    late = _find_late_names([one for one in reviews if one.id in shared], uow)
-    answers = uow.tally(RiskAnswer, ("document", "risk", "audience"), document=tuple(late))
-    versions, passages = {one.id: one.version for one in reviews}, defaultdict(list)
-    for one in uow.find(Passage, document=tuple(late)):
-        if one.version == versions[one.document]:
-            passages[one.document].append(one)
-
-    def is_shared(key: str, risk: Risk, audience: str) -> bool:
-        withheld = [
-            (0, TO_THE_END) if one.whole else (one.start, one.end)
-            for one in passages[key]
-            if (one.whole or one.item == risk.item) and concerns(one, Audience.parse(audience))
-        ]
-        return (key, risk.id, audience) not in answers and is_readable(risk, withheld)
-
-    return {
-        key: [r for _, r in found if any(is_shared(key, r, to) for to in readers[key, r.item])]
-        for key, found in late.items()
-    }
-
-
-def _find_late_names(
-    reviews: Sequence[Review], uow: UnitOfWork
-) -> dict[str, list[tuple[int, Risk]]]:
-    current = {(one.id, one.version) for one in reviews}
-    rows = uow.find(FileFindings, document=[one.id for one in reviews], waiting=True)
-    rows = [one for one in rows if (one.document, one.version) in current]
-    marks = defaultdict(list)
-    late: dict[str, list[tuple[int, Risk]]] = defaultdict(list)
-    for mark in uow.tally(
-        Proposal,
-        ("item", "start", "end", "category", "detector", "state"),
-        item=[one.id for one in rows],
-    ):
-        marks[mark[0]].append(mark[1:])
-    for row in rows:
-        late[row.document].extend(_ask_about_mentions(row, marks[row.id]))
-    return late
-
-
-def _ask_about_mentions(
-    row: FileFindings, marks: Sequence[tuple[Any, ...]]
-) -> Iterator[tuple[int, Risk]]:
-    hidden = (
-        one[:2] for one in marks if one[3] == BY_SENDER and one[4] is not ProposalState.REJECTED
+    """Return ``list_shared_late_names`` for each document, with a fixed number of queries."""
+    live_copies = uow.tally(
+        Edition,
+        ("document", "item", "audience"),
+        state=LIVE,
+        document=[review.id for review in reviews],
     )
-    settled = Covered([*hidden, *list_covering(one[:4] for one in marks)])
-    runs: list[tuple[tuple[int, ...], int, int]] = []  # neighbouring words are one question
-    for key, start, end in row.list_mentions():
-        if not settled.touches(start, end):
-            keys, first, _ = runs.pop() if runs and start - runs[-1][2] == 1 else ((), start, end)
-            runs.append(((*keys, key), first, end))
-    places = defaultdict(list)
-    for keys, start, end in runs:
-        places[keys].append((start, end))
-    kind = RiskKind.NAME_FOUND_LATER
-    return ((keys[0], make_risk(row.id, kind, its)) for keys, its in places.items())
+    audiences = defaultdict(set)
+    for document, item, audience in live_copies:
+        audiences[document, item].add(audience)
+    with_copies = {document for document, _item in audiences}
+    late_names = _find_late_names([review for review in reviews if review.id in with_copies], uow)
+
+    answered = uow.tally(RiskAnswer, ("document", "risk", "audience"), document=tuple(late_names))
+    versions = {review.id: review.version for review in reviews}
+    passages = defaultdict(list)
+    for passage in uow.find(Passage, document=tuple(late_names)):
+        if passage.version == versions[passage.document]:
+            passages[passage.document].append(passage)
+
+    def is_open_in_a_copy(document: str, question: Risk) -> bool:
+        for audience in audiences[document, question.item]:
+            withheld = _list_withheld_ranges(passages[document], question.item, audience)
+            is_answered = (document, question.id, audience) in answered
+            if not is_answered and is_readable(question, withheld):
+                return True
+        return False
+
+    shared = {}
+    for document, found in late_names.items():
+        questions = [late.question for late in found]
+        shared[document] = [asked for asked in questions if is_open_in_a_copy(document, asked)]
+    return shared
+
+
+def _list_withheld_ranges(
+    passages: Iterable[Passage], item: str, audience: str
+) -> list[tuple[int, int]]:
+    """Return the ranges of a file that its document's passages withhold from an audience."""
+    ranges = []
+    for passage in passages:
+        is_in_file = passage.whole or passage.item == item
+        if not is_in_file or not concerns(passage, Audience.parse(audience)):
+            continue
+        if passage.whole:
+            ranges.append((0, TO_THE_END))
+        else:
+            ranges.append((passage.start, passage.end))
+    return ranges
+
+
+def _find_late_names(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, list[_LateName]]:
+    """Return the late names by document, for those documents in which a change is waiting."""
+    current_versions = {(review.id, review.version) for review in reviews}
+    waiting = [
+        findings
+        for findings in uow.find(FileFindings, document=[r.id for r in reviews], waiting=True)
+        if (findings.document, findings.version) in current_versions
+    ]
+    marks = defaultdict(list)
+    waiting_items = [findings.id for findings in waiting]
+    for item, *columns in uow.tally(Proposal, ("item", *_Mark._fields), item=waiting_items):
+        marks[item].append(_Mark(*columns))
+
+    late_names = defaultdict(list)
+    for findings in waiting:
+        late_names[findings.document].extend(_ask_about_mentions(findings, marks[findings.id]))
+    return late_names
+
+
+def _ask_about_mentions(findings: FileFindings, marks: Sequence[_Mark]) -> list[_LateName]:
+    """Return one question for each name in a file that no mark covers, with all its places."""
+    covered = _find_covered(marks)
+    phrases: list[_Phrase] = []
+    for key, start, end in findings.list_mentions():
+        if covered.touches(start, end):
+            continue
+        if phrases and start - phrases[-1].end == 1:
+            # Neighbouring words, such as "Craig Dunn", make one question.
+            previous = phrases.pop()
+            phrases.append(_Phrase((*previous.keys, key), previous.start, end))
+        else:
+            phrases.append(_Phrase((key,), start, end))
+
+    places_by_name = defaultdict(list)
+    for phrase in phrases:
+        places_by_name[phrase.keys].append((phrase.start, phrase.end))
+    return [
+        _LateName(keys[0], make_risk(findings.id, RiskKind.NAME_FOUND_LATER, places))
+        for keys, places in places_by_name.items()
+    ]
+
+
+def _find_covered(marks: Sequence[_Mark]) -> Covered:
+    """Return the ranges in which a name needs no question, because a mark deals with it."""
+    ranges = list_covering((mark.start, mark.end, mark.category, mark.detector) for mark in marks)
+    for mark in marks:
+        # What the sender hid covers a name only as long as no officer has chosen to show it.
+        if mark.detector == BY_SENDER and mark.state is not ProposalState.REJECTED:
+            ranges.append((mark.start, mark.end))
+    return Covered(ranges)

@@ -1,7 +1,8 @@
-"""Proposes the names of a case, and the words that people took out, in all its files.
+"""Searches a case's files for its names, and for the words that people took out.
 
-Words that bind are taken out where they certainly stand, also in a document that was sent on. Its
-other mentions wait, and ``found_names`` asks people about them.
+What is found is proposed to the officer. Words that hold for the whole case are taken out at once
+where the match is certain, also in a document that was sent on. Nothing else can be proposed in
+such a document: its file is noted as ``waiting``, and ``found_names`` asks the second reader.
 """
 
 from __future__ import annotations
@@ -11,7 +12,8 @@ from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import cache, partial
 from itertools import chain
-from operator import attrgetter, itemgetter
+from operator import attrgetter
+from typing import NamedTuple
 
 from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.domain.authorship import PARTNERSHIP
@@ -76,12 +78,21 @@ from shared.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_word
 
 SEARCHER = Actor("redaction", "find-names")
-_describe = attrgetter("detector", "confidence", "label", "entry", "fingerprint", "from_all")
+_OUTDATED = "outdated"
+"""Stands for the hash of a file's last search. It equals no real hash, so the file is due again."""
+
+
+class _Mention(NamedTuple):
+    """One word that a search found, as ``FileFindings.mentions`` stores it."""
+
+    key: int
+    start: int
+    end: int
 
 
 @dataclass(frozen=True, slots=True)
 class _Search:
-    """One file with every mention of the ``names`` in it."""
+    """One file, with the ``mentions`` of the case's names in it and the words that it may hold."""
 
     item: Item
     reading: Reading
@@ -95,112 +106,159 @@ class _Search:
         cls,
         item: Item,
         reading: Reading,
-        row: FileFindings,
+        findings: FileFindings,
         names: CaseNames,
         taken: TakenWords,
         salt: bytes,
         *,
         has_kept: bool = False,
     ) -> _Search:
-        wanted = names.select_for(item.id, unpack_numbers(row.words))
-        found = compute_once(_find_names, reading, frozenset(wanted), salt) if wanted else ()
-        return cls(
-            item,
-            reading,
-            salt,
-            names,
-            found,
-            taken.select_for(row.word_index, under_marks=has_kept),
-        )
+        """Search a file. If it ``has_kept`` marks, words are sought under its marks as well."""
+        wanted_names = names.select_for(item.id, unpack_numbers(findings.words))
+        mentions: Sequence[Span] = ()
+        if wanted_names:
+            mentions = compute_once(_find_names, reading, frozenset(wanted_names), salt)
+        wanted_words = taken.select_for(findings.word_index, under_marks=has_kept)
+        return cls(item, reading, salt, names, mentions, wanted_words)
 
     def propose(
-        self, row: FileFindings, standing: Sequence[Proposal]
+        self, findings: FileFindings, standing: Sequence[Proposal]
     ) -> tuple[FileFindings, list[Proposal]]:
-        """The findings after this search, and what is to be proposed beside ``standing``."""
-        words, text = set(unpack_numbers(row.words)), self.reading.text
+        """Return the findings after this search, and the marks to add to the ``standing`` ones."""
+        text = self.reading.text
+        possible_names = set(unpack_numbers(findings.words))
 
+        # 1. Words that hold for the case are taken out where the match is certain.
+        marked = [span_of(mark) for mark in standing]
+        certain_marks = [self._make_mark(taken, span) for taken, span in self.find_certain(marked)]
+        marked.extend(span_of(mark) for mark in certain_marks)
+
+        # 2. The case's names are proposed where there is no mark.
         def is_name(pair: str) -> bool:
-            words.add(key := derive_key(self.salt, pair))  # it may become one later
-            return bool(self.names.select_for(row.id, [key]))
+            key = derive_key(self.salt, pair)
+            # The two words may become a name later, and the file must then be searched again.
+            possible_names.add(key)
+            return bool(self.names.select_for(findings.id, [key]))
 
-        own = [one.id for one in standing if is_own_mark(one.detector, one.state)]
-        known, marked = {one.id for one in standing}, list(map(span_of, standing))
-        certain = [self._make_mark(*one) for one in self.find_certain(marked)]
-        marked += map(span_of, certain)
-        free = drop_proposed(self.mentions, marked)
-        beside = (span_of(one) for one in standing if one.state is not ProposalState.REJECTED)
-        spans = join_mentions(text, free, beside, is_name)
-        keyed = [
-            (derive_key(self.salt, fold_word(text[start:end])), start, end)
-            for start, end, *_ in self.mentions
-        ]
+        unmarked_mentions = drop_proposed(self.mentions, marked)
+        not_kept = (span_of(mark) for mark in standing if mark.state is not ProposalState.REJECTED)
+        spans = join_mentions(text, unmarked_mentions, not_kept, is_name)
+        mentions = []
+        for span in self.mentions:
+            key = derive_key(self.salt, fold_word(text[span.start : span.end]))
+            mentions.append(_Mention(key, span.start, span.end))
+
+        # 3. Words that were taken out elsewhere are proposed in the places that are left.
         for taken, span in find_taken(self.reading, self.taken, [*marked, *spans]):
             spans.append(span)
-            keyed += [(taken.key, *one.span()) for one in TOKEN.finditer(text, *span[:2])]
-        keyed.sort(key=itemgetter(1))
-        row = replace(
-            row,
-            words=pack_numbers(sorted(words)),
-            sought=pack_numbers(sorted(self.names.select_for(row.id, words))),
-            mentions=pack_numbers(chain.from_iterable(keyed)),
-            taken=hash_search(self.taken, own, self.salt),
+            words = TOKEN.finditer(text, span.start, span.end)
+            mentions.extend(_Mention(taken.key, word.start(), word.end()) for word in words)
+        mentions.sort(key=attrgetter("start"))
+
+        # 4. What was sought is noted, so that ``due_files`` can tell when to search again.
+        own_marks = [mark.id for mark in standing if is_own_mark(mark.detector, mark.state)]
+        findings = replace(
+            findings,
+            words=pack_numbers(sorted(possible_names)),
+            sought=pack_numbers(sorted(self.names.select_for(findings.id, possible_names))),
+            mentions=pack_numbers(chain.from_iterable(mentions)),
+            taken=hash_search(self.taken, own_marks, self.salt),
         )
-        fresh = {one.id: one for one in (*proposed(self.item, text, spans, self.salt), *certain)}
-        return row, [one for one in fresh.values() if one.id not in known]
+
+        open_marks = proposed(self.item, text, spans, self.salt)
+        found = {mark.id: mark for mark in (*open_marks, *certain_marks)}
+        standing_ids = {mark.id for mark in standing}
+        return findings, [mark for mark in found.values() if mark.id not in standing_ids]
 
     def find_certain(self, marked: Sequence[Span]) -> list[tuple[Taken, Span]]:
-        """Where words that bind certainly stand, but for what is ``marked``."""
-        binding = [one for one in self.taken if one.binds_since]
-        return [one for one in find_taken(self.reading, binding, marked) if is_certain(*one)]
+        """Return the certain matches of words that hold for the case, outside ``marked``."""
+        for_the_case = [taken for taken in self.taken if taken.binds_since]
+        matches = find_taken(self.reading, for_the_case, marked)
+        return [(taken, span) for taken, span in matches if is_certain(taken, span)]
 
     def _make_mark(self, taken: Taken, span: Span) -> Proposal:
+        """Return a mark on a certain match, taken out by the decision for the case."""
         [mark] = proposed(self.item, self.reading.text, [span], self.salt)
         return replace(
-            mark, fingerprint=taken.fingerprint, state=ProposalState.ACCEPTED, decided_by=FOR_CASE,
-            decided_at=taken.binds_since, from_all=_is_widened(mark, taken) or None,
-        )  # fmt: skip
+            mark,
+            fingerprint=taken.fingerprint,
+            state=ProposalState.ACCEPTED,
+            decided_by=FOR_CASE,
+            decided_at=taken.binds_since,
+            from_all=_must_hide_from_all(mark, taken) or None,
+        )
 
 
-def _is_widened(mark: Proposal, taken: Taken) -> bool:
-    """Whether a mark on these words would otherwise let somebody read them."""
-    by_detector = not mark.entry and mark.detector not in {BY_HAND, BY_SENDER}
-    return taken.from_all and by_detector and mark.category in PARTLY_READ
+def _must_hide_from_all(mark: Proposal, taken: Taken) -> bool:
+    """Return whether words are hidden from everybody, but a mark of this kind lets some read them.
+
+    For example, a detector's mark on a trait leaves it readable for most recipients.
+    """
+    is_by_detector = not mark.entry and mark.detector not in {BY_HAND, BY_SENDER}
+    return taken.from_all and is_by_detector and mark.category in PARTLY_READ
 
 
 def _find_names(reading: Reading, keys: frozenset[int], salt: bytes) -> list[Span]:
+    """Return every mention in a file of the names that have these keys."""
     words = list_open_words(reading.text, ())
-    return find_case_mentions(reading, {one for one in words if derive_key(salt, one) in keys})
+    return find_case_mentions(reading, {word for word in words if derive_key(salt, word) in keys})
 
 
 def describe_findings(
     item: Item, reading: Reading, found: Findings, salt: bytes, index_key: bytes
 ) -> FileFindings:
-    """What is kept of the findings of a file that has not been searched for the case's names.
-
-    A review's own paper outlasts the ``index_key``, so it gets no index.
-    """
-    is_indexed = index_key and is_source(item)
-    named = {derive_key(salt, name): at for name, at in locate_names(reading, found).items()}
+    """Return what is stored of a file's findings, before it is searched for the case's names."""
     make_key = cache(partial(derive_key, salt))
-    listed = ((make_key(word), *place) for word, *place in list_possible_names(reading, found))
+
+    name_starts = {}
+    for name, starts in locate_names(reading, found).items():
+        name_starts[make_key(name)] = starts
+    names: list[int] = []
+    for key in sorted(name_starts):
+        for start in name_starts[key]:
+            names.extend((key, start))
+
+    listed: list[int] = []
+    for word, start, end, rank in list_possible_names(reading, found):
+        listed.extend((make_key(word), start, end, rank))
+
+    unmarked_words = {make_key(word) for word in list_open_words(reading.text, found)}
+
+    # A review's own paper outlasts the index's key, so only the agencies' files get an index.
+    word_index = b""
+    if index_key and is_source(item):
+        word_index = index_words(reading, found, index_key)
+
     return FileFindings(
-        item.id, item.case, item.document, item.version, found.by_model,
-        listed=pack_numbers(chain.from_iterable(listed)),
-        names=pack_numbers(n for key in sorted(named) for at in named[key] for n in (key, at)),
-        words=pack_numbers(sorted(set(map(make_key, list_open_words(reading.text, found))))),
-        word_index=index_words(reading, found, index_key) if is_indexed else b"",
-    )  # fmt: skip
+        id=item.id,
+        case=item.case,
+        document=item.document,
+        version=item.version,
+        by_model=found.by_model,
+        listed=pack_numbers(listed),
+        names=pack_numbers(names),
+        words=pack_numbers(sorted(unmarked_words)),
+        word_index=word_index,
+    )
 
 
 def renew_findings(rows: Sequence[FileFindings], uow: UnitOfWork) -> None:
     """Store the findings of files that were detected anew, with what their last search found."""
-    known = {one.id: one for one in uow.find(FileFindings, id=tuple(one.id for one in rows))}
-    for row in rows:
-        if old := known.get(row.id):
-            kept = replace(row, sought=old.sought, mentions=old.mentions, waiting=old.waiting)
-            uow.save(replace(kept, taken=old.taken and "outdated"))
-        else:
-            uow.add(row)
+    item_ids = tuple(findings.id for findings in rows)
+    stored = {findings.id: findings for findings in uow.find(FileFindings, id=item_ids)}
+    for findings in rows:
+        earlier = stored.get(findings.id)
+        if earlier is None:
+            uow.add(findings)
+            continue
+        renewed = replace(
+            findings,
+            sought=earlier.sought,
+            mentions=earlier.mentions,
+            waiting=earlier.waiting,
+            taken=_OUTDATED if earlier.taken else "",
+        )
+        uow.save(renewed)
 
 
 def search_new_files(
@@ -210,42 +268,56 @@ def search_new_files(
     units: UnitOfWorkFactory,
     vault: Vault,
 ) -> tuple[list[FileFindings], list[Proposal]]:
-    """The findings of a new document's files, and the case's names in them beside ``standing``."""
+    """Search the files of a new document, which is not stored yet and has the ``standing`` marks.
+
+    Returns their findings, and further marks for the case's names and words.
+    """
     if not files:
         return [], []
-    index_key = open_index_key(files[0][0].case, units, vault)
-    rows = [describe_findings(*one, salt, index_key) for one in files]
+    first_item, _reading, _found = files[0]
+    case = first_item.case
+    index_key = open_index_key(case, units, vault)
+    unsearched = [
+        describe_findings(item, reading, found, salt, index_key) for item, reading, found in files
+    ]
     with units() as uow:
-        names = CaseNames(rows[0].case, uow, rows)
-    taken = CaseRules(rows[0].case, units, vault).words.taken
-    done = [
-        _Search.run(item, reading, row, names, taken, salt).propose(
-            row, [one for one in standing if one.item == item.id]
-        )
-        for (item, reading, _), row in zip(files, rows, strict=True)
-    ]
-    # Words that are hidden from all may lie under marks: a search of the stored file sees to those.
-    again = any(one.from_all for one in taken.every)
-    return [replace(row, taken="") if again else row for row, _ in done], [
-        one for _, more in done for one in more
-    ]
+        names = CaseNames(case, uow, unsearched)
+    taken_words = CaseRules(case, units, vault).words.taken
+    # Words that are hidden from everybody may lie under the detectors' marks. Only ``search_file``
+    # changes those marks, so the file is left due for it.
+    must_search_again = any(taken.from_all for taken in taken_words.every)
+
+    all_findings, new_marks = [], []
+    for (item, reading, _found), findings in zip(files, unsearched, strict=True):
+        search = _Search.run(item, reading, findings, names, taken_words, salt)
+        own_marks = [mark for mark in standing if mark.item == item.id]
+        searched, marks = search.propose(findings, own_marks)
+        if must_search_again:
+            searched = replace(searched, taken="")
+        all_findings.append(searched)
+        new_marks.extend(marks)
+    return all_findings, new_marks
 
 
 def describe_older_files(
     case: str, units: UnitOfWorkFactory, vault: Vault, document: str = ""
 ) -> None:
-    """Make the findings of the files that an earlier release read, whose names count too."""
+    """Make the findings of the files that an earlier release read, so that their names count."""
     with units() as uow:
-        known = uow.tally(FileFindings, ("id",), case=case)
-        older = [one for one in list_files(case, uow) if (one.id,) not in known]
-    for item in older:
+        with_findings = uow.tally(FileFindings, ("id",), case=case)
+        older_files = [item for item in list_files(case, uow) if (item.id,) not in with_findings]
+    for item in older_files:
         with pass_over(item, document):
-            commit_with_retry(partial(index_file, item, uow := units(), vault), uow)
+            uow = units()
+            commit_with_retry(partial(index_file, item, uow, vault), uow)
 
 
 @contextmanager
 def pass_over(item: Item, document: str = "") -> Iterator[None]:
-    """Go on past a file that is destroyed, or damaged and not of the ``document`` asked for."""
+    """Skip the work on a file that is destroyed or damaged, so that the case's other files go on.
+
+    Raises Corrupt for a damaged file of ``document``, the one that somebody has asked for.
+    """
     try:
         with ignore_destroyed_key():
             yield
@@ -255,88 +327,146 @@ def pass_over(item: Item, document: str = "") -> Iterator[None]:
 
 
 def index_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
-    """Give a file today's index and, if it has none, findings that follow from its marks."""
-    reading, marks = open_reading(item, vault, SEARCHER), find_proposals(item, uow)
-    spans = [span_of(one) for one in marks if one.detector not in {BY_HAND, BY_CASE, *SPREAD}]
-    found = Findings(spans, (), list_names(reading.text, spans))
-    keys = open_salt(item.case, uow, vault), find_index_key(item.case, uow, vault)
-    row = describe_findings(item, reading, found, *keys)
-    if known := uow.find(FileFindings, id=item.id):
-        uow.save(replace(known[0], word_index=row.word_index))
+    """Give a file today's index. If it has no findings, derive them from its detectors' marks."""
+    reading = open_reading(item, vault, SEARCHER)
+    added_later = {BY_HAND, BY_CASE, *SPREAD}
+    marks = find_proposals(item, uow)
+    detected = [span_of(mark) for mark in marks if mark.detector not in added_later]
+    found = Findings(detected, (), list_names(reading.text, detected))
+    salt = open_salt(item.case, uow, vault)
+    index_key = find_index_key(item.case, uow, vault)
+    findings = describe_findings(item, reading, found, salt, index_key)
+    stored = uow.find(FileFindings, id=item.id)
+    if stored:
+        uow.save(replace(stored[0], word_index=findings.word_index))
     else:
-        uow.add(row)
+        uow.add(findings)
 
 
 def search_file(
     review: Review, item: Item, names: CaseNames, rules: WordRules, uow: UnitOfWork, vault: Vault
 ) -> list[Proposal]:
-    """Swap a file's derived marks for those that it should have; answers all that changed."""
-    reading, before = open_reading(item, vault, SEARCHER), uow.get(FileFindings, item.id)
-    marks, salt = find_proposals(item, uow), open_salt(item.case, uow, vault)
-    has_kept = any(one.state is ProposalState.REJECTED for one in marks)
-    search = _Search.run(item, reading, before, names, rules.taken, salt, has_kept=has_kept)
-    old = {p.id: p for p in marks if is_derived(p.detector, p.state, p.decided_by)}
-    standing = {one.id: one for one in marks if one.id not in old}
-    changed = _tighten_marks(search, review, standing.values(), uow)
-    for one in changed:
-        uow.save(one)
-        standing[one.id] = one
-    row, fresh = search.propose(before, list(standing.values()))
-    new = [p for p in fresh if p.id not in old or _describe(p) != _describe(old[p.id])]
-    gone = old.keys() - {one.id for one in fresh}
-    if review.state is not ReviewState.PROPOSED:  # nothing is proposed there, or shown again
-        due = [one for one in new if _hides_more(one, old.get(one.id))]
-        row, new, gone = replace(row, waiting=row.waiting or bool(gone) or due != new), due, set()
+    """Search a stored file again, and give it the derived marks that it should have today.
+
+    A derived mark is one that exists only while a search finds it. Returns every mark that
+    changed; one that was removed is returned as open.
+    """
+    reading = open_reading(item, vault, SEARCHER)
+    earlier_findings = uow.get(FileFindings, item.id)
+    marks = find_proposals(item, uow)
+    salt = open_salt(item.case, uow, vault)
+    has_kept = any(mark.state is ProposalState.REJECTED for mark in marks)
+    search = _Search.run(
+        item, reading, earlier_findings, names, rules.taken, salt, has_kept=has_kept
+    )
+
+    derived, standing = {}, {}
+    for mark in marks:
+        if is_derived(mark.detector, mark.state, mark.decided_by):
+            derived[mark.id] = mark
+        else:
+            standing[mark.id] = mark
+
+    tightened = _tighten_marks(search, review, standing.values(), uow)
+    for mark in tightened:
+        uow.save(mark)
+        standing[mark.id] = mark
+
+    findings, wanted = search.propose(earlier_findings, list(standing.values()))
+    to_store = [mark for mark in wanted if not _is_same_mark(mark, derived.get(mark.id))]
+    to_remove = derived.keys() - {mark.id for mark in wanted}
+    if review.state is ReviewState.PROPOSED:
+        is_waiting = False
     else:
-        row = replace(row, waiting=False)
-    uow.save(row)
-    for key in gone | (old.keys() & {one.id for one in new}):
-        uow.remove(Proposal, key)
-    uow.add_all(new)
-    if new:  # note their words while the file is open
+        # In a document that was sent on, nothing is proposed and nothing is shown again. Only what
+        # hides more is stored, and the rest waits until the document is open.
+        hiding_more = [mark for mark in to_store if _hides_more(mark, derived.get(mark.id))]
+        is_waiting = findings.waiting or bool(to_remove) or hiding_more != to_store
+        to_store, to_remove = hiding_more, set()
+
+    uow.save(replace(findings, waiting=is_waiting))
+    replaced = derived.keys() & {mark.id for mark in to_store}
+    for mark_id in to_remove | replaced:
+        uow.remove(Proposal, mark_id)
+    uow.add_all(to_store)
+    if to_store:
+        # The words of the new marks are noted now, while the file is open.
         store_words(item, reading.text, uow, vault)
-    changed += [*new, *(replace(old[key], state=ProposalState.OPEN) for key in gone)]
-    if changed or (row.waiting and row.mentions != before.mentions):
-        # A submission or an approval from an earlier look is then refused.
+
+    removed = [replace(derived[mark_id], state=ProposalState.OPEN) for mark_id in to_remove]
+    changed = [*tightened, *to_store, *removed]
+    has_new_questions = is_waiting and findings.mentions != earlier_findings.mentions
+    if changed or has_new_questions:
+        # Saving the document gives it a new revision, so that a submission or an approval from an
+        # earlier look is refused.
         uow.save(uow.get(Review, review.id))
     return changed
 
 
+_describe_mark = attrgetter("detector", "confidence", "label", "entry", "fingerprint", "from_all")
+
+
+def _is_same_mark(wanted: Proposal, stored: Proposal | None) -> bool:
+    """Return whether a stored mark already says what the search wants in its place."""
+    return stored is not None and _describe_mark(wanted) == _describe_mark(stored)
+
+
 def _hides_more(new: Proposal, old: Proposal | None) -> bool:
-    wider = old is None or old.state is not new.state or (new.from_all and not old.from_all)
-    return new.state is ProposalState.ACCEPTED and bool(wider)
+    """Return whether the new mark hides something that the old one, if any, leaves readable."""
+    if new.state is not ProposalState.ACCEPTED:
+        return False
+    if old is None or old.state is not ProposalState.ACCEPTED:
+        return True
+    return bool(new.from_all) and not old.from_all
 
 
 def _tighten_marks(
     search: _Search, review: Review, marks: Collection[Proposal], uow: UnitOfWork
 ) -> list[Proposal]:
-    """The marks over binding words that must change, as they are to be.
+    """Return the marks that lie on words which hold for the case and must change, as changed.
 
-    A Keep stands while nobody has a copy of its open document, if it is newer than the decision,
-    or if it is of a professional in the partnership's own paper. The second reader is asked.
+    A mark may have to hide its words from everybody, and a Keep may have to give way. A Keep stays
+    while nobody has a copy of its open document, if it is newer than the decision for the case, or
+    if it is of a professional in the partnership's own paper. The second reader is asked about it.
     """
     is_open = review.state is ReviewState.PROPOSED
-    has_left = cache(lambda: not is_open or uow.count(Edition, item=search.item.id, state=LIVE))
-    now = {p.id: replace(p, from_all=None) for p in marks if p.from_all and is_open}
-    index = MarkIndex([one for one in marks if one.detector != BY_SENDER])
+
+    @cache
+    def is_sent_on_or_shared() -> bool:
+        return not is_open or uow.count(Edition, item=search.item.id, state=LIVE) > 0
+
+    updated = {}
+    if is_open:
+        # Only in an open document may a mark hide less again, so there ``from_all`` is set afresh.
+        updated = {mark.id: replace(mark, from_all=None) for mark in marks if mark.from_all}
+
+    index = MarkIndex([mark for mark in marks if mark.detector != BY_SENDER])
     for taken, span in search.find_certain(()):
-        assert taken.binds_since is not None
-        signs = review.agency == PARTNERSHIP and span.category in OF_WORK
-        for one in index.list_touching(span.start, span.end):
-            mark = now.get(one.id, one)
-            if _is_widened(mark, taken):
-                now[one.id] = mark = replace(mark, from_all=True)
-            is_older = not mark.decided_at or mark.decided_at <= taken.binds_since
-            hides = mark.from_all or mark.category not in READ_BY_SOME - {span.category}
-            if (
-                mark.state is ProposalState.REJECTED
-                and is_older
-                and hides
-                and not signs
-                and has_left()
-            ):
-                now[one.id] = replace(
-                    mark, state=ProposalState.ACCEPTED, decided_by=taken.decided_by,
+        is_professional_in_own_paper = review.agency == PARTNERSHIP and span.category in OF_WORK
+        for stored in index.list_touching(span.start, span.end):
+            mark = updated.get(stored.id, stored)
+            if _must_hide_from_all(mark, taken):
+                mark = replace(mark, from_all=True)
+                updated[mark.id] = mark
+            if is_professional_in_own_paper or not _is_overruled_keep(mark, taken, span):
+                continue
+            if is_sent_on_or_shared():
+                updated[mark.id] = replace(
+                    mark,
+                    state=ProposalState.ACCEPTED,
+                    decided_by=taken.decided_by,
                     decided_at=taken.binds_since,
-                )  # fmt: skip
-    return [now[one.id] for one in marks if now.get(one.id, one) != one]
+                )
+    return [updated[mark.id] for mark in marks if updated.get(mark.id, mark) != mark]
+
+
+def _is_overruled_keep(mark: Proposal, taken: Taken, span: Span) -> bool:
+    """Return whether a mark was kept before its words came to hold, and would hide them if out."""
+    assert taken.binds_since is not None
+    if mark.state is not ProposalState.REJECTED:
+        return False
+    if mark.decided_at and mark.decided_at > taken.binds_since:
+        return False
+    # Taking out a mark of another kind that some recipients read would not hide these words.
+    is_read_by_some = mark.category in READ_BY_SOME and mark.category != span.category
+    return bool(mark.from_all) or not is_read_by_some

@@ -1,10 +1,14 @@
-"""Keeps the names in a case's files true to its people, as more of them become known."""
+"""Keeps the names in a case's files true to its people, as more of them become known.
+
+For example, "Mr Doyle" has one man's label until another document names a second Mr Doyle. The
+name is then put to the officer again, and the copies that show it as a reader's own are closed.
+"""
 
 from __future__ import annotations
 
 import hmac
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from typing import NamedTuple
@@ -46,7 +50,7 @@ from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
-_OPEN, _KEPT = ProposalState.OPEN, ProposalState.REJECTED
+_DIGEST_LENGTH = 32  # hexadecimal characters
 
 
 def identify_proposals(
@@ -56,139 +60,238 @@ def identify_proposals(
     uow: UnitOfWork,
     vault: Vault,
 ) -> list[Proposal]:
-    """The marks of some files, whose ``texts`` are by id, each name as the resolver reads it.
+    """Return the marks of some files, with each name labelled as the resolver reads it today.
 
-    What an officer said of a name stays. Labels that are needed anew are kept in ``uow``.
+    ``texts`` are the texts of those files, by id. What an officer said of a name stays. New labels
+    are saved in ``uow``.
     """
-    made, by_item = {one.id: one for one in marks}, defaultdict(list)
-    for one in made.values():
-        if one.category in PEOPLE and one.state is not _KEPT and one.item in texts:
-            by_item[one.item].append(one)
-    if not by_item:
-        return list(made.values())
-    record = uow.get(CaseRegister, next(iter(made.values())).case)
-    files = (one for one in load_files(record.id, None, uow, vault) if one.item.id not in texts)
-    people = {one for file in files for one in _list_people(file)}
+    marks_by_id = {mark.id: mark for mark in marks}
+    names_by_item = defaultdict(list)
+    for mark in marks_by_id.values():
+        is_name = mark.category in PEOPLE and mark.state is not ProposalState.REJECTED
+        if is_name and mark.item in texts:
+            names_by_item[mark.item].append(mark)
+    if not names_by_item:
+        return list(marks_by_id.values())
+
+    case = next(iter(marks_by_id.values())).case
+    record = uow.get(CaseRegister, case)
+    people = _list_people_elsewhere(case, texts.keys(), uow, vault)
     labeller = open_labels(record, vault)
-    for item, its in by_item.items() if len(by_item) > 1 else ():
-        people.update(one for one, _ in list_named(texts[item], map(span_of, its), labeller))
-    known = len(labeller.assigned)
-    for item, its in by_item.items():
-        found = identify_names(texts[item], map(span_of, its), register, sorted(people), labeller)
-        made |= {p.id: _rewrite(p, *found[span_of(p)]) for p in its if not is_identified(p)}
-    if len(labeller.assigned) != known:
+    if len(names_by_item) > 1:
+        # A name in one of these files may mean somebody whom another of them names in full.
+        for item, names in names_by_item.items():
+            named = list_named(texts[item], map(span_of, names), labeller)
+            people.update(person for person, _starts in named)
+
+    labels_before = len(labeller.assigned)
+    for item, names in names_by_item.items():
+        found = identify_names(texts[item], map(span_of, names), register, sorted(people), labeller)
+        for mark in names:
+            if not is_identified(mark):
+                span, candidates = found[span_of(mark)]
+                marks_by_id[mark.id] = _relabel(mark, span, candidates)
+    if len(labeller.assigned) != labels_before:
         uow.save(with_labels(record, labeller, vault))
-    return list(made.values())
+    return list(marks_by_id.values())
 
 
-def _rewrite(mark: Proposal, span: Span, candidates: tuple[str, ...]) -> Proposal:
-    if span == span_of(mark) and {*candidates} in (set(), {*mark.candidates}):
+def _relabel(mark: Proposal, span: Span, candidates: tuple[str, ...]) -> Proposal:
+    """Return the mark as the resolver reads it. Another order of its candidates is no change."""
+    has_other_candidates = bool(candidates) and set(candidates) != set(mark.candidates)
+    if span == span_of(mark) and not has_other_candidates:
         return mark
     return replace(
-        mark, category=str(span.category), label=span.label, reason=str(span.reason),
-        detector=span.detector, confidence=span.confidence, entry=span.entry, candidates=candidates,
-    )  # fmt: skip
+        mark,
+        category=str(span.category),
+        label=span.label,
+        reason=str(span.reason),
+        detector=span.detector,
+        confidence=span.confidence,
+        entry=span.entry,
+        candidates=candidates,
+    )
+
+
+def _list_people_elsewhere(
+    case: str, items: Collection[str], uow: UnitOfWork, vault: Vault
+) -> set[Person]:
+    """Return the people who are named in full in the files of a case other than ``items``."""
+    people: set[Person] = set()
+    for file in load_files(case, None, uow, vault):
+        if file.item.id not in items:
+            people.update(_list_people(file))
+    return people
 
 
 def _list_people(file: NotedFile) -> Iterator[Person]:
-    """Whom a file names in full, but for what an officer said is no name."""
-    kept = {one.key.start for one in file.marks if one.state is _KEPT}
-    for (entry, form, names, cues, post), starts in (file.words and file.words.people) or ():
-        if not kept.issuperset(starts):
+    """Yield the people whom a file names in full, unless an officer kept every such mention."""
+    if not file.words or not file.words.people:
+        return
+    kept_starts = {marks.key.start for marks in file.marks if marks.state is ProposalState.REJECTED}
+    for (entry, form, names, cues, post), starts in file.words.people:
+        if not kept_starts.issuperset(starts):
             yield Person(entry, form, tuple(map(tuple, names)), tuple(cues), post)
 
 
 def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
-    """Resolve anew the files whose namesakes have changed; answers whether any mark did."""
-    files, salt = load_files(case, None, uow, vault), open_salt(case, uow, vault)
-    known = _SUMMARIES.get((case, salt), dict)
-    summaries = {}
-    for file in files:
-        if (summary := known.get(file.item.id)) is None or summary.file is not file:
-            summary = known[file.item.id] = _summarise(file)
-        summaries[file.item.id] = summary
-    people = frozenset[Person]().union(*(one.people for one in summaries.values()))
-    bearers = _BEARERS.get((salt, people), lambda: _Bearers(people, salt))
-    open_now = cache(lambda: open_register(uow.get(CaseRegister, case), vault, SEARCHER).register)
-    changed = False
-    for item, before in uow.tally(FileFindings, ("id", "namesakes"), case=case):
-        if summary := summaries.get(item):
-            digest = bearers.hash_namesakes(summary)
-            if digest != before:
-                with pass_over(summary.file.item):
-                    changed |= _resolve_again(summary.file.item, open_now(), uow, vault)
-                    uow.save(replace(uow.get(FileFindings, item), namesakes=digest))
-    return changed
+    """Resolve the names again in each file whose namesakes have changed since it was resolved.
+
+    Returns whether any mark changed. No other file is opened.
+    """
+    files = load_files(case, None, uow, vault)
+    salt = open_salt(case, uow, vault)
+    summaries = _summarise_files(case, salt, files)
+    people = frozenset[Person]().union(*(summary.people for summary in summaries.values()))
+    namesakes = _NAMESAKES.get((salt, people), lambda: _Namesakes(people, salt))
+
+    @cache
+    def load_register() -> Register:
+        return open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
+
+    has_changed = False
+    for item_id, stored_digest in uow.tally(FileFindings, ("id", "namesakes"), case=case):
+        summary = summaries.get(item_id)
+        if summary is None:
+            continue
+        digest = namesakes.hash_for(summary)
+        if digest == stored_digest:
+            continue
+        with pass_over(summary.file.item):
+            if _resolve_again(summary.file.item, load_register(), uow, vault):
+                has_changed = True
+            uow.save(replace(uow.get(FileFindings, item_id), namesakes=digest))
+    return has_changed
 
 
 class _Summary(NamedTuple):
-    """A file's people, and the words of its short names: ``matched`` if they have whole labels."""
+    """The people whom a file names in full, and the words of its short names, such as "Mr Doyle".
+
+    ``unmatched_words`` are of names whose label follows from the file's other names.
+    ``matched_words`` are of names that have a whole label already.
+    """
 
     file: NotedFile
     people: set[Person]
-    short: set[str]
-    matched: set[str]
+    unmatched_words: set[str]
+    matched_words: set[str]
 
 
-class _Bearers:
-    """Who in a case bears each word. It serves until somebody new is named."""
+class _Namesakes:
+    """Who in a case has each word in their name. It is valid until somebody new is named."""
 
     def __init__(self, people: Iterable[Person], salt: bytes) -> None:
-        shared = defaultdict(list)
+        people_by_word = defaultdict(list)
         for person in sorted(people):
             for word in person.list_words():
-                shared[word].append(person)
-        self._all, self._salt = set(shared), salt
-        self._several = {word for word, its in shared.items() if len({p.names for p in its}) > 1}
-        self._describe = cache(lambda word: repr((word, shared[word])))
+                people_by_word[word].append(person)
+        self._salt = salt
+        self._all_words = set(people_by_word)
+        self._shared_words = set()
+        for word, bearers in people_by_word.items():
+            if len({person.names for person in bearers}) > 1:
+                self._shared_words.add(word)
+        self._describe = cache(lambda word: repr((word, people_by_word[word])))
         self._digests: dict[str, tuple[_Summary, str | None]] = {}
 
-    def hash_namesakes(self, summary: _Summary) -> str | None:
-        """A digest of all whom a file's short names could mean, if there are any."""
-        known = self._digests.get(summary.file.item.id)
-        if known is None or known[0] is not summary:
-            words = (summary.matched & self._all) | (summary.short & self._several)
-            said = f"[{', '.join(map(self._describe, sorted(words)))}]".encode()
-            digest = hmac.digest(self._salt, said, "sha256").hex()[:32] if words else None
-            known = self._digests[summary.file.item.id] = summary, digest
-        return known[1]
+    def hash_for(self, summary: _Summary) -> str | None:
+        """Return a keyed hash of everybody whom a file's short names could mean, or None."""
+        item_id = summary.file.item.id
+        hashed_summary, digest = self._digests.get(item_id, (None, None))
+        if hashed_summary is not summary:
+            digest = self._compute_hash(summary)
+            self._digests[item_id] = (summary, digest)
+        return digest
+
+    def _compute_hash(self, summary: _Summary) -> str | None:
+        words = summary.matched_words & self._all_words
+        words |= summary.unmatched_words & self._shared_words
+        if not words:
+            return None
+        # The hash is stored, so any change to this text has every file resolved again.
+        descriptions = ", ".join(self._describe(word) for word in sorted(words))
+        digest = hmac.digest(self._salt, f"[{descriptions}]".encode(), "sha256")
+        return digest.hex()[:_DIGEST_LENGTH]
 
 
-_BEARERS: Cache[_Bearers] = Cache(None, 2 * MINUTE, 16, sliding=True)
+_NAMESAKES: Cache[_Namesakes] = Cache(None, 2 * MINUTE, 16, sliding=True)
 _SUMMARIES: Cache[dict[str, _Summary]] = Cache(None, 2 * MINUTE, 16, sliding=True)
 
 
+def _summarise_files(case: str, salt: bytes, files: Iterable[NotedFile]) -> dict[str, _Summary]:
+    """Return a summary of each file by its id. Only files that have changed are summarised anew."""
+    cached = _SUMMARIES.get((case, salt), dict)
+    summaries = {}
+    for file in files:
+        summary = cached.get(file.item.id)
+        # ``load_files`` gives the very same object for as long as a file is unchanged.
+        if summary is None or summary.file is not file:
+            summary = _summarise(file)
+            cached[file.item.id] = summary
+        summaries[file.item.id] = summary
+    return summaries
+
+
 def _summarise(file: NotedFile) -> _Summary:
-    made = _Summary(file, set(_list_people(file)), set(), set())
-    for key, *_ in file.marks:
-        if file.words and key.category in PEOPLE:
-            _, words = split_name(file.words.get_words(key))
-            if sum(len(one) > 1 for one in words) <= 1:
-                is_plain = is_stranger(key.category, key.entry, key.detector)
-                (made.short if is_plain else made.matched).update(list_keys(words))
-    return made
+    unmatched_words: set[str] = set()
+    matched_words: set[str] = set()
+    for marks in file.marks:
+        key = marks.key
+        if not file.words or key.category not in PEOPLE:
+            continue
+        _title, words = split_name(file.words.get_words(key))
+        words_but_initials = [word for word in words if len(word) > 1]
+        if len(words_but_initials) > 1:
+            continue
+        if is_stranger(key.category, key.entry, key.detector):
+            unmatched_words.update(list_keys(words))
+        else:
+            matched_words.update(list_keys(words))
+    return _Summary(file, set(_list_people(file)), unmatched_words, matched_words)
+
+
+class _ChangedName(NamedTuple):
+    """A mark as it is stored, and as the resolver reads it today."""
+
+    old: Proposal
+    new: Proposal
 
 
 def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault) -> bool:
-    """Put the names that now read otherwise to the officer, and close the copies that show one."""
-    text, marks = open_reading(item, vault, SEARCHER).text, find_proposals(item, uow)
+    """Put the names that now read otherwise to the officer, and close the copies that show one.
+
+    Returns whether there were any.
+    """
+    text = open_reading(item, vault, SEARCHER).text
+    marks = find_proposals(item, uow)
     review = uow.get(Review, item.document)
-    fresh = identify_proposals(marks, {item.id: text}, register, uow, vault)
-    pairs = [(old, new) for old, new in zip(marks, fresh, strict=True) if _differs(old, new)]
-    if not pairs:
+    resolved = identify_proposals(marks, {item.id: text}, register, uow, vault)
+    changes = [
+        _ChangedName(old, new)
+        for old, new in zip(marks, resolved, strict=True)
+        if _reads_otherwise(old, new)
+    ]
+    if not changes:
         return False
-    labels = proposal_labels(
-        text, marks, register, open_labels(uow.get(CaseRegister, item.case), vault)
-    )
-    if not (pairs := [(a, b) for a, b in pairs if b.candidates or b.label != labels[a.id]]):
+
+    # A name that the copies would write as before, and without a doubt, needs no question.
+    labeller = open_labels(uow.get(CaseRegister, item.case), vault)
+    old_labels = proposal_labels(text, marks, register, labeller)
+    changes = [
+        change
+        for change in changes
+        if change.new.candidates or change.new.label != old_labels[change.old.id]
+    ]
+    if not changes:
         return False
-    for old, new in pairs:
-        uow.save(reopen_as_doubt(new, labels[old.id]))
+
+    for change in changes:
+        uow.save(reopen_as_doubt(change.new, old_labels[change.old.id]))
     passages = passages_of(review, uow)
-    shown = [
-        one
-        for one in uow.find(Edition, item=item.id, state=LIVE)
-        if any(_is_shown(old, one, register, passages) for old, _ in pairs)
+    showing_a_name = [
+        edition
+        for edition in uow.find(Edition, item=item.id, state=LIVE)
+        if any(_is_shown(change.old, edition, register, passages) for change in changes)
     ]
     if review.state is ReviewState.SUBMITTED:
         review = replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None)
@@ -196,23 +299,31 @@ def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault
         body = {"document": review.id, "version": review.version, "proposals": len(marks)}
         uow.emit("document.proposed", case=review.case, aggregate=review.id, body=body)
     uow.save(review)
-    withdraw_for_approval(shown, uow)
+    withdraw_for_approval(showing_a_name, uow)
     store_words(item, text, uow, vault)
     return True
 
 
-def _differs(old: Proposal, new: Proposal) -> bool:
-    """A name that was taken out as nobody in particular says nothing false, so it stays."""
+def _reads_otherwise(old: Proposal, new: Proposal) -> bool:
+    """Return whether a name must be decided again, because the resolver reads it differently."""
     is_vague = is_uncertain(old.label) or is_shared_name(span_of(old))
-    return old != new and not (is_vague and old.state is not _OPEN)
+    if is_vague and old.state is not ProposalState.OPEN:
+        # A name that was taken out as nobody in particular says nothing false, so it stays.
+        return False
+    return old != new
 
 
 def _is_shown(
     mark: Proposal, copy: Edition, register: Register, passages: Sequence[Passage]
 ) -> bool:
+    """Return whether a copy shows this name as its reader's own, outside any withheld passage."""
     reader = Audience.parse(copy.audience)
-    return is_own(span_of(mark), reader, register) and not any(
-        one.whole or (one.item == mark.item and one.start <= mark.start and mark.end <= one.end)
-        for one in passages
-        if concerns(one, reader, register)
-    )
+    if not is_own(span_of(mark), reader, register):
+        return False
+    for passage in passages:
+        if not concerns(passage, reader, register):
+            continue
+        is_around_mark = passage.start <= mark.start and mark.end <= passage.end
+        if passage.whole or (passage.item == mark.item and is_around_mark):
+            return False
+    return True

@@ -1,11 +1,12 @@
-"""Says, in the transaction that changes anything that a role rests on, that roles must be checked.
+"""Announces that a case's roles must be checked, in the transaction that changes what they rest on.
 
-Storage shows no role of the case from then until it has the new list.
+A role says who a label is, such as "the lodger" for Person 1. From the announcement until it has
+the new list, storage shows no role of the case.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.case_table import Row, RowState
@@ -25,26 +26,38 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
 ROLE = "redaction-role"
+"""The purpose under which a typed role is sealed."""
 
 
 def get_entry_role(row: Row, register: Register) -> str:
-    """The key in ``ROLES`` of a registered person's role. Any other words there are for staff."""
-    entry = register.entry(row.label) if row.key.owner is Owner.ENTRY else None
-    return entry.role if entry and entry.role in ROLES.keys() - {"other"} else ""
+    """Return the key in ``ROLES`` of a registered person's role, or "" if there is none to show.
+
+    Any other words in the register's role are meant for staff only.
+    """
+    if row.key.owner is not Owner.ENTRY:
+        return ""
+    entry = register.entry(row.label)
+    if entry is None or entry.role == "other" or entry.role not in ROLES:
+        return ""
+    return entry.role
 
 
 def list_confirmed_rows(rows: Iterable[Row]) -> list[Row]:
-    """The rows that are taken out under a label and a role, and confirmed as they stand."""
-    return [
-        row
-        for row in rows
-        if row.label and row.state is RowState.TAKEN_OUT
-        if (said := row.confirmation) and said.agreed and (row.sealed_role or said.entry_role)
-    ]
+    """Return the rows that are taken out under a label and a role, and confirmed as they are."""
+    confirmed = []
+    for row in rows:
+        if not row.label or row.state is not RowState.TAKEN_OUT:
+            continue
+        confirmation = row.confirmation
+        if confirmation is None or not confirmation.agreed:
+            continue
+        if row.sealed_role or confirmation.entry_role:
+            confirmed.append(row)
+    return confirmed
 
 
 def list_hidden_people(rows: Iterable[Row]) -> list[Row]:
-    """The rows of people whose names no label or role may hold."""
+    """Return the rows of the people whose names no label or role may hold."""
     return [
         row
         for row in rows
@@ -53,45 +66,72 @@ def list_hidden_people(rows: Iterable[Row]) -> list[Row]:
 
 
 def note_role_changes(case: str, uow: UnitOfWork, vault: Vault) -> None:
-    """Announce the roles if anything that one rests on is not as last seen."""
-    decisions, record = load_decisions(case, uow), uow.get(CaseRegister, case)
-    confirmed = [(decisions.made.get(key), one) for key, one in sorted(decisions.said.items())]
-    typed = [(made, said) for made, said in confirmed if made and made.sealed_role]
-    fixed = [(made, said) for made, said in confirmed if said.entry_role]
-    said: list[object] = [typed, fixed, record.version]
-    if typed:  # one may hold words that are hidden later, or the name of somebody who turns up
-        rules, salt = load_word_rules(case, uow, vault), open_salt(case, uow, vault)
-        roles = b"\n".join(
-            vault.open_values(case, ROLE, [one.sealed_role for one, _ in typed])
-        ).decode()
-        keys = (derive_key(salt, word) for word in list_open_words(roles, ()))
-        said.append(sorted(CaseNames(case, uow).select_for("", keys)))
-        said.append(sorted(one.key for one, _ in find_in_text(roles, rules.taken.every)))
-        said.append(sorted(rules.labeller.assigned.items()))
-    store_roles_digest(case, derive_id(said) if typed or fixed else "", uow)
+    """Announce the roles if anything that one of them rests on has changed since the last time."""
+    decisions = load_decisions(case, uow)
+    record = uow.get(CaseRegister, case)
+    with_typed_role, with_register_role = [], []
+    typed_roles = []
+    for term, confirmation in sorted(decisions.said.items()):
+        decision = decisions.made.get(term)
+        if decision and decision.sealed_role:
+            with_typed_role.append((decision, confirmation))
+            typed_roles.append(decision.sealed_role)
+        if confirmation.entry_role:
+            with_register_role.append((decision, confirmation))
+
+    digest = ""
+    if with_typed_role or with_register_role:
+        # The hash of this list is stored, so its order and its shape must stay.
+        facts: list[object] = [with_typed_role, with_register_role, record.version]
+        if typed_roles:
+            facts.extend(_describe_typed_roles(case, typed_roles, uow, vault))
+        digest = derive_id(facts)
+    store_roles_digest(case, digest, uow)
+
+
+def _describe_typed_roles(
+    case: str, sealed_roles: Sequence[bytes], uow: UnitOfWork, vault: Vault
+) -> list[object]:
+    """Return the case's names and hidden words that occur in the typed roles, and its labels.
+
+    A typed role may hold words that are hidden later, or the name of somebody who turns up later.
+    """
+    rules = load_word_rules(case, uow, vault)
+    salt = open_salt(case, uow, vault)
+    text = b"\n".join(vault.open_values(case, ROLE, sealed_roles)).decode()
+    word_keys = [derive_key(salt, word) for word in list_open_words(text, ())]
+    names = CaseNames(case, uow).select_for("", word_keys)
+    hidden_words = [taken.key for taken, _span in find_in_text(text, rules.taken.every)]
+    return [sorted(names), sorted(hidden_words), sorted(rules.labeller.assigned.items())]
 
 
 def store_roles_digest(case: str, digest: str, uow: UnitOfWork) -> None:
-    """Announce the roles unless this hash of them is the last one; it is empty without roles."""
-    known = next(iter(uow.find(RolesVersion, id=case)), None)
-    if known is None and digest:
-        uow.add(first := RolesVersion(case, 1, digest))
-        _emit(first, uow)
-    elif known and known.digest != digest:
-        _advance(replace(known, digest=digest), uow)
+    """Store the hash of what a case's roles rest on, and announce the roles if it is a new one.
+
+    The hash is empty for a case without roles.
+    """
+    stored = uow.find(RolesVersion, id=case)
+    if stored:
+        if stored[0].digest != digest:
+            _announce_next_version(replace(stored[0], digest=digest), uow)
+    elif digest:
+        first = RolesVersion(case, 1, digest)
+        uow.add(first)
+        _emit_roles_changed(first, uow)
 
 
 def announce_roles(case: str, uow: UnitOfWork) -> None:
     """Have a case's roles, if any, checked again: a label, the register or a secret changed."""
-    for known in uow.find(RolesVersion, id=case):
-        _advance(known, uow)
+    for roles in uow.find(RolesVersion, id=case):
+        _announce_next_version(roles, uow)
 
 
-def _advance(known: RolesVersion, uow: UnitOfWork) -> None:
-    uow.save(newer := replace(known, version=known.version + 1))
-    _emit(newer, uow)
+def _announce_next_version(roles: RolesVersion, uow: UnitOfWork) -> None:
+    next_version = replace(roles, version=roles.version + 1)
+    uow.save(next_version)
+    _emit_roles_changed(next_version, uow)
 
 
-def _emit(roles: RolesVersion, uow: UnitOfWork) -> None:
+def _emit_roles_changed(roles: RolesVersion, uow: UnitOfWork) -> None:
     body = {"version": roles.version}
     uow.emit("roles.changed", case=roles.id, aggregate=f"{roles.id}.roles", body=body)
