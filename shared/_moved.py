@@ -342,3 +342,11 @@ for _old, _names in _UNUSED.items():
     NAMES.setdefault(f"services.{_old}", {}).update(
         {name: f"services.{_old.partition('.')[0]}._released:{name}" for name in _names.split()}
     )
+
+# `import *` from a module with moved names also gave what it imported from the standard library.
+_STANDARD_NAMES = {
+    "services.redaction.handlers.rules.found_names": ("collections.abc:Iterator", "typing:Any"),
+    "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
+}
+for _old, _homes in _STANDARD_NAMES.items():
+    NAMES[_old].update({home.partition(":")[2]: home for home in _homes})
