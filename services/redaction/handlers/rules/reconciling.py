@@ -82,124 +82,172 @@ def reconcile_case(
     *,
     announce: bool = True,
 ) -> list[Proposal]:
-    """Finish a change to these documents, or to all, in its transaction; gives the changed marks.
+    """Finish a change to these documents, or to all, in its transaction. Return the changed marks.
 
-    1. Marks follow the decisions, and the words that are out are stored.
-    2. The files are searched for the case's names, words and passages. If what is hidden has
-       changed, so is every other file that may hold the words, or whose copies may.
-    3. Copies that show more than they may are withdrawn, and repeated pages are opened again.
-    4. Typed text and roles are to be checked again, and a worker is to ``catch_up`` with the rest.
-
-    A change that hides no words needs no ``vault``: steps 1 and 2 are then the worker's.
+    A change that hides no words needs no ``vault``. Its marks are then left to a worker.
     """
     touched = set(list_documents(case, uow) if documents is None else documents)
-    changed: list[Proposal] = []
-    rules = CaseRules(case, join_transaction(uow), vault) if vault else None
-    is_older = vault and uow.count(CaseRegister, id=case, rules_checked=True) == 0
-    closings = Closings(case, uow) if is_older else None
+    is_upgrading = vault is not None and not uow.count(CaseRegister, id=case, rules_checked=True)
+    closings = Closings(case, uow) if is_upgrading else None
+
+    changed_marks: list[Proposal] = []
     if vault and at:
         with ignore_destroyed_key():
-            changed = _apply_rules(case, touched, at, uow, vault)
+            changed_marks = _apply_rules(case, touched, at, uow, vault)
             if documents is None:
                 follow_namesakes(case, uow, vault)
             note_role_changes(case, uow, vault)
     else:
         _announce_if_changed(case, None, uow)
-    followed = {one.document for one in changed}
-    for review in uow.find(Review, id=followed, state=ReviewState.SUBMITTED):
-        uow.save(review)  # an approval from an earlier look is then refused
-    close_copies(touched | followed, changed, uow, lambda: rules.register if rules else Register())
-    reopen_twins(case, uow, touched | followed)
+
+    changed_documents = {mark.document for mark in changed_marks}
+    touched |= changed_documents
+    _refuse_earlier_looks(changed_documents, uow)
+    rules = CaseRules(case, join_transaction(uow), vault) if vault else None
+    close_copies(touched, changed_marks, uow, lambda: rules.register if rules else Register())
+    reopen_twins(case, uow, touched)
+
     if closings and (closed := closings.list_ids()):
+        # Nobody made this change, so nobody has seen what it closes.
         announce_closed(case, len(closed), uow)
-    if (announce or followed) and (named := touched | followed):
-        announce_names(case, min(named), uow)
-    return changed
+    if touched and (announce or changed_documents):
+        # A worker then looks for these documents' names in the rest of the case.
+        announce_names(case, min(touched), uow)
+    return changed_marks
+
+
+def _refuse_earlier_looks(documents: Collection[str], uow: UnitOfWork) -> None:
+    """Give these documents a new revision, so that an approval from an earlier look is refused."""
+    for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
+        uow.save(review)
 
 
 def _apply_rules(
     case: str, touched: set[str], at: datetime, uow: UnitOfWork, vault: Vault
 ) -> list[Proposal]:
-    """Steps 1 and 2. The documents whose passages may have changed are added to ``touched``."""
+    """Make marks and withheld passages follow the case's decisions. Return the changed marks.
+
+    Every other document that was searched on the way is added to ``touched``.
+    """
     if has_older_decisions(case, uow):
         adopt_older_decisions(case, uow, vault)
         touched.update(list_documents(case, uow))
-    changed, pending, is_new = list[Proposal](), set(touched), False
+
+    changed_marks: list[Proposal] = []
+    have_rules_changed = False
+    pending = set(touched)
+    # A search may propose marks that a decision covers, and following that may hide more words.
     while True:
-        changed += follow_rules(case, pending, at, uow, vault)
+        changed_marks += follow_rules(case, pending, at, uow, vault)
         words = load_word_rules(case, uow, vault)
-        if everywhere := _announce_if_changed(case, words.digest, uow):
+        if _announce_if_changed(case, words.digest, uow):
+            # What the case hides has changed, so any of its files may be concerned.
+            have_rules_changed = True
             unsettled = list_undecided(case, uow) | _list_reopened(case, uow)
-            changed += follow_rules(case, unsettled - pending, at, uow, vault)
-            words, is_new = load_word_rules(case, uow, vault), True
-        found = _search_words(None if everywhere else pending, words, uow, vault)
-        changed += found
-        if not (pending := {one.document for one in found}):
+            changed_marks += follow_rules(case, unsettled - pending, at, uow, vault)
+            words = load_word_rules(case, uow, vault)
+            new_marks = _search_words(None, words, uow, vault)
+        else:
+            new_marks = _search_words(pending, words, uow, vault)
+        if not new_marks:
             break
+        changed_marks += new_marks
+        pending = {mark.document for mark in new_marks}
+
     touched.update(_search_passages(case, touched, uow, vault))
-    if is_new:
+    if have_rules_changed:
         replace_telling_labels(CaseRules(case, join_transaction(uow), vault), uow, vault)
-    return changed
+    return changed_marks
 
 
 def _list_reopened(case: str, uow: UnitOfWork) -> set[str]:
-    """The open documents in which a change has waited while they were sent on."""
-    waiting = [key for (key,) in uow.tally(FileFindings, ("document",), case=case, waiting=True)]
-    found = uow.tally(Review, ("id",), id=waiting, state=ReviewState.PROPOSED) if waiting else ()
-    return {key for (key,) in found}
+    """Return the open documents in which a change has waited while they were sent on."""
+    waiting = uow.tally(FileFindings, ("document",), case=case, waiting=True)
+    if not waiting:
+        return set()
+    documents = [document for (document,) in waiting]
+    reopened = uow.tally(Review, ("id",), id=documents, state=ReviewState.PROPOSED)
+    return {document for (document,) in reopened}
 
 
-def _announce_if_changed(case: str, words: str | None, uow: UnitOfWork) -> bool:
-    """Announce what is hidden if it is not as last seen; ``words`` is their hash, where known."""
+def _announce_if_changed(case: str, words_digest: str | None, uow: UnitOfWork) -> bool:
+    """Return whether the case hides other words or passages than last time, and announce it if so.
+
+    Without a ``words_digest``, the words are taken to be the same.
+    """
+    last_seen = uow.find(SecretsVersion, id=case)
+    last_digest = last_seen[0].digest if last_seen else None
+    last_words, _, last_passages = (last_digest or "").partition(" ")
+    words = last_words if words_digest is None else words_digest
+    passages = _digest_passages(case, uow)
+    if (words, passages) == (last_words, last_passages):
+        return False
+    announce_secrets(case, uow, own_roles=passages != last_passages)
+    uow.save(replace(uow.get(SecretsVersion, case), digest=f"{words} {passages}"))
+    return True
+
+
+def _digest_passages(case: str, uow: UnitOfWork) -> str:
+    """Return a hash of which passages are withheld from whom, or nothing if none is."""
     withheld = sorted(
-        (one.id, one.origin, one.audiences, one.shown_to or ()) for one in list_withheld(case, uow)
+        (secret.id, secret.origin, secret.audiences, secret.shown_to or ())
+        for secret in list_withheld(case, uow)
     )
-    before = next((one.digest for one in uow.find(SecretsVersion, id=case)), None) or " "
-    passages = derive_id(withheld) if withheld else ""
-    digest = f"{before.partition(' ')[0] if words is None else words} {passages}"
-    if digest != before:
-        announce_secrets(case, uow, own_roles=not before.endswith(f" {passages}"))
-        uow.save(replace(uow.get(SecretsVersion, case), digest=digest))
-    return digest != before
+    return derive_id(withheld) if withheld else ""
 
 
 def _search_words(
     documents: Collection[str] | None, words: WordRules, uow: UnitOfWork, vault: Vault
 ) -> list[Proposal]:
-    names, salt, changed = CaseNames(words.case, uow), open_salt(words.case, uow, vault), []
+    """Search the files that may hold a name or word that is new to them. Return the new marks."""
+    names = CaseNames(words.case, uow)
+    salt = open_salt(words.case, uow, vault)
+    new_marks: list[Proposal] = []
     for review, item in list_due_files(documents, names, words, salt, uow):
         with pass_over(item):
             if not uow.count(FileFindings, id=item.id):
+                # An early release read this file, and made no index of its words.
                 index_file(item, uow, vault)
-            changed += search_file(review, item, names, words, uow, vault)
-    return changed
+            new_marks += search_file(review, item, names, words, uow, vault)
+    return new_marks
 
 
 def _search_passages(case: str, touched: set[str], uow: UnitOfWork, vault: Vault) -> set[str]:
-    """In these documents and, for a passage that is new to them, in those whose copies it bars.
+    """Search these documents for withheld passages, and any whose copies a new passage may bar.
 
-    Answers the documents that were searched, and those that have a page of theirs.
+    Return the documents that were searched, and those whose pages they repeat. The rest of the
+    case has no copy at stake, and is left to a worker.
     """
     store_wordings(case, uow, vault)
-
-    def list_due(documents: Collection[str]) -> dict[Item, list[Secret]]:
-        files = (item for its in find_files(sorted(documents), uow).values() for _, item in its)
-        return list_unsearched(case, files, uow)
-
-    if not (due := list_due(touched)):
+    due = list_unsearched(case, _list_files_of(touched, uow), uow)
+    if not due:
         return set()
-    new = {one.id: one for its in due.values() for one in its if one.document in touched}
-    live = uow.tally(Edition, ("document", "audience"), case=case, state=LIVE) if new else {}
-    due |= list_due(
-        {
-            key
-            for key, whom in live
-            if any(concerns(one, Audience.parse(whom)) for one in new.values())
-        }
-    )
-    search_stored_files(case, due, join_transaction(uow), vault)(uow)
-    searched = {one.document for one in due}
-    return searched.union(*uow.tally(PageCopy, ("source_document",), document=searched))
+    lacking = {secret for secrets in due.values() for secret in secrets}
+    just_withheld = [secret for secret in lacking if secret.document in touched]
+    at_stake = _list_shared_with(case, just_withheld, uow)
+    due |= list_unsearched(case, _list_files_of(at_stake, uow), uow)
+
+    store_findings = search_stored_files(case, due, join_transaction(uow), vault)
+    store_findings(uow)
+    searched = {item.document for item in due}
+    repeated = uow.tally(PageCopy, ("source_document",), document=searched)
+    return searched | {document for (document,) in repeated}
+
+
+def _list_files_of(documents: Collection[str], uow: UnitOfWork) -> list[Item]:
+    by_document = find_files(sorted(documents), uow)
+    return [item for files in by_document.values() for _, item in files]
+
+
+def _list_shared_with(case: str, secrets: Collection[Secret], uow: UnitOfWork) -> set[str]:
+    """Return the documents of which somebody has a copy from whom one of the secrets is kept."""
+    if not secrets:
+        return set()
+    documents = set()
+    for document, audience in uow.tally(Edition, ("document", "audience"), case=case, state=LIVE):
+        if any(concerns(secret, Audience.parse(audience)) for secret in secrets):
+            documents.add(document)
+    return documents
 
 
 def catch_up(
@@ -209,31 +257,33 @@ def catch_up(
     at: datetime | None = None,
     document: str = "",
 ) -> bool:
-    """Reconcile one document, or all that are due, in short transactions; true if marks changed.
+    """Reconcile one document, or all that are due, in short transactions.
 
-    A damaged file is left unsearched. It raises Corrupt when its own ``document`` is asked for, so
-    that this is neither sent on nor approved.
+    Return whether any mark changed. A damaged file is left unsearched. It raises Corrupt when its
+    own ``document`` is asked for, so that this is neither sent on nor approved.
     """
-    changed, stuck = False, set[str]()
-
-    def list_due(documents: Collection[str] | None) -> list[Item]:
-        with units() as uow:
-            return _list_due(case, documents, uow, vault)
-
+    have_marks_changed = False
+    asked_for = [document] if document else None
+    stuck: set[str] = set()
     with ignore_destroyed_key():
         open_rules(case, units, vault)
         if not document:
             catch_up_passages(case, units, vault)
         # Until nothing is due: another worker may have stored what it made of older names.
-        while due := {one.document for one in list_due([document] if document else None)} - stuck:
-            for key in sorted(due):
-                changed |= _retry(partial(_reconcile_document, case, key, at, units, vault))
-            for item in list_due(due):
+        while True:
+            due = {item.document for item in _list_due(case, asked_for, units, vault)} - stuck
+            if not due:
+                break
+            for due_document in sorted(due):
+                reconcile = partial(_reconcile_document, case, due_document, at, units, vault)
+                have_marks_changed |= _retry(reconcile)
+            for item in _list_due(case, due, units, vault):
+                # It could not be searched. Opening it says why, and it is not tried again.
                 stuck.add(item.document)
                 with pass_over(item, document):
                     open_reading(item, vault, SEARCHER)
-        changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
-    return changed
+        have_marks_changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
+    return have_marks_changed
 
 
 def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bool:
@@ -255,50 +305,60 @@ def _reconcile_document(
 
 
 def _list_due(
-    case: str, documents: Collection[str] | None, uow: UnitOfWork, vault: Vault
+    case: str, documents: Collection[str] | None, units: UnitOfWorkFactory, vault: Vault
 ) -> list[Item]:
-    if not uow.count(CaseRegister, id=case):
-        return []
-    words, salt = load_word_rules(case, uow, vault), open_salt(case, uow, vault)
-    due = [item for _, item in list_due_files(documents, CaseNames(case, uow), words, salt, uow)]
-    files = [item for its in find_files(sorted(documents or ()), uow).values() for _, item in its]
-    return [*due, *(list_unsearched(case, files, uow) if files else ())]
+    """Return the files that are yet to be searched: of these documents, or of any."""
+    with units() as uow:
+        if not uow.count(CaseRegister, id=case):
+            return []
+        words = load_word_rules(case, uow, vault)
+        salt = open_salt(case, uow, vault)
+        for_words = list_due_files(documents, CaseNames(case, uow), words, salt, uow)
+        due = [item for _, item in for_words]
+        # ``catch_up_passages`` searches a whole case for passages.
+        files = _list_files_of(documents or (), uow)
+        if files:
+            due += list_unsearched(case, files, uow)
+    return due
 
 
 def catch_up_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:
-    """Search all files for the passages that they lack, outside a transaction; gives those."""
-
-    def search() -> list[Item]:
-        with units() as uow:
-            due = list_unsearched(case, list_files(case, uow), uow)
-        if due:
-            store = search_stored_files(case, due, units, vault)
-            with units() as uow:
-                if not has_older_decisions(case, uow):
-                    store_wordings(case, uow, vault)
-                store(uow)
-                reopen_twins(case, uow)
-                uow.commit()
-        return list(due)
-
+    """Search every file for the withheld passages that it lacks. Return the files that were due."""
     with _searching.setdefault(case, threading.Semaphore()):
-        return _retry(search)
+        return _retry(partial(_search_case_for_passages, case, units, vault))
+
+
+def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:
+    with units() as uow:
+        due = list_unsearched(case, list_files(case, uow), uow)
+    if not due:
+        return []
+    # The search is slow, so it holds no transaction.
+    store_findings = search_stored_files(case, due, units, vault)
+    with units() as uow:
+        if not has_older_decisions(case, uow):
+            store_wordings(case, uow, vault)
+        store_findings(uow)
+        reopen_twins(case, uow)
+        uow.commit()
+    return list(due)
 
 
 def open_rules(
     case: str, units: UnitOfWorkFactory, vault: Vault, register: Register | None = None
 ) -> CaseRules:
-    """The rules of a case, once what an earlier release decided there and in its links counts."""
-
-    def adopt() -> None:
-        with units() as uow:
-            for one in (*(link.case for link in uow.find(LinkedRegister, review=case)), case):
-                if has_older_decisions(one, uow):
-                    reconcile_case(one, (), uow, vault, uow.get(CaseRegister, one).changed_at)
-                    uow.commit()
-
-    _retry(adopt)
+    """Return a case's rules, once what an earlier release decided there and in its links counts."""
+    _retry(partial(_adopt_older_cases, case, units, vault))
     return CaseRules(case, units, vault, register)
+
+
+def _adopt_older_cases(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    with units() as uow:
+        linked = [link.case for link in uow.find(LinkedRegister, review=case)]
+        for older in [*linked, case]:
+            if has_older_decisions(older, uow):
+                reconcile_case(older, (), uow, vault, uow.get(CaseRegister, older).changed_at)
+                uow.commit()
 
 
 def _retry(work: Callable[[], _T]) -> _T:
