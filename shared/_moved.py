@@ -87,6 +87,9 @@ MODULES = {
     ("services.redaction.handlers.building", "services.redaction.handlers.approving"): (
         "edition_plans action_dates picture_editions"
     ),
+    ("services.redaction.handlers.approving", "services.redaction.handlers.rules"): (
+        "file_questions secret_questions"
+    ),
     ("services.storage", "services.storage.web"): (
         "api pages schemas downloads words desk bundles packaging public_log vault_api "
         "package_api package_pages key_desk key_pages seen_desk seen_pages scrub_pages "

@@ -42,7 +42,6 @@ from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving import differences
-from services.redaction.handlers.approving.secret_questions import describe_repeats
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import case_places, changes, faults
 from services.redaction.handlers.deciding.marks import Marks
@@ -57,6 +56,7 @@ from services.redaction.handlers.reading.copies import CopiedPage, describe_copi
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.rules.found_names import list_found_by_rules
 from services.redaction.handlers.rules.likenesses import Alike, compare_files
+from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web.case_table import READERS
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (

@@ -45,14 +45,6 @@ from services.redaction.domain.residual import (
 )
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.edition_plans import FilePlans, freeze_plan
-from services.redaction.handlers.approving.file_questions import (
-    FileState,
-    Keys,
-    Recipient,
-    list_passage_keys,
-    list_questions,
-    write_copies,
-)
 from services.redaction.handlers.approving.near_copies import (
     CaseFile,
     find_near_copies,
@@ -68,7 +60,6 @@ from services.redaction.handlers.approving.passage_answers import (
     name_answer,
 )
 from services.redaction.handlers.approving.second_views import list_unseen
-from services.redaction.handlers.approving.secret_questions import FileSecrets, load_file_secrets
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
 from services.redaction.handlers.documents.by_document import derive_from_documents, find_proposals
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
@@ -85,9 +76,18 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
 from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.file_questions import (
+    FileState,
+    Keys,
+    Recipient,
+    list_passage_keys,
+    list_questions,
+    write_copies,
+)
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.reconciling import catch_up
 from services.redaction.handlers.rules.secret_origins import list_withheld
+from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience

@@ -28,7 +28,6 @@ from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason
 from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.action_dates import drop_action_dates
-from services.redaction.handlers.approving.secret_questions import load_file_secrets
 from services.redaction.handlers.approving.subject_access import open_to_requester
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
@@ -36,6 +35,8 @@ from services.redaction.handlers.documents.labels import REMOVED, reserving
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import (
     IMPROVEMENTS,
@@ -68,6 +69,7 @@ class FilePlans:
     ) -> None:
         self._item, self._reading = item, reading
         self._units, self._vault, self._actor = units, vault, actor
+        open_rules(item.case, units, vault)  # what an earlier release decided must count
         with units() as uow:
             self._review = review = uow.get(Review, item.document)
             record = uow.get(CaseRegister, item.case)

@@ -15,7 +15,6 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, TO_THE_END, Passage, repeats
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
-from services.redaction.handlers.approving.secret_questions import describe_repeats
 from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.deciding.case_places import (
     describe_reach,
@@ -28,6 +27,7 @@ from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.closing import Closings
 from services.redaction.handlers.rules.likenesses import compare_files
 from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
+from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of

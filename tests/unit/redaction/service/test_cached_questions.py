@@ -10,9 +10,10 @@ import pytest
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.records import Proposal, ProposalState
-from services.redaction.handlers.approving import clearance, file_questions
+from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
 from services.redaction.handlers.released import load_taken
+from services.redaction.handlers.rules import file_questions
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Refused
 from tests.builders.redaction.case_table import table

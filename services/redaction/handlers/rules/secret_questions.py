@@ -30,7 +30,6 @@ from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_secrets import describe_words
-from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.proof.case_secrets import Secrets
 from shared.domain.audience import Audience, name_audiences
@@ -197,7 +196,7 @@ def load_file_secrets(
     has_earlier_sentences: bool = False,
 ) -> FileSecrets:
     """Open the case's rules, with what was found, decided and answered in one file."""
-    rules = open_rules(item.case, units, vault, register)
+    rules = CaseRules(item.case, units, vault, register)
     if not any((rules.words.binding, rules.passages)):
         return FileSecrets(item, text, register, (), (), {}, frozenset())
     with units() as uow:
