@@ -1,0 +1,234 @@
+"""Lists the second reader's questions about a document's words, and the answers that hold now.
+
+A question is called a risk. Each of its places has a key, which is a keyed hash of the passage as
+the recipient will read it. An answer holds wherever else in the case the same key occurs.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.records import Item, Review, RiskAnswer
+from services.redaction.domain.register import Register
+from services.redaction.domain.residual import Risk, RiskKind
+from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.approving._opened_readings import OpenedReadings
+from services.redaction.handlers.approving.edition_plans import FilePlans, freeze_plan
+from services.redaction.handlers.approving.near_copies import CaseFile
+from services.redaction.handlers.approving.passage_answers import CaseAnswers
+from services.redaction.handlers.approving.subject_access import load_requesters_copy
+from services.redaction.handlers.documents.labels import reserving
+from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents.parsed_readings import compute_once
+from services.redaction.handlers.documents.stored_register import CaseSecrets
+from services.redaction.handlers.documents.withheld_passages import withheld_from
+from services.redaction.handlers.rules.file_questions import (
+    FileState,
+    Keys,
+    Recipient,
+    list_passage_keys,
+    list_questions,
+    write_copies,
+)
+from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
+from shared.domain.audience import Audience
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+
+
+@dataclass(frozen=True, slots=True)
+class AskedRisk:
+    """A residual risk with the audiences it concerns and the answers so far, by audience.
+
+    ``keys`` has, by audience, the key of the passage at each place. ``new`` are those of them that
+    nobody has answered. ``same_as`` is an earlier open risk whose answer will hold for this one.
+    """
+
+    risk: Risk
+    audiences: tuple[str, ...]
+    answers: Mapping[str, RiskAnswer]
+    keys: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
+    new: frozenset[str] = frozenset()
+    same_as: str = ""
+
+    @property
+    def new_places(self) -> tuple[tuple[int, int], ...]:
+        """The places whose passage is still to be answered for somebody."""
+        places = []
+        for index, place in enumerate(self.risk.places):
+            if any(keys[index] in self.new for keys in self.keys.values()):
+                places.append(place)
+        return tuple(places)
+
+    @property
+    def open_for(self) -> tuple[str, ...]:
+        """The audiences for which nobody has answered it."""
+        return tuple(audience for audience in self.audiences if audience not in self.answers)
+
+
+@dataclass(frozen=True, slots=True)
+class WordQuestions:
+    """Asks about the words that a document's copies will show."""
+
+    audiences: Sequence[Audience]
+    register: Register
+    """The register by which words are judged. A caller may give another than the stored one."""
+    stored: CaseSecrets
+    """The case's stored register, from which copies are planned, and its salt."""
+    items: Mapping[str, Item]
+    """Every file of the document, by id."""
+    passages: Sequence[Passage]
+    late_names: Sequence[Risk]
+    agreed_keeps: Collection[str]
+    """The ids of the marks that two people agreed to keep."""
+    readings: OpenedReadings
+    units: UnitOfWorkFactory
+
+    def list_risks(self, files: Sequence[CaseFile]) -> list[AskedRisk]:
+        """Return the questions without answers, ordered by file, then kind, then place."""
+        risks: dict[str, Risk] = {}
+        keys_by_risk: dict[str, dict[str, tuple[str, ...]]] = {}
+        for file in files:
+            questions = self._ask_about_file(file)
+            if not questions:
+                continue
+            all_keys = self._list_keys(file, questions)
+            for (recipient, own_risks), own_keys in zip(questions, all_keys, strict=True):
+                for risk, keys in zip(own_risks, own_keys, strict=True):
+                    risks.setdefault(risk.id, risk)
+                    keys_by_risk.setdefault(risk.id, {})[str(recipient.audience)] = keys
+
+        file_order = {file.item.id: index for index, file in enumerate(files)}
+        kinds = list(RiskKind)
+        ordered = sorted(
+            risks.values(),
+            key=lambda risk: (file_order[risk.item], kinds.index(risk.kind), risk.places),
+        )
+        return [
+            AskedRisk(risk, tuple(keys_by_risk[risk.id]), answers={}, keys=keys_by_risk[risk.id])
+            for risk in ordered
+        ]
+
+    def _ask_about_file(self, file: CaseFile) -> list[tuple[Recipient, tuple[Risk, ...]]]:
+        """Return each recipient about whose copy of the file there are questions, with those."""
+        item = file.item
+        reading = self.readings.open(item)
+        secrets = load_file_secrets(
+            item,
+            reading.text,
+            self.register,
+            self.units,
+            self.readings.vault,
+            has_earlier_sentences=reading.has_earlier_sentences,
+        )
+        recipients = tuple(
+            self._describe_recipient(audience, secrets) for audience in self.audiences
+        )
+        with self.units() as uow:
+            is_own_paper = item.path == "0" and is_paper(file.review, uow)
+        state = FileState(
+            item=item.id,
+            proposals=file.proposals,
+            register=self.register,
+            agreed=frozenset(self.agreed_keeps),
+            late=tuple(risk for risk in self.late_names if risk.item == item.id),
+            is_record=not is_own_paper,
+        )
+        questions = compute_once(list_questions, reading, state, recipients)
+        return [
+            (recipient, risks)
+            for recipient, risks in zip(recipients, questions, strict=True)
+            if risks
+        ]
+
+    def _open_text(self, item_id: str) -> str:
+        return self.readings.open(self.items[item_id]).text
+
+    def _describe_recipient(self, audience: Audience, secrets: FileSecrets) -> Recipient:
+        """Return what is withheld from an audience in a file, and what she reads as a requester."""
+        item = secrets.item
+        reading = self.readings.open(item)
+        withheld = withheld_from(audience, item.id, self.passages, self.register, self._open_text)
+        about_secrets = {risk.id: risk for risk in secrets.list_risks(audience, withheld)}
+        recipient = Recipient(audience, tuple(withheld), tuple(about_secrets.values()))
+
+        requesters_copy = load_requesters_copy(
+            item, reading, audience, secrets.register, self.units, self.readings.vault
+        )
+        if requesters_copy is None:
+            return recipient
+        withheld_places = [(passage.start, passage.end) for passage in withheld]
+        sentences = requesters_copy.list_risks(item.id, reading.text, withheld_places)
+        own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
+        return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
+
+    def _list_keys(
+        self, file: CaseFile, questions: Sequence[tuple[Recipient, tuple[Risk, ...]]]
+    ) -> tuple[Keys, ...]:
+        """Return the keys of each recipient's questions, which follow from their copy's words."""
+        reading = self.readings.open(file.item)
+        copies = self._write_copies(file.item, [recipient for recipient, _ in questions])
+        by_reader = tuple(
+            (recipient.reader, risks, copy)
+            for (recipient, risks), copy in zip(questions, copies, strict=True)
+        )
+        return compute_once(list_passage_keys, reading, file.proposals, self.stored.salt, by_reader)
+
+    def _write_copies(
+        self, item: Item, recipients: Sequence[Recipient]
+    ) -> tuple[tuple[Replacement, ...], ...]:
+        """Return what each recipient's copy has in place of what, and store any new labels."""
+        reading, vault = self.readings.open(item), self.readings.vault
+        file_plans = FilePlans(
+            item, reading, self.units, vault, self.readings.actor, self.stored.register
+        )
+        plans = tuple(
+            freeze_plan(file_plans.plan(recipient.audience, open_too=True))
+            for recipient in recipients
+        )
+
+        def write(labeller: Labeller) -> tuple[tuple[Replacement, ...], ...]:
+            labels_before = tuple(sorted(labeller.assigned.items()))
+            copies, labels_after = compute_once(write_copies, reading, plans, labels_before)
+            labeller.assigned = dict(labels_after)
+            return copies
+
+        return reserving(item.case, write, units=self.units, vault=vault)
+
+
+def add_answers(
+    review: Review, risks: Sequence[AskedRisk], uow: UnitOfWork
+) -> tuple[AskedRisk, ...]:
+    """Return the risks with the answers that hold for them now, and with what is new in each."""
+    if not risks:
+        return ()
+    all_keys: set[str] = set()
+    for question in risks:
+        all_keys.update(*question.keys.values())
+    case_answers = CaseAnswers(review, all_keys, uow)
+
+    first_asked_in: dict[str, str] = {}  # by unanswered key, the id of the first risk that has it
+    answered = []
+    for question in risks:
+        answers: dict[str, RiskAnswer] = {}
+        new_keys: set[str] = set()
+        for audience in question.audiences:
+            keys = question.keys.get(audience, ())
+            answer = case_answers.find_answer(question.risk, audience, keys)
+            if answer:
+                answers[audience] = answer
+            else:
+                new_keys |= case_answers.list_unanswered(question.risk, audience, keys)
+
+        same_as = ""
+        if new_keys and new_keys <= first_asked_in.keys():
+            # Earlier questions cover all its passages, so their answers will settle this one.
+            same_as = first_asked_in[min(new_keys)]
+        for key in new_keys:
+            first_asked_in.setdefault(key, question.risk.id)
+        answered.append(
+            replace(question, answers=answers, new=frozenset(new_keys), same_as=same_as)
+        )
+    return tuple(answered)
