@@ -1,7 +1,10 @@
-"""From an approval to a proved edition: build, sign, verify, seal, certify, announce.
+"""Turns an approval into a proved edition: build, sign, verify, seal, certify, announce.
 
-An edition that the verifier stops is not kept and nobody outside redaction hears of it; the
-document is opened again for decisions, with the places and, sealed, the words that were found.
+The slow work is done outside any transaction and ends in an ``_Outcome``. One short transaction
+then stores that, after checking again that the approval still holds.
+
+An edition that the verifier stops is not kept, and nobody outside redaction hears of it. Its
+document is opened for decisions again, with the places and, sealed, the words that were found.
 
 A typeset edition is made together with those of its pictures, and all are stored at once.
 """
@@ -109,11 +112,11 @@ _CLOSED = frozenset({str(ReviewState.WITHDRAWN), str(ReviewState.SUPERSEDED)})
 
 @dataclass(frozen=True, slots=True)
 class Workshop:
-    """What building needs.
+    """The dependencies of building.
 
-    ``sign`` makes the certificate, ``sign_pdf`` the signature inside a PDF; ``dpi`` is of pages
-    rebuilt. Without ``check_title`` no typed title goes out. Without ``verifier`` scanned
-    pages are drawn and read for each edition.
+    ``sign`` makes the certificate, and ``sign_pdf`` the signature inside a PDF. ``dpi`` is the
+    resolution of rebuilt pages. Without ``check_title`` no typed title goes out. Without
+    ``verifier`` scanned pages are drawn and read for each edition.
     """
 
     units: UnitOfWorkFactory
@@ -131,14 +134,18 @@ class Workshop:
 
 @dataclass(frozen=True, slots=True)
 class _Job:
+    """One edition to build, with all that decides its content."""
+
     edition: Edition
     review: Review
     item: Item
     wanted: pipeline.Wanted
     reading: Reading
     linked: Register | None = None
+    """The entries from linked cases, if they need a proof of their own."""
     summary: EditionSummary | None = None
     pictures: Sequence[Edition] = ()
+    """The editions of the pictures that it shows, once it is built."""
 
     @property
     def file_type(self) -> str:
@@ -147,14 +154,18 @@ class _Job:
 
 @dataclass(frozen=True, slots=True)
 class _Outcome:
-    """What became of an edition: ``store`` makes it so. If it is proved, it has its object."""
+    """What became of an edition. Nothing is in the database until ``store`` is called."""
 
     edition: Edition
     store: Callable[[UnitOfWork], None]
 
+    @property
+    def is_proved(self) -> bool:
+        return bool(self.edition.object)
+
 
 def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) -> None:
-    """Build and prove one approved edition; blocked or proved, the outcome is announced.
+    """Build and prove one approved edition, and announce whether it was proved or blocked.
 
     A picture's edition is left to the event of its file's, if that is still to be built.
     """
@@ -163,117 +174,165 @@ def on_edition_approved(event: Event, uow: UnitOfWork, *, workshop: Workshop) ->
         if not known or is_left_to_holder(known[0], early):
             return
     edition = known[0]
-    outcomes = _make(edition, workshop) if edition.state is EditionState.APPROVED else []
+    outcomes = []
+    if edition.state is EditionState.APPROVED:
+        outcomes = _make_with_pictures(edition, workshop)
 
-    def store() -> None:
-        for one in outcomes:
-            one.store(uow)
-        announce_left_pictures(edition, uow)
-
-    if any(one.edition.object for one in outcomes):
-        commit_with_retry(store, uow)  # a lost race is not worth building it all again
+    store = partial(_store_outcomes, edition, outcomes, uow)
+    if any(outcome.is_proved for outcome in outcomes):
+        commit_with_retry(store, uow)  # A lost race is not worth building it all again.
     else:
         store()
 
 
-def _make(edition: Edition, workshop: Workshop) -> list[_Outcome]:
-    """The outcome of an edition, and then those of its pictures that were still to be built."""
-    with workshop.units() as early:
-        stale, secrets_version = _stale_reason(edition, early), get_version(edition.case, early)
-        unchosen = list_unchosen(early.get(Review, edition.document), early)
-    if stale or unchosen:
-        return [_refuse(edition, stale or "changes-not-chosen", workshop)]
-    job = _job(edition, workshop)
+def _store_outcomes(edition: Edition, outcomes: Sequence[_Outcome], uow: UnitOfWork) -> None:
+    for outcome in outcomes:
+        outcome.store(uow)
+    announce_left_pictures(edition, uow)
+
+
+def _make_with_pictures(edition: Edition, workshop: Workshop) -> list[_Outcome]:
+    """Return the outcome of an edition, then those of its pictures that were still to be built."""
+    with workshop.units() as uow:
+        stale_reason = _stale_reason(edition, uow)
+        secrets_version = get_version(edition.case, uow)
+        unchosen = list_unchosen(uow.get(Review, edition.document), uow)
+    if stale_reason:
+        return [_refuse(edition, stale_reason, workshop)]
+    if unchosen:
+        # Older releases changed a paper's dates and ages by rule. A person must choose them first.
+        return [_refuse(edition, "changes-not-chosen", workshop)]
+
+    job = _plan_job(edition, workshop)
     labeller = reserved_labels(
         edition.case, job.reading, job.wanted, workshop.units, workshop.vault
     )
     parts = pipeline.list_picture_parts(job.reading, job.wanted)
-    proved, outcomes = _make_pictures(job, parts, workshop) if parts else ({}, [])
+    picture_editions, picture_outcomes = _make_pictures(job, parts, workshop)
+
+    has_logo = job.wanted.paper and job.wanted.paper.publisher.logo
     with ExitStack() as stack:
-        has_logo = job.wanted.paper and job.wanted.paper.publisher.logo
-        pictures = stack.enter_context(ProvedPictures()) if parts or has_logo else None
-        if pictures:
-            for part, one in proved.items():
-                pictures.add(part, workshop.vault.read(one.object, edition_context(one), _BUILDER))
-        own = _make_file(job, labeller, pictures, proved, secrets_version, workshop)
-    return [own, *outcomes]
+        pictures = None
+        if parts or has_logo:
+            pictures = stack.enter_context(ProvedPictures())
+            for part, picture in picture_editions.items():
+                content = workshop.vault.read(picture.object, edition_context(picture), _BUILDER)
+                pictures.add(part, content)
+        outcome = _make_file(job, labeller, pictures, picture_editions, secrets_version, workshop)
+    return [outcome, *picture_outcomes]
 
 
 def _make_pictures(
     job: _Job, parts: Sequence[int], workshop: Workshop
 ) -> tuple[dict[int, Edition], list[_Outcome]]:
-    """By part, the recipient's proved editions of a file's pictures; and those made just now."""
+    """Build those of a file's pictures that are approved for its recipient and not yet built.
+
+    Return all its proved pictures by part, and the outcomes of those that were built just now.
+    """
+    if not parts:
+        return {}, []
     with workshop.units() as uow:
-        found = find_picture_editions(job.item, job.edition.audience, parts, uow)
-        found = {part: one for part, one in found.items() if not _stale_reason(one, uow)}
+        live = find_picture_editions(job.item, job.edition.audience, parts, uow)
+        current = {
+            part: picture for part, picture in live.items() if not _stale_reason(picture, uow)
+        }
     outcomes: list[_Outcome] = []
-    for part, edition in found.items():
-        if edition.state is EditionState.APPROVED:
-            try:
-                outcomes += _make(edition, workshop)
-            except Corrupt:
-                continue  # it is announced again, and raises the alarm by itself
-            found[part] = outcomes[-1].edition
-    return {part: one for part, one in found.items() if one.object}, outcomes
+    for part, picture in current.items():
+        if picture.state is not EditionState.APPROVED:
+            continue
+        try:
+            outcomes += _make_with_pictures(picture, workshop)
+        except Corrupt:
+            continue  # It is announced again, and then raises the alarm by itself.
+        current[part] = outcomes[-1].edition
+    proved = {part: picture for part, picture in current.items() if picture.object}
+    return proved, outcomes
 
 
 def _make_file(
     job: _Job,
     labeller: Labeller,
     pictures: ProvedPictures | None,
-    by_part: Mapping[int, Edition],
+    picture_editions: Mapping[int, Edition],
     secrets_version: int,
     workshop: Workshop,
 ) -> _Outcome:
     """Build, sign, prove, seal and certify one file. Nothing is written to the database."""
-    edition, lines = job.edition, count_lines(job.reading, job.wanted, labeller)
+    edition = job.edition
+    lines = count_lines(job.reading, job.wanted, labeller)
     if lines.unchecked:
         return _refuse(edition, "lines-not-checked", workshop)
+
     with (
         pipeline.Witness() as witness,
         SealedBuildCache(job.item, workshop.dpi, workshop.vault, _BUILDER) as cache,
-        measured("build") as built_pages_of,
+        measured("build") as record_pages_built,
     ):
         witness.memo = cache.proofs
         try:
-            made = _build(job, labeller, witness, pictures, cache, workshop)
+            built = _build(job, labeller, witness, pictures, cache, workshop)
         except Invalid as refusal:
             return _refuse(edition, refusal.code, workshop)
         if job.file_type == "pdf":
-            made = workshop.sign_pdf(made, workshop.clock.now())
-        report = _proved(made, labeller, job, workshop, pictures or witness)
+            built = workshop.sign_pdf(built, workshop.clock.now())
+
+        evidence = pictures or witness
+        report = _verify(built, labeller, job, workshop, evidence)
         if report.clean:
-            sealed, content = _sealed(job, made, workshop.vault)
-            if content is not made:
-                report = _proved(content, labeller, job, workshop, pictures or witness)
-            built_pages_of(job.reading)
+            sealed, sealed_content = _seal_edition(job, built, workshop.vault)
+            if sealed_content is not built:
+                # An earlier attempt sealed other bytes. Those will go out, so they need the proof.
+                report = _verify(sealed_content, labeller, job, workshop, evidence)
+            record_pages_built(job.reading)
         if not report.clean:
-            readings = witness.shown.list_readings()
-            written = pipeline.written(job.reading, job.wanted, labeller)
-            stops = locate_stops(report.findings, job.reading, job.wanted, written)
-            sealed_stops = seal_stops(edition, stops, workshop.vault)
-            return _Outcome(edition, partial(_stop, job, report, sealed_stops, readings, workshop))
+            return _refuse_for_findings(job, report, labeller, witness, workshop)
         cache.keep()
-    title, typed, entry = make_entry(
-        edition, job.review, job.reading, job.wanted, labeller,
-        check=workshop.check_title, units=workshop.units, vault=workshop.vault,
-    )  # fmt: skip
-    if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER, entry):
+
+    title, sealed_typed_title, contents_entry = make_entry(
+        edition,
+        job.review,
+        job.reading,
+        job.wanted,
+        labeller,
+        check=workshop.check_title,
+        units=workshop.units,
+        vault=workshop.vault,
+    )
+    if not seal_title(edition.case, sealed.object, title, workshop.vault, _BUILDER, contents_entry):
+        # An earlier attempt sealed a different title, which cannot be replaced.
         return _refuse(edition, "decisions-changed", workshop)
     keep_searchable_guesses(
-        sealed.object, job.item, job.reading, job.wanted, workshop.prove, workshop.units,
+        sealed.object,
+        job.item,
+        job.reading,
+        job.wanted,
+        workshop.prove,
+        workshop.units,
         workshop.vault,
-    )  # fmt: skip
+    )
     certificate = _certify(job, report, lines, workshop)
-    job = replace(job, pictures=[by_part[part] for part in pictures.shown] if pictures else ())
+
+    if pictures:
+        job = replace(job, pictures=[picture_editions[part] for part in pictures.shown])
     return _Outcome(
         replace(edition, object=sealed.object, sha256=sealed.sha256),
-        partial(_store, job, sealed, certificate, typed, secrets_version, workshop),
+        partial(_store, job, sealed, certificate, sealed_typed_title, secrets_version, workshop),
     )
 
 
 def _refuse(edition: Edition, reason: str, workshop: Workshop) -> _Outcome:
     return _Outcome(edition, partial(_block, edition, reason, (), workshop=workshop))
+
+
+def _refuse_for_findings(
+    job: _Job, report: Report, labeller: Labeller, witness: pipeline.Witness, workshop: Workshop
+) -> _Outcome:
+    """Return the outcome of an edition in which the verifier found something."""
+    page_readings = witness.shown.list_readings()
+    written = pipeline.written(job.reading, job.wanted, labeller)
+    stops = locate_stops(report.findings, job.reading, job.wanted, written)
+    sealed_stops = seal_stops(job.edition, stops, workshop.vault)
+    return _Outcome(job.edition, partial(_stop, job, report, sealed_stops, page_readings, workshop))
 
 
 def _build(
@@ -284,58 +343,64 @@ def _build(
     cache: SealedBuildCache,
     workshop: Workshop,
 ) -> bytes:
-    """The edition, its scanned pages made from the pixels that the verifier has read.
-
-    The witness hears of no word that one person alone kept: a value read there is a finding.
-    """
+    """Return the edition. Its scanned pages are made from the pixels that the verifier has read."""
     wanted = job.wanted
     if pipeline.is_paged(job.reading, wanted):
-        with workshop.units() as uow:
-            marks = uow.find(Proposal, item=job.item.id, state=ProposalState.REJECTED)
-        alone = {
-            (p.start, p.end) for p in list_kept_as_read(job.reading.text, marks, wanted.register)
-        }
-        alone -= {(p.start, p.end) for p in marks if matches_register(p)}
-        wanted = replace(wanted, kept=[one for one in wanted.kept if one not in alone])
+        # The verifier is not told of a word that one person alone kept. If it reads a registered
+        # value there, that is a finding.
+        kept_alone = _find_kept_by_one_person(job, workshop)
+        wanted = replace(wanted, kept=[place for place in wanted.kept if place not in kept_alone])
         if workshop.verifier:
             witness.shown = workshop.verifier.open_all_pages(job.item, job.reading, _BUILDER)
-    render = _renderer(
-        job.item, workshop.vault, workshop.sandbox, _BUILDER, choose_dpi(job.reading, workshop.dpi)
-    )
+    dpi = choose_dpi(job.reading, workshop.dpi)
+    render = _make_renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, dpi)
     return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures, cache)
+
+
+def _find_kept_by_one_person(job: _Job, workshop: Workshop) -> set[tuple[int, int]]:
+    """Return the places of the kept marks that nobody took for a registered value."""
+    with workshop.units() as uow:
+        kept_marks = uow.find(Proposal, item=job.item.id, state=ProposalState.REJECTED)
+    kept_as_read = list_kept_as_read(job.reading.text, kept_marks, job.wanted.register)
+    places = {(mark.start, mark.end) for mark in kept_as_read}
+    registered = {(mark.start, mark.end) for mark in kept_marks if matches_register(mark)}
+    return places - registered
 
 
 def _stop(
     job: _Job,
     report: Report,
     sealed_stops: bytes,
-    readings: Mapping[int, str],
+    page_readings: Mapping[int, str],
     workshop: Workshop,
     uow: UnitOfWork,
 ) -> None:
     """Block an edition for what the verifier found, and propose that if it never was."""
     _block(job.edition, "verifier-found", _places(report), uow, workshop, sealed_stops)
     review = uow.get(Review, job.review.id)
-    if readings and (review.state, review.version) == (ReviewState.PROPOSED, job.item.version):
-        add_missed(job.item, job.reading, readings, uow, workshop.vault, _BUILDER)
+    is_open_again = review.state is ReviewState.PROPOSED and review.version == job.item.version
+    if page_readings and is_open_again:
+        add_missed(job.item, job.reading, page_readings, uow, workshop.vault, _BUILDER)
 
 
 def _store(
     job: _Job,
     sealed: SealedObject,
     certificate: SealedObject,
-    typed: bytes | None,
+    sealed_title: bytes | None,
     secrets_version: int,
     workshop: Workshop,
     uow: UnitOfWork,
 ) -> None:
-    _announce(job, sealed, certificate, typed, uow, workshop)
-    if typed and get_version(job.edition.case, uow) != secrets_version:
-        announce_secrets(job.edition.case, uow)  # their check of titles may have passed this one by
+    """Store a proved edition. ``secrets_version`` is that of the case when building began."""
+    _record_proved(job, sealed, certificate, sealed_title, uow, workshop)
+    if sealed_title and get_version(job.edition.case, uow) != secrets_version:
+        # Typed titles were checked against the new secrets before this one was stored.
+        announce_secrets(job.edition.case, uow)
 
 
 def _stale_reason(edition: Edition, uow: UnitOfWork) -> str:
-    """Why an approved edition must not be built any more, or nothing."""
+    """Return why an approved edition must not be built any more, or nothing if it may be."""
     review = uow.get(Review, edition.document)
     if review.state in {ReviewState.WITHDRAWN, ReviewState.SUPERSEDED}:
         return str(review.state)
@@ -349,28 +414,36 @@ def _stale_reason(edition: Edition, uow: UnitOfWork) -> str:
     return ""
 
 
-def _job(edition: Edition, workshop: Workshop) -> _Job:
-    with workshop.units() as uow:
+def _plan_job(edition: Edition, workshop: Workshop) -> _Job:
+    """Open the edition's file, and work out what its recipient may read of it."""
+    units, vault = workshop.units, workshop.vault
+    with units() as uow:
         review = uow.get(Review, edition.document)
         item = uow.get(Item, edition.item)
-        record = uow.get(CaseRegister, edition.case)
-        is_picture = is_picture_of_paper(item, uow)
-    reading = open_reading(item, workshop.vault, _BUILDER)
+        register_record = uow.get(CaseRegister, edition.case)
+        is_figure = is_picture_of_paper(item, uow)
+    reading = open_reading(item, vault, _BUILDER)
     audience = Audience.parse(edition.audience)
-    wanted = wanted_for(item, reading, audience, workshop.units, workshop.vault, _BUILDER)
-    linked = linked_part(record, wanted.register, audience)
+    wanted = wanted_for(item, reading, audience, units, vault, _BUILDER)
+    linked = linked_part(register_record, wanted.register, audience)
 
-    def is_clean(name: str) -> bool:
-        prove = partial(workshop.prove, "name.txt", name.encode())
-        return all(prove(one, audience).clean for one in (wanted.register, linked) if one)
-
+    is_clean = partial(_is_clean_name, (wanted.register, linked), audience, workshop.prove)
     wanted = add_paper(
-        wanted, item, reading, workshop.publisher, units=workshop.units, vault=workshop.vault,
-        is_clean=is_clean,
-    )  # fmt: skip
-    summary = summarise_edition(edition, item, reading, wanted, workshop.units)
-    wanted = replace(wanted, is_figure=is_picture)
+        wanted, item, reading, workshop.publisher, units=units, vault=vault, is_clean=is_clean
+    )
+    summary = summarise_edition(edition, item, reading, wanted, units)
+    wanted = replace(wanted, is_figure=is_figure)
     return _Job(edition, review, item, wanted, reading, linked, summary)
+
+
+def _is_clean_name(
+    registers: Sequence[Register | None], audience: Audience, prove: Prove, name: str
+) -> bool:
+    """Return whether the verifier finds nothing in a name that a paper would print."""
+    for register in registers:
+        if register and not prove("name.txt", name.encode(), register, audience).clean:
+            return False
+    return True
 
 
 def written_for(
@@ -382,7 +455,7 @@ def written_for(
     vault: Vault,
     actor: Actor,
 ) -> list[Replacement]:
-    """What an edition would write in place of what, if all that is still open were taken out."""
+    """Return what an edition would write in place of what, if every open mark were taken out."""
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
     labeller = reserved_labels(item.case, reading, wanted, units, vault)
     return pipeline.written(reading, wanted, labeller)
@@ -399,34 +472,41 @@ def preview_file(
     pages: Sequence[int] = (),
     publisher: Publisher = UNNAMED,
 ) -> tuple[bytes, str]:
-    """That edition and its type, neither signed, proved nor kept; raises like ``pipeline.build``.
+    """Return a preview of an edition, and its file type. It is not signed, proved or kept.
 
-    Of one that is made of the source's pages, only ``pages`` are made, if any are named.
+    Whatever is still undecided is hidden in it. If the edition is made of the source's pages and
+    ``pages`` names some, only those are made. Raises what ``pipeline.build`` raises.
     """
     reading = open_reading(item, vault, actor)
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
     wanted = add_paper(wanted, item, reading, publisher, units=units, vault=vault)
     labeller = reserved_labels(item.case, reading, wanted, units, vault)
+
     is_paged = pipeline.is_paged(reading, wanted)
-    with units() as uow:
-        offered = uow.find(Spot, item=item.id, state=SpotState.OPEN) if is_paged else []
-    wanted = replace(wanted, regions=[*wanted.regions, *map(cover_spot, offered)])
+    undecided_spots = []
+    if is_paged:
+        with units() as uow:
+            undecided_spots = uow.find(Spot, item=item.id, state=SpotState.OPEN)
+    wanted = replace(wanted, regions=[*wanted.regions, *map(cover_spot, undecided_spots)])
+
     if pages and is_paged:
         chosen = tuple(page for page in reading.pages if page.number in pages)
         if not chosen:
             raise Invalid("page-missing", "There is no such page.")
         reading = replace(reading, pages=chosen, edition=EditionKind.PAGE)
-        wanted = replace(wanted, regions=[one for one in wanted.regions if one.page in pages])
+        wanted = replace(wanted, regions=[box for box in wanted.regions if box.page in pages])
         pages = [page.number for page in chosen]
-    render = _renderer(item, vault, sandbox, actor, choose_dpi(reading, pipeline.DPI), pages)
-    made = pipeline.build(reading, wanted, labeller, render)
-    return made, pipeline.edition_type(reading, wanted)
+
+    dpi = choose_dpi(reading, pipeline.DPI)
+    render = _make_renderer(item, vault, sandbox, actor, dpi, pages)
+    built = pipeline.build(reading, wanted, labeller, render)
+    return built, pipeline.edition_type(reading, wanted)
 
 
 def reserved_labels(
     case: str, reading: Reading, wanted: pipeline.Wanted, units: UnitOfWorkFactory, vault: Vault
 ) -> Labeller:
-    """The case's labels with all that this edition needs, kept before it is built or shown.
+    """Return the case's labels, having stored all that this edition needs before it is built.
 
     So two editions that are built side by side never give one label to two people, and an attempt
     that is made again finds its labels as they were.
@@ -439,7 +519,7 @@ def reserved_labels(
     return reserving(case, use, units=units, vault=vault)
 
 
-def _renderer(
+def _make_renderer(
     item: Item, vault: Vault, sandbox: Sandbox, actor: Actor, dpi: int, pages: Sequence[int] = ()
 ) -> pipeline.Render:
     def render() -> Iterator[RenderedPage]:
@@ -450,47 +530,52 @@ def _renderer(
 
 
 def certificate_context(edition: Edition) -> ObjectContext:
-    """What the sealed certificate of an edition is bound to."""
+    """Return what the sealed certificate of an edition is bound to."""
     return replace(edition_context(edition), kind="certificate")
 
 
-def _proved(
+def _verify(
     content: bytes,
     labeller: Labeller,
     job: _Job,
     workshop: Workshop,
-    witness: pipeline.Evidence,
+    evidence: pipeline.Evidence,
 ) -> Report:
+    """Have the verifier search an edition. Return its first report with findings, or its last."""
     name, wanted = f"edition.{job.file_type}", job.wanted
     kept = pipeline.kept(job.reading, wanted, labeller)
     if job.linked:
-        report = workshop.prove(name, content, job.linked, wanted.audience, kept, witness)
+        report = workshop.prove(name, content, job.linked, wanted.audience, kept, evidence)
         if not report.clean:
             return report
     withheld = pipeline.withheld_words(job.reading, wanted, labeller)
     if withheld is None:
-        return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness)
-    return workshop.prove(name, content, wanted.register, wanted.audience, kept, witness, withheld)
+        return workshop.prove(name, content, wanted.register, wanted.audience, kept, evidence)
+    return workshop.prove(name, content, wanted.register, wanted.audience, kept, evidence, withheld)
 
 
-def _sealed(job: _Job, made: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
-    """Seal what was built and proved, and give back what stands sealed.
+def _seal_edition(job: _Job, built: bytes, vault: Vault) -> tuple[SealedObject, bytes]:
+    """Seal what was built and proved. Return the object, and the bytes that it really holds.
 
-    An earlier attempt may have died after sealing; then its bytes are the edition, and if they
-    differ they are proved as well. Object ids carry the attempt.
+    If an earlier attempt died after sealing, the object holds the bytes of that attempt.
     """
-    edition, suffix = job.edition, PICTURE_SUFFIX * job.wanted.is_figure
+    edition = job.edition
+    object_id = f"{edition.id}.{edition.revision}"
+    if job.wanted.is_figure:
+        object_id += PICTURE_SUFFIX
     context = edition_context(edition)
-    sealed = vault.seal(f"{edition.id}.{edition.revision}{suffix}", context, [made], _BUILDER)
-    if sealed.sha256 == hashlib.sha256(made).hexdigest():
-        return sealed, made
+    sealed = vault.seal(object_id, context, [built], _BUILDER)
+    if sealed.sha256 == hashlib.sha256(built).hexdigest():
+        return sealed, built
     return sealed, vault.read(sealed.object, context, _BUILDER)
 
 
 def _certify(job: _Job, report: Report, lines: Lines, workshop: Workshop) -> SealedObject:
+    """Sign and seal the certificate, which names the source as it was sent and not as unlocked."""
     edition = job.edition
+    source = workshop.vault.describe(job.item.object.removesuffix(UNLOCKED))
     provenance = Provenance(
-        source_sha256=workshop.vault.describe(job.item.object.removesuffix(UNLOCKED)).sha256,
+        source_sha256=source.sha256,
         register_version=edition.register_version,
         policy_version=POLICY_VERSION,
         decisions_sha256=edition.decisions,
@@ -508,16 +593,23 @@ def _certify(job: _Job, report: Report, lines: Lines, workshop: Workshop) -> Sea
 
 
 def _places(report: Report) -> tuple[str, ...]:
+    """Return where the verifier found something, without any words of the document."""
     places = set()
     for finding in report.findings:
         place = _FOUND_AS.get(finding.reason, finding.place)
-        places.add(f"{place} page {finding.page}" if finding.page else place)
+        if finding.page:
+            place = f"{place} page {finding.page}"
+        places.add(place)
     return tuple(sorted(places))[:_MOST_PLACES]
 
 
 def _find_approved(edition: Edition, uow: UnitOfWork) -> Edition | None:
-    """The edition, if it is still to be built. Approving a withdrawn one again removes its row."""
-    return next(iter(uow.find(Edition, id=edition.id, state=EditionState.APPROVED)), None)
+    """Return the edition as it is now, if it is still to be built.
+
+    Its row may be gone, because approving a withdrawn edition again removes it.
+    """
+    found = uow.find(Edition, id=edition.id, state=EditionState.APPROVED)
+    return found[0] if found else None
 
 
 def _block(
@@ -548,7 +640,7 @@ def _block(
     announce_end("edition.blocked", edition, reason, uow)
 
 
-def _announce(
+def _record_proved(
     job: _Job,
     sealed: SealedObject,
     certificate: SealedObject,
@@ -556,16 +648,18 @@ def _announce(
     uow: UnitOfWork,
     workshop: Workshop,
 ) -> None:
+    """Mark an edition as proved and announce it, or block it if its approval has lapsed."""
     edition = job.edition
     current = _find_approved(edition, uow)
     if current is None:
-        return  # withdrawn while it was being built
-    stale = _stale_reason(current, uow)
-    if not stale and not all(_hold_picture(one, uow) for one in job.pictures):
-        stale = "decisions-changed"
-    if stale:
-        _block(edition, stale, (), uow, workshop)
+        return  # It was withdrawn while it was being built.
+    stale_reason = _stale_reason(current, uow)
+    if not stale_reason and not all(_hold_picture(picture, uow) for picture in job.pictures):
+        stale_reason = "decisions-changed"
+    if stale_reason:
+        _block(edition, stale_reason, (), uow, workshop)
         return
+
     proved = replace(
         current,
         state=EditionState.PROVED,
@@ -577,52 +671,61 @@ def _announce(
         sha256=sealed.sha256,
         file_type=job.file_type,
         sealed_title=sealed_title,
-        pictures=tuple(one.id for one in job.pictures) or None,
+        pictures=tuple(picture.id for picture in job.pictures) or None,
     )
     uow.save(proved)
     if job.summary:
         uow.add(job.summary)
     retire_earlier(proved, uow)
-    uow.emit(
-        "edition.proved",
-        case=edition.case,
-        aggregate=edition.document,
-        body={
-            "edition": edition.id,
-            "document": edition.document,
-            "version": edition.version,
-            "audience": edition.audience,
-            "object": sealed.object,
-            "certificate": certificate.object,
-            "sha256": sealed.sha256,
-            "approver": edition.approver,
-            "file_type": job.file_type,
-        },
-    )
+    _announce_edition(proved, edition.approver, uow)
     _announce_document(proved, uow)
-    if uow.count(ChronologyFile, id=proved.item):
-        body = {"document": proved.document, "request": ""}
-        uow.emit("chronology.requested", case=proved.case, aggregate=f"{proved.id}.rows", body=body)
+    _request_chronology(proved, uow)
     _log(edition, "edition-proved", {"sha256": sealed.sha256}, workshop)
 
 
-def _hold_picture(shown: Edition, uow: UnitOfWork) -> bool:
-    """Whether a picture's edition is proved with these bytes, or about to be in this transaction.
+def _announce_edition(proved: Edition, approver: str, uow: UnitOfWork) -> None:
+    uow.emit(
+        "edition.proved",
+        case=proved.case,
+        aggregate=proved.document,
+        body={
+            "edition": proved.id,
+            "document": proved.document,
+            "version": proved.version,
+            "audience": proved.audience,
+            "object": proved.object,
+            "certificate": proved.certificate,
+            "sha256": proved.sha256,
+            "approver": approver,
+            "file_type": proved.file_type,
+        },
+    )
 
-    Its row is written, so a withdrawal at the same moment is run again and sees what shows it.
-    """
-    for current in uow.find(Edition, id=shown.id, state=LIVE):
-        uow.save(current)
-        if current.state is EditionState.PROVED:
-            return current.sha256 == shown.sha256 and not _stale_reason(current, uow)
-        return not _stale_reason(current, uow)
-    return False
+
+def _request_chronology(proved: Edition, uow: UnitOfWork) -> None:
+    """Have this recipient's rows made, if the file is one of the chronology's."""
+    if uow.count(ChronologyFile, id=proved.item):
+        body = {"document": proved.document, "request": ""}
+        uow.emit("chronology.requested", case=proved.case, aggregate=f"{proved.id}.rows", body=body)
+
+
+def _hold_picture(shown: Edition, uow: UnitOfWork) -> bool:
+    """Return whether a picture's edition is proved with these bytes, or will be in this commit."""
+    live = uow.find(Edition, id=shown.id, state=LIVE)
+    if not live:
+        return False
+    current = live[0]
+    # Writing its row makes a withdrawal at the same moment run again, and see what shows it.
+    uow.save(current)
+    if current.state is EditionState.PROVED and current.sha256 != shown.sha256:
+        return False
+    return not _stale_reason(current, uow)
 
 
 def _announce_document(proved: Edition, uow: UnitOfWork) -> None:
-    """Say when every readable file of the document is proved for this audience."""
+    """Announce the document, if every readable file of it is now proved for this audience."""
     review = uow.get(Review, proved.document)
-    wanted = {item.id for item in current_items(review, uow) if item.state == "read"}
+    readable = {item.id for item in current_items(review, uow) if item.state == "read"}
     done = uow.find(
         Edition,
         document=proved.document,
@@ -631,7 +734,7 @@ def _announce_document(proved: Edition, uow: UnitOfWork) -> None:
         state=EditionState.PROVED,
         order_by="item",
     )
-    if wanted - {edition.item for edition in done}:
+    if readable - {edition.item for edition in done}:
         return
     uow.emit(
         "document.proved",
