@@ -31,6 +31,8 @@ _FIRM, _UNSURE = 0.7, 0.5
 
 RowName = tuple[str, bool]
 """A row's name and whether it is doubtful. Unlike its key, that needs no register."""
+WordsId = tuple[str, str]
+"""The id of a term, and the fingerprint of one way in which it is written."""
 
 
 class HiddenWords(NamedTuple):
@@ -64,6 +66,11 @@ class HiddenWords(NamedTuple):
             str(key.category), key.label, key.detector, str(term.row.owner), term.row.name,
             term.row.doubt, term.form, given,
         )  # fmt: skip
+
+    @property
+    def id(self) -> WordsId:
+        """What these words are known by, in every file of their case."""
+        return self.term, self.fingerprint
 
     @property
     def follows_row(self) -> bool:

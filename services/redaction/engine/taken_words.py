@@ -1,7 +1,11 @@
-"""Words that a person took out somewhere in a case, sought in one of its files.
+"""Finds, in one file or text, the words that a person took out somewhere in its case.
 
-They match as whole words, in any case and spacing; unless they are everyday words, also with other
-signs between them. A file's *index* says whether it may hold them, so that no other is opened.
+They match as whole words, in any case and spacing. Unless they are everyday words, they also match
+with other signs between them.
+
+Each file has an *index*: the sorted, keyed hashes of its words, of its pairs of neighbouring words,
+and of the letters at each word's edges. It says whether the file may hold some words, so that no
+other file is opened. The lowest bit of a key says whether those words are proposed there already.
 """
 
 from __future__ import annotations
@@ -15,6 +19,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from functools import cache, cached_property
 from itertools import pairwise
+from typing import NamedTuple
 
 import numpy as np
 
@@ -43,20 +48,29 @@ TOKEN = re.compile(r"(?:[^\W_]|[\u0300-\u036f])+")
 UNSURE = 0.5
 """The confidence of a place that a person should look at by itself."""
 _SPACING = re.compile(r"[\s\u00ad\u2010-\u2015'\u2019-]+")
-_FEW_DIGITS = 4
-_COVERED = 1  # added to the key of words that are proposed
+_FEW_DIGITS = 4  # a number that is no longer, such as a year, is an everyday word
+_SHORT_ROLE = 2  # letters, as in "GP"
+_COVERED = 1  # the bit that is set in the key of words that are proposed already
 _EDGE = 8  # letters, from which on words are found however they are divided
 _INVISIBLE = "[\u00ad\u200b-\u200f\u2060\ufeff]"
 _BROKEN = re.compile(rf"{WORD.pattern}(?:{_INVISIBLE}+{WORD.pattern})*(?:-\n{WORD.pattern})?")
+"""A word, even if invisible characters or a hyphen at the end of a line divide it."""
 
 
 @dataclass(frozen=True)
 class Taken:
-    """Words that were taken out, what to propose them ``like``, and how they were ``written``.
+    """Words that were taken out, and how to treat the other places where they stand.
 
-    ``key`` stands for them in questions. If they were chosen ``from_list``, a person has seen that
-    they are no everyday word where they are written so. ``binds_since``, ``from_all`` and
-    ``decided_by`` are those of the decision that hides them.
+    Attributes:
+        key: What stands for the words in questions.
+        words: The words.
+        like: The model for the proposal that each place gets.
+        written: The spellings in which they were taken out. These matter for everyday words.
+        from_list: Whether a person has seen that they are no everyday words when written so.
+        fingerprint: Their keyed hash, as marks have it.
+        binds_since: Since when they hold for the whole case, if they do.
+        from_all: Whether they are hidden even from those whom the policy would let read them.
+        decided_by: Who made the decision by which they hold for the case.
     """
 
     key: int
@@ -71,58 +85,91 @@ class Taken:
 
     @cached_property
     def letters(self) -> str:
-        """Equal for all ways of writing them."""
+        """The bare letters, which are equal for all ways of writing the words."""
         return fold_letters(self.words)
 
     @cached_property
     def parts(self) -> tuple[str, ...]:
-        """What is sought: see ``split_parts``."""
+        """The words and numbers that are sought: see ``split_parts``."""
         return split_parts(self.words)
 
     @cached_property
     def is_everyday(self) -> bool:
-        """Whether all of it may stand in a sentence without meaning anybody."""
-        lows = map(fold_word, self.parts)
-        return all(len(low) <= _FEW_DIGITS if low.isdigit() else is_everyday(low) for low in lows)
+        """Whether every part may stand in a sentence without meaning anybody."""
+        return all(_is_everyday_part(fold_word(part)) for part in self.parts)
 
     def list_keys(self, salt: bytes) -> list[int]:
-        """What an index has of them: the key of the one word, or of each pair of neighbours."""
+        """Return the index key of the only word, or of each pair of neighbouring words."""
         return self.list_key_sets(salt)[0]
 
     def list_key_sets(self, salt: bytes) -> list[list[int]]:
-        """Those keys, and those of their bare letters: a file that holds them has a whole set."""
-        if salt not in self._keys:
-            sets = [_list_pairs(self.parts)]
-            if not self.is_everyday:
-                # One kind of apostrophe counts as a letter, and divides words only once folded.
-                if (plain_parts := split_parts(fold(self.words).text)) != self.parts:
-                    sets.append(_list_pairs(plain_parts))
-                # An index that a release up to 0.5.0 made has the letters as that folded them.
-                spellings = dict.fromkeys([self.letters, earlier_text.fold_letters(self.words)])
-                sets += map(_list_edge_pieces, spellings)
-            self._keys[salt] = [[_derive_key(salt, one) for one in its] for its in sets]
-        return self._keys[salt]
+        """Return one set of index keys for each way in which the words may stand in a file.
+
+        The index of a file that holds the words has all the keys of at least one set.
+        """
+        if salt not in self._key_sets_by_salt:
+            self._key_sets_by_salt[salt] = [
+                _derive_keys(salt, pieces) for pieces in self._list_piece_sets()
+            ]
+        return self._key_sets_by_salt[salt]
+
+    def _list_piece_sets(self) -> list[list[str]]:
+        piece_sets = [_list_pairs(self.parts)]
+        if self.is_everyday:
+            return piece_sets
+        # One kind of apostrophe counts as a letter, and divides words only once folded.
+        folded_parts = split_parts(fold(self.words).text)
+        if folded_parts != self.parts:
+            piece_sets.append(_list_pairs(folded_parts))
+        piece_sets.append(_list_edge_pieces(self.letters))
+        # An index that a release up to 0.5.0 made has the letters as that folded them.
+        earlier_letters = earlier_text.fold_letters(self.words)
+        if earlier_letters != self.letters:
+            piece_sets.append(_list_edge_pieces(earlier_letters))
+        return piece_sets
 
     @cached_property
-    def is_indexed(self) -> bool:
-        """Not in a script without case: some put no spaces between words."""
-        return self.letters.isascii() or self.letters.islower()
-
-    @cached_property
-    def _keys(self) -> dict[bytes, list[list[int]]]:
+    def _key_sets_by_salt(self) -> dict[bytes, list[list[int]]]:
         return {}
 
     @cached_property
+    def is_indexed(self) -> bool:
+        """Whether an index can find the words. Some scripts without case have no spaces."""
+        return self.letters.isascii() or self.letters.islower()
+
+    @cached_property
     def description(self) -> str:
-        """All that its proposals follow from."""
-        written = sorted(self.written) if self.is_everyday else ()
-        firmly = (self.binds_since.timestamp(), self.from_all) if self.binds_since else ()
-        return repr((self.key, self.parts, self.like[2:], written, self.from_list, *firmly))
+        """All that the words' proposals follow from.
+
+        Files store a hash of it, so a change to its form has every file searched again.
+        """
+        like = self.like
+        proposal = (
+            like.category,
+            like.label,
+            like.reason,
+            like.detector,
+            like.confidence,
+            like.entry,
+        )
+        spellings = sorted(self.written) if self.is_everyday else ()
+        facts: list[object] = [self.key, self.parts, proposal, spellings, self.from_list]
+        if self.binds_since:
+            facts += [self.binds_since.timestamp(), self.from_all]
+        return repr(tuple(facts))
+
+
+def _is_everyday_part(folded: str) -> bool:
+    if folded.isdigit():
+        return len(folded) <= _FEW_DIGITS
+    return is_everyday(folded)
 
 
 def _list_pairs(parts: Sequence[str]) -> list[str]:
     """Return each pair of neighbouring words, or the only word."""
-    return [*map(" ".join, pairwise(parts))] or [*parts]
+    if len(parts) == 1:
+        return list(parts)
+    return [f"{first} {second}" for first, second in pairwise(parts)]
 
 
 def _list_edge_pieces(letters: str) -> list[str]:
@@ -133,17 +180,25 @@ def _list_edge_pieces(letters: str) -> list[str]:
 
 
 def split_parts(words: str) -> tuple[str, ...]:
-    """The folded words and numbers. Nothing for one character, which tells nothing by itself."""
-    found = TOKEN.findall(words)
-    if len(found) == 1:
-        return (_fold_alone(found[0]),) if len(found[0]) > 1 else ()
-    return tuple(map(fold_word, found))
+    """Return the folded words and numbers. One character tells nothing by itself, and has none."""
+    tokens = TOKEN.findall(words)
+    if len(tokens) != 1:
+        return tuple(map(fold_word, tokens))
+    (only_token,) = tokens
+    if len(only_token) == 1:
+        return ()
+    return (_fold_alone(only_token),)
 
 
 def _fold_alone(written: str) -> str:
-    """The initials "AM" and "MR" are sought only as written: every file has "am" and "Mr"."""
-    low = fold_word(written)
-    return written if is_function_word(low) or (not low[2:] and is_role(low)) else low
+    """Fold a word that is sought by itself.
+
+    The initials "AM" and "MR" are sought only as written, because every file has "am" and "Mr".
+    """
+    folded = fold_word(written)
+    if is_function_word(folded) or (len(folded) <= _SHORT_ROLE and is_role(folded)):
+        return written
+    return folded
 
 
 def _derive_key(salt: bytes, words: str) -> int:
@@ -151,168 +206,276 @@ def _derive_key(salt: bytes, words: str) -> int:
     return int.from_bytes(digest) & ~_COVERED
 
 
+def _derive_keys(salt: bytes, pieces: Iterable[str]) -> list[int]:
+    return [_derive_key(salt, piece) for piece in pieces]
+
+
 def mask_proposed(size: int, spans: Iterable[Span]) -> bytearray:
-    """For each character, whether a proposal asks about it already."""
+    """Return a byte for each character: 1 if a proposal asks about it already, else 0."""
     mask = bytearray(size)
-    for start, end in list_covering((*one[:3], one.detector) for one in spans):
-        mask[start:end] = b"\1" * (end - start)
+    marks = [(span.start, span.end, span.category, span.detector) for span in spans]
+    for start, end in list_covering(marks):
+        _cover(mask, start, end)
     return mask
 
 
-def _mask_own(own: SendersWords, spans: Iterable[Span]) -> bytearray:
-    moved = (one._replace(start=own.shift(one.start), end=own.shift(one.end)) for one in spans)
-    return mask_proposed(len(own.text), moved)
+def _cover(mask: bytearray, start: int, end: int) -> None:
+    mask[start:end] = b"\1" * (end - start)
+
+
+def _is_unproposed(word: re.Match[str], mask: bytearray) -> bool:
+    """Return whether some character of a word is outside every proposal."""
+    return 0 in mask[word.start() : word.end()]
+
+
+def _mask_senders_words(senders: SendersWords, spans: Iterable[Span]) -> bytearray:
+    """Return ``mask_proposed`` for a file's text without Lockgate's own notes."""
+    shifted = [
+        span._replace(start=senders.shift(span.start), end=senders.shift(span.end))
+        for span in spans
+    ]
+    return mask_proposed(len(senders.text), shifted)
 
 
 def index_words(reading: Reading, spans: Iterable[Span], salt: bytes) -> bytes:
-    """The keyed hashes of a file's words, their pairs, and the letters from and up to each."""
-    own, fold_once = SendersWords(reading), cache(fold_word)
-    mask = _mask_own(own, spans)
-    words = [(one[0], 0 in mask[one.start() : one.end()]) for one in TOKEN.finditer(own.text)]
-    pieces = {
-        (f"{fold_once(a)} {fold_once(b)}", one or two) for (a, one), (b, two) in pairwise(words)
-    }
-    pieces |= {(_fold_alone(word), free) for word, free in set(words)}
-    pieces.update(_list_edges(own.text, mask))
-    keys = {_derive_key(salt, piece) + _COVERED * (not free) for piece, free in pieces}
+    """Return the index of a file that has these proposals."""
+    senders = SendersWords(reading)
+    mask = _mask_senders_words(senders, spans)
+    pieces = set(_list_words_and_pairs(senders.text, mask))
+    pieces.update(_list_edges(senders.text, mask))
+    keys = set()
+    for piece, is_unproposed in pieces:
+        key = _derive_key(salt, piece)
+        keys.add(key if is_unproposed else key | _COVERED)
     return array("I", sorted(keys)).tobytes()
 
 
+def _list_words_and_pairs(text: str, mask: bytearray) -> Iterator[tuple[str, bool]]:
+    """Yield each word and pair of neighbours, and whether any of it is unproposed."""
+    fold_once = cache(fold_word)
+    words = [(word.group(), _is_unproposed(word, mask)) for word in TOKEN.finditer(text)]
+    for word, is_unproposed in set(words):
+        yield _fold_alone(word), is_unproposed
+    for (first, first_unproposed), (second, second_unproposed) in pairwise(words):
+        yield f"{fold_once(first)} {fold_once(second)}", first_unproposed or second_unproposed
+
+
 def _list_edges(text: str, mask: bytearray) -> Iterator[tuple[str, bool]]:
+    """Yield the letters from and up to each word, and whether that word is unproposed.
+
+    They run on over spaces, so "Crab tree Lane" gives "<crabtree" and "treelane>", just as
+    "Crabtree Lane" does. A short word is also yielded whole.
+    """
     fold_once = cache(fold_letters)
     words = [
-        (fold_once(one[0]), 0 in mask[one.start() : one.end()]) for one in _BROKEN.finditer(text)
+        (fold_once(word.group()), _is_unproposed(word, mask)) for word in _BROKEN.finditer(text)
     ]
-    letters, at = "".join(word for word, _ in words), 0
-    for word, free in words:
-        yield f"<{letters[at : at + _EDGE]}", free
-        at += len(word)
-        yield f"{letters[max(0, at - _EDGE) : at]}>", free
+    letters = "".join(word for word, _ in words)
+    start = 0
+    for word, is_unproposed in words:
+        end = start + len(word)
+        yield f"<{letters[start : start + _EDGE]}", is_unproposed
+        yield f"{letters[max(0, end - _EDGE) : end]}>", is_unproposed
         if len(word) < _EDGE:
-            yield word, free
+            yield word, is_unproposed
+        start = end
 
 
 class TakenWords:
-    """All that was taken out in a case."""
+    """All the words that were taken out in a case, arranged to be looked up in files' indexes."""
 
     def __init__(self, every: Iterable[Taken], salt: bytes) -> None:
         self.every = list(every)
-        sets = [(one, keys) for one in self.every if salt for keys in one.list_key_sets(salt)]
-        self._sets = [one for one in sets if one[1]]
-        self._keys = np.array([key for _, keys in self._sets for key in keys], np.uint32)
-        self._starts = np.cumsum([0, *(len(keys) for _, keys in self._sets[:-1])])
-        self._unindexed = [one for one in self.every if not (salt and one.is_indexed)]
+        self._unindexed = [taken for taken in self.every if not (salt and taken.is_indexed)]
+
+        # The keys of all sets lie end to end in one array, so that one search looks them all up.
+        self._taken_by_set: list[Taken] = []
+        set_starts = []
+        keys: list[int] = []
+        for taken in self.every:
+            key_sets = taken.list_key_sets(salt) if salt else []
+            for key_set in key_sets:
+                if key_set:
+                    self._taken_by_set.append(taken)
+                    set_starts.append(len(keys))
+                    keys += key_set
+        self._keys = np.array(keys, np.uint32)
+        self._set_starts = np.array(set_starts, np.intp)
 
     def select_for(self, index: bytes, *, under_marks: bool = False) -> list[Taken]:
-        """Those that a file with this index may hold unproposed, the longest first.
+        """Return the words that a file with this index may hold unproposed, the longest first.
 
-        One without an index may hold any. Words that bind count ``under_marks`` too if that is
-        asked for, or if they are hidden from all: not every mark hides from all.
+        A file without an index may hold any. Words that hold for the case are also selected where
+        they are proposed, if ``under_marks`` asks for that or if they are hidden from all: not
+        every mark hides from all.
         """
-        found = dict.fromkeys(self._select(index, under_marks=under_marks) if index else self.every)
-        return sorted(found, key=lambda one: (-len(one.parts), one.parts))
+        selected = self._select(index, under_marks=under_marks) if index else self.every
+        distinct = dict.fromkeys(selected)
+        return sorted(distinct, key=lambda taken: (-len(taken.parts), taken.parts))
 
     def _select(self, index: bytes, *, under_marks: bool) -> Iterator[Taken]:
         yield from self._unindexed
-        if not self._sets:
+        if not self._taken_by_set:
             return
-        there = np.frombuffer(index, np.uint32)
-        states = there.take(there.searchsorted(self._keys), mode="clip") ^ self._keys
-        held = np.maximum.reduceat(states, self._starts) <= _COVERED
-        free = np.minimum.reduceat(states, self._starts) == 0
-        for at, is_free in zip(np.flatnonzero(held).tolist(), free[held].tolist(), strict=True):
-            one = self._sets[at][0]
-            if is_free or (one.binds_since and (under_marks or one.from_all)):
-                yield one
+        file_keys = np.frombuffer(index, np.uint32)
+        nearest = file_keys.take(file_keys.searchsorted(self._keys), mode="clip")
+        # For each key: 0 if the file has it unproposed, 1 if only proposed, and more if not at all.
+        differences = nearest ^ self._keys
+        has_all_keys = np.maximum.reduceat(differences, self._set_starts) <= _COVERED
+        has_unproposed_key = np.minimum.reduceat(differences, self._set_starts) == 0
+        for set_number in np.flatnonzero(has_all_keys).tolist():
+            taken = self._taken_by_set[set_number]
+            counts_under_marks = taken.binds_since and (under_marks or taken.from_all)
+            if counts_under_marks or has_unproposed_key[set_number]:
+                yield taken
+
+
+class _Match(NamedTuple):
+    """One place where words that were taken out stand."""
+
+    taken: Taken
+    span: Span
 
 
 def find_taken(
     reading: Reading, taken: Sequence[Taken], standing: Iterable[Span]
 ) -> Iterator[tuple[Taken, Span]]:
-    """Each place of these words that the ``standing`` proposals do not wholly cover."""
+    """Yield each place of these words that the ``standing`` proposals do not wholly cover."""
     try:
-        yield from _find_places(reading, taken, standing) if taken else ()
+        if taken:
+            yield from _find_unproposed_places(reading, taken, standing)
     finally:
         finished()
 
 
 def find_in_text(text: str, taken: Iterable[Taken]) -> list[tuple[Taken, Span]]:
-    """Each place of these words in any text, also within one another."""
-    letters = fold_letters(text) if text.isascii() else None
-    near = [
-        one for one in taken if letters is None or not one.words.isascii() or one.letters in letters
-    ]
+    """Return each place of these words in any text, even where one lies within another."""
+    candidates = list(taken)
+    if text.isascii():
+        # This only saves time: plain words cannot stand in a plain text that lacks their letters.
+        letters = fold_letters(text)
+        candidates = [
+            sought
+            for sought in candidates
+            if not sought.words.isascii() or sought.letters in letters
+        ]
     try:
-        return list(_list_matches(text, near)) if near else []
+        return list(_list_matches(text, candidates)) if candidates else []
     finally:
         finished()
 
 
 def is_certain(taken: Taken, span: Span) -> bool:
-    """Whether a place must be hidden unasked: its words bind, and are no everyday words there."""
+    """Return whether a place must be hidden without a question.
+
+    It must if its words hold for the case, and are no everyday words there.
+    """
     return taken.binds_since is not None and span.detector != BY_EVERYDAY
 
 
-def _find_places(
-    reading: Reading, taken: Sequence[Taken], standing: Iterable[Span]
+def _find_unproposed_places(
+    reading: Reading, sought: Sequence[Taken], standing: Iterable[Span]
 ) -> Iterator[tuple[Taken, Span]]:
-    own, marks = SendersWords(reading), list(standing)
-    mask = _mask_own(own, marks)
-    details = Covered(
-        (own.shift(s.start), own.shift(s.end)) for s in marks if s.category in DETAILS
+    senders = SendersWords(reading)
+    proposals = list(standing)
+    mask = _mask_senders_words(senders, proposals)
+    proposed_details = Covered(
+        (senders.shift(span.start), senders.shift(span.end))
+        for span in proposals
+        if span.category in DETAILS
     )
-    for one, span in sorted(_list_matches(own.text, taken), key=lambda at: not is_certain(*at)):
-        start, end = span[:2]
-        free = any(0 in mask[slice(*word.span())] for word in TOKEN.finditer(own.text, start, end))
-        if free and not (span.category in DETAILS and details.touches(start, end)):
-            if span.category not in DETAILS:
-                mask[start:end] = b"\1" * (end - start)
-            yield from ((one, piece) for piece in restore_spans([span], own, reading.text))
+
+    # Certain places come first, so that a doubtful one over the same words cannot displace them.
+    matches = sorted(
+        _list_matches(senders.text, sought),
+        key=lambda match: not is_certain(match.taken, match.span),
+    )
+    for taken, span in matches:
+        words = TOKEN.finditer(senders.text, span.start, span.end)
+        if not any(_is_unproposed(word, mask) for word in words):
+            continue
+        if span.category not in DETAILS:
+            _cover(mask, span.start, span.end)
+        elif proposed_details.touches(span.start, span.end):
+            # Most recipients read a detail, so details are not in the mask. One is enough here.
+            continue
+        for piece in restore_spans([span], senders, reading.text):
+            yield taken, piece
 
 
-def _list_matches(text: str, taken: Sequence[Taken]) -> Iterator[tuple[Taken, Span]]:
-    fold_once, within = cache(fold_word), FoldedText(text)
-    tokens, starts = list(TOKEN.finditer(text)), defaultdict(list)
-    for at, token in enumerate(tokens):
-        starts[fold_once(token[0])].append(at)
-    for one in taken:
-        runs = (tokens[at : at + len(one.parts)] for at in starts[fold_once(one.parts[0])])
-        places = [place for run in runs if (place := _match(text, run, one))]
-        if not one.is_everyday:
+def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
+    """Yield each place of the words. One that may be everyday words is marked as unsure."""
+    fold_once = cache(fold_word)
+    folded_text = FoldedText(text)
+    tokens = list(TOKEN.finditer(text))
+    positions_by_word = defaultdict(list)
+    for position, token in enumerate(tokens):
+        positions_by_word[fold_once(token.group())].append(position)
+
+    for taken in sought:
+        places = []
+        for position in positions_by_word[fold_once(taken.parts[0])]:
+            place = _match_run(text, tokens[position : position + len(taken.parts)], taken)
+            if place:
+                places.append(place)
+        if not taken.is_everyday:
+            # Rare words are also found with other signs between them.
             exact = Covered(places)
-            places += [
-                place for place in find_words(one.words, within) if not exact.touches(*place)
-            ]
+            for start, end in find_words(taken.words, folded_text):
+                if not exact.touches(start, end):
+                    places.append((start, end))
+
         for start, end in sorted(places):
-            span = one.like._replace(start=start, end=end)
-            if one.is_everyday and not _is_firm(text, span, one):
+            span = taken.like._replace(start=start, end=end)
+            if taken.is_everyday and not _reads_as_taken(text, span, taken):
                 span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
-            yield one, span
+            yield _Match(taken, span)
 
 
-def _match(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, int] | None:
-    """The range of a run of words if it is these, with the signs that they begin and end with."""
-    start, end = run[0].start(), run[-1].end()
+def _match_run(text: str, run: Sequence[re.Match[str]], taken: Taken) -> tuple[int, int] | None:
+    """Return the range of a run of words if it is the taken words, with the same signs between.
+
+    The range includes the signs that the taken words begin and end with, where the text has them.
+    """
+    start = run[0].start()
+    end = run[-1].end()
     if split_parts(text[start:end]) != taken.parts:
         return None
-    first, *gaps, last = TOKEN.split(taken.words)
-    between = TOKEN.split(text[start:end])[1:-1]
-    if [_SPACING.sub("", one) for one in gaps] != [_SPACING.sub("", one) for one in between]:
+    leading_signs, *taken_gaps, trailing_signs = TOKEN.split(taken.words)
+    _, *text_gaps, _ = TOKEN.split(text[start:end])
+    if _drop_spacing(taken_gaps) != _drop_spacing(text_gaps):
         return None
-    return (
-        start - len(first) * text.endswith(first, 0, start),
-        end + len(last) * text.startswith(last, end),
-    )
+    if text.endswith(leading_signs, 0, start):
+        start -= len(leading_signs)
+    if text.startswith(trailing_signs, end):
+        end += len(trailing_signs)
+    return start, end
 
 
-def _is_firm(text: str, span: Span, taken: Taken) -> bool:
-    """Whether everyday words have the capitals that they had, and one alone reads as a name."""
-    start, end = span[:2]
-    here = " ".join(text[start:end].split())
-    if here not in taken.written and not any(
-        here in {one.upper(), one.title(), one[:1].upper() + one[1:]} for one in taken.written
-    ):
+def _drop_spacing(gaps: Iterable[str]) -> list[str]:
+    return [_SPACING.sub("", gap) for gap in gaps]
+
+
+def _reads_as_taken(text: str, span: Span, taken: Taken) -> bool:
+    """Return whether everyday words certainly mean here what they meant where they were taken out.
+
+    They must have the capitals that they had, or more. One word alone must also read as a name,
+    as "Hope" does in "she saw Hope".
+    """
+    here = " ".join(text[span.start : span.end].split())
+    if not any(here in _list_capitalisations(spelling) for spelling in taken.written):
         return False
-    inside = not opens_sentence(*before(text, start)) and not is_shouted(text, start, end)
-    plain = taken.from_list or len(taken.parts) > 1 or (text[start].isupper() and inside)
-    return plain or is_mention(text, start, fold_word(taken.parts[0]))
+    if taken.from_list or len(taken.parts) > 1:
+        return True
+    # A capital says nothing at the start of a sentence, or among other capitals.
+    needs_capital = opens_sentence(*before(text, span.start)) or is_shouted(
+        text, span.start, span.end
+    )
+    if text[span.start].isupper() and not needs_capital:
+        return True
+    return is_mention(text, span.start, fold_word(taken.parts[0]))
+
+
+def _list_capitalisations(spelling: str) -> set[str]:
+    first_capital = spelling[:1].upper() + spelling[1:]
+    return {spelling, first_capital, spelling.title(), spelling.upper()}

@@ -25,7 +25,7 @@ from services.redaction.engine.taken_words import Taken, find_in_text, is_certai
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.rules.case_secrets import open_wordings
-from services.redaction.handlers.rules.case_terms import load_terms
+from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.word_rules import WordRules, load_decisions, load_word_rules
 from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, WITHHELD, Mark
@@ -38,7 +38,8 @@ _OF_ANOTHER_CASE = frozenset({AudienceKind.PARTNER, AudienceKind.FAMILY})
 _COLLEAGUES = frozenset({Category.STAFF, Category.STAFF_NUMBER, Category.ORGANISATION})
 OF_WORK = _COLLEAGUES | {Category.PHONE, Category.EMAIL}
 """The kinds that may be a professional's, and that two people can pass in one place."""
-_REVIEWER, _PUBLIC = Audience(AudienceKind.REVIEWER), Audience(AudienceKind.PUBLIC)
+_REVIEWER = Audience(AudienceKind.REVIEWER)
+_PUBLIC = Audience(AudienceKind.PUBLIC)
 
 
 class CaseRules:
@@ -50,11 +51,14 @@ class CaseRules:
     def __init__(
         self, case: str, units: UnitOfWorkFactory, vault: Vault, register: Register | None = None
     ) -> None:
-        self.case, self._units, self._vault, self._register = case, units, vault, register
+        self.case = case
+        self._units = units
+        self._vault = vault
+        self._register = register
 
     @cached_property
     def register(self) -> Register:
-        """With the entries of linked cases. Opening it is logged."""
+        """The register, with the entries of linked cases. Opening it is logged."""
         if self._register is not None:
             return self._register
         with self._units() as uow:
@@ -63,134 +67,203 @@ class CaseRules:
 
     @cached_property
     def words(self) -> WordRules:
-        """What was taken out or kept."""
+        """The words that were taken out or kept."""
         with self._units() as uow:
             return load_word_rules(self.case, uow, self._vault)
 
     @cached_property
     def passages(self) -> list[tuple[Secret, Wording]]:
-        """What was withheld."""
+        """What was withheld, each with its wording."""
         with self._units() as uow:
             secrets = list_withheld(self.case, uow)
         wordings = open_wordings(secrets, self._units, self._vault)
-        return [(one, wordings[one.id]) for one in secrets]
+        return [(secret, wordings[secret.id]) for secret in secrets]
 
     def is_hidden(self, taken: Taken, audience: Audience) -> bool:
-        """Whether an audience's copies lose these words: most read a trait, and some their own."""
-        like = taken.like._replace(detector=BY_HAND) if taken.from_all else taken.like
-        return treatment(like, audience, self.register) is not Treatment.KEEP
+        """Return whether these words are hidden from the audience.
+
+        Traits are hidden only from the public, and a relative may read her own details.
+        """
+        span = taken.like
+        if taken.from_all:
+            # The policy hides what a person added from everybody, whatever its kind.
+            span = span._replace(detector=BY_HAND)
+        return treatment(span, audience, self.register) is not Treatment.KEEP
 
     def list_readers(self, row: Row, audiences: Iterable[Audience]) -> dict[Audience, Treatment]:
-        """Those who still read some of a row once it is taken out, exactly or broadly."""
-        kinds = {
-            (key.category, key.entry, self._is_from_all(key, term))
-            for term in row.terms
-            for key in {one.key._replace(item="", start=-1) for one in term.marks}
-            if key.category != PICTURE
-        }
-        spans = [
-            Span(0, 0, Category(kind), "", Reason.DIRECT_ID, BY_HAND * from_all, 1.0, entry)
-            for kind, entry, from_all in kinds
-        ]
-        found = {}
-        for audience in audiences:
-            every = [(one, treatment(one, audience, self.register)) for one in spans]
-            if any(how is Treatment.KEEP for _, how in every):
-                found[audience] = Treatment.KEEP
-            elif any(
-                how is Treatment.GENERALISE and one.category in PARTLY_READ for one, how in every
-            ):
-                found[audience] = Treatment.GENERALISE
-        return found
+        """Return the audiences that still read some of a row once it is taken out.
 
-    def _is_from_all(self, key: MarkKey, term: Term) -> bool:
-        found = self.words.find_for_mark(key, term) or self.words.decisions.find_binding(term.id)
-        return is_given(key.detector, key.entry) or bool(found and found.from_all)
+        They read it as written (``KEEP``), or less exactly (``GENERALISE``).
+        """
+        spans = self._list_sample_spans(row)
+        readers = {}
+        for audience in audiences:
+            for span in spans:
+                treated = treatment(span, audience, self.register)
+                if treated is Treatment.KEEP:
+                    readers[audience] = Treatment.KEEP
+                    break
+                if treated is Treatment.GENERALISE and span.category in PARTLY_READ:
+                    readers[audience] = Treatment.GENERALISE
+        return readers
+
+    def _list_sample_spans(self, row: Row) -> set[Span]:
+        """Return one span for each sort of mark in a row that the policy can tell apart."""
+        spans = set()
+        for term in row.terms:
+            keys = {marks.key._replace(item="", start=-1) for marks in term.marks}
+            for key in keys:
+                if key.category == PICTURE:
+                    continue
+                span = Span(
+                    start=0,
+                    end=0,
+                    category=Category(key.category),
+                    label="",
+                    reason=Reason.DIRECT_ID,
+                    detector=BY_HAND if self._is_hidden_from_all(key, term) else "",
+                    confidence=1.0,
+                    entry=key.entry,
+                )
+                spans.add(span)
+        return spans
+
+    def _is_hidden_from_all(self, key: MarkKey, term: Term) -> bool:
+        if is_given(key.detector, key.entry):
+            return True
+        binding = self.words.find_for_mark(key, term) or self.words.decisions.find_binding(term.id)
+        return binding is not None and bool(binding.from_all)
 
     def find_marks(
         self, field: str, text: str, audience: Audience, detected: Sequence[Span] = ()
     ) -> list[Mark]:
-        """Where a text that leaves as it is holds, or resembles, what is hidden from its reader.
+        """Return where a text holds, or resembles, what is hidden from its reader.
 
-        ``detected`` is what the detectors find in it. An agency (``OWN``) reads nothing that is
-        withheld from anybody, but knows its colleagues and is spared doubts about words.
+        This is for text that leaves as it is written. ``detected`` is what the detectors find in
+        it. An agency (``OWN``) reads nothing that is withheld from anybody, but it knows its
+        colleagues and is spared doubts about words.
         """
+        marks = self._mark_passages(field, text, audience)
+        marks |= self._mark_words(field, text, audience, detected)
+        return sorted(marks)
+
+    def _mark_passages(self, field: str, text: str, audience: Audience) -> set[Mark]:
         is_agency = audience.kind is AudienceKind.OWN
-        marks = {
-            Mark(field, one.start, one.end, WITHHELD if one.certain else LIKE_WITHHELD)
-            for secret, one in self.find_passages(text, _PUBLIC if is_agency else audience)
-            if not (is_agency and secret.reason == LEFT_OUT)
-        }
-        for taken, span, certain in self.find_words(
-            text, _REVIEWER if is_agency else audience, detected
-        ):
-            if is_agency and not taken.from_all and (not certain or span.category in _COLLEAGUES):
+        # What is withheld from anybody is withheld from the public.
+        reader = _PUBLIC if is_agency else audience
+        marks = set()
+        for secret, place in self.find_passages(text, reader):
+            if is_agency and secret.reason == LEFT_OUT:
+                continue  # a paragraph that was only left out of a relative's copy
+            kind = WITHHELD if place.certain else LIKE_WITHHELD
+            marks.add(Mark(field, place.start, place.end, kind))
+        return marks
+
+    def _mark_words(
+        self, field: str, text: str, audience: Audience, detected: Sequence[Span]
+    ) -> set[Mark]:
+        is_agency = audience.kind is AudienceKind.OWN
+        # The policy hides no words from an agency, so it is treated as the reviewer is.
+        reader = _REVIEWER if is_agency else audience
+        marks = set()
+        for taken, span, certain in self.find_words(text, reader, detected):
+            agency_may_read = not certain or span.category in _COLLEAGUES
+            if is_agency and agency_may_read and not taken.from_all:
                 continue
-            kind = PROFESSIONAL if span.category in OF_WORK else WITHHELD
             if certain and (taken.from_all or span.category not in DETAILS):
+                kind = PROFESSIONAL if span.category in OF_WORK else WITHHELD
                 marks.add(Mark(field, span.start, span.end, kind))
             elif taken.binds_since or span.detector != BY_EVERYDAY:
+                # A doubt, or a detail, is marked by its kind, as a detector's finding is.
                 marks.add(Mark(field, span.start, span.end, str(span.category)))
-        return sorted(marks)
+        return marks
 
     def find_words(
         self, text: str, audience: Audience, detected: Sequence[Span] = ()
     ) -> list[tuple[Taken, Span, bool]]:
-        """The places of words that are hidden from an audience, and whether each is certain.
+        """Return each place of words that are hidden from an audience, and whether it is certain.
 
-        Their own details are none, and "May" in a date that was ``detected`` is nobody.
+        ``detected`` is what the detectors find in the text. A place inside the audience's own
+        details is passed over, and so is "May" inside a date, unless it is hidden from all.
         """
-        own = [one for one in detected if is_own(one, audience, self.register)]
-        dates = [one for one in detected if one.category in BY_RULES]
-        return [
-            (taken, span, is_certain(taken, span))
-            for taken, span in find_in_text(text, self.words.taken.every)
-            if self.is_hidden(taken, audience)
-            and not any(
-                one.start <= span.start and span.end <= one.end
-                for one in (*own, *(() if taken.from_all else dates))
-            )
-        ]
+        own_details = [span for span in detected if is_own(span, audience, self.register)]
+        dates = [span for span in detected if span.category in BY_RULES]
+        found = []
+        for taken, span in find_in_text(text, self.words.taken.every):
+            if not self.is_hidden(taken, audience) or _lies_within(span, own_details):
+                continue
+            if not taken.from_all and _lies_within(span, dates):
+                continue
+            found.append((taken, span, is_certain(taken, span)))
+        return found
 
     def find_passages(self, text: str, audience: Audience) -> list[tuple[Secret, SecretPlace]]:
-        """The copies and likenesses of passages that are withheld from an audience."""
-        within = FoldedText(text)
-        return [
-            (secret, place)
-            for secret, matcher in self._matchers
-            if concerns(secret, audience, self.register)
-            or (secret.case != self.case and audience.kind in _OF_ANOTHER_CASE)
-            for place in matcher.find_places(within)
-        ]
+        """Return the copies and likenesses of the passages that are withheld from an audience."""
+        folded = FoldedText(text)
+        found = []
+        for secret, matcher in self._matchers:
+            if self._is_withheld_from(secret, audience):
+                found += [(secret, place) for place in matcher.find_places(folded)]
+        return found
+
+    def _is_withheld_from(self, secret: Secret, audience: Audience) -> bool:
+        if concerns(secret, audience, self.register):
+            return True
+        is_of_linked_case = secret.case != self.case
+        return is_of_linked_case and audience.kind in _OF_ANOTHER_CASE
 
     @cached_property
     def _matchers(self) -> list[tuple[Secret, SecretMatcher]]:
-        return [(one, SecretMatcher(one.kind, wording)) for one, wording in self.passages]
+        return [(secret, SecretMatcher(secret.kind, wording)) for secret, wording in self.passages]
 
     def is_telling(self, label: str) -> bool:
-        """Whether a label or a role holds something hidden. Anybody may come to read one."""
-        return any(one.certain for _, one in self.find_passages(label, _PUBLIC)) or any(
-            certain or (taken.binds_since and label[span.start].isupper())
-            for taken, span, certain in self.find_words(label, _REVIEWER)
-            if not GENERIC.issuperset(taken.parts)
-        )
+        """Return whether a label or a role holds something hidden. Anybody may come to read one."""
+        if any(place.certain for _, place in self.find_passages(label, _PUBLIC)):
+            return True
+        for taken, span, certain in self.find_words(label, _REVIEWER):
+            if GENERIC.issuperset(taken.parts):
+                continue  # labels are made of such words, which identify nobody
+            has_capital = label[span.start].isupper()
+            if certain or (taken.binds_since and has_capital):
+                return True
+        return False
+
+
+def _lies_within(span: Span, others: Iterable[Span]) -> bool:
+    return any(other.start <= span.start and span.end <= other.end for other in others)
 
 
 def list_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> tuple[set[str], set[str]]:
-    """The ids of a document's marks that an agreed Keep covers, and of those whose Keep waits."""
-    if all(one.take_out for one in load_decisions(review.case, uow).made.values()):
-        return set(), set()
-    here = load_terms(review.case, uow, vault, document=review.id)
-    decisions, marks = here.decisions, uow.find(Proposal, item=tuple(here.files))
-    read = {
-        (item.id, start)
-        for term in filter(decisions.is_agreed_keep, here.terms.list_all())
-        for key, (item, start, _) in here.list_sentences(term)
-        if key in decisions.list_read_sentences(term)
-    }
-    terms = [(one, term) for one in marks if (term := here.terms.find(one))]
-    agreed = (one for one, term in terms if decisions.is_agreed_keep(term))
-    return (
-        {p.id for p in agreed if p.category not in KEPT_BY_SENTENCE or (p.item, p.start) in read},
-        {one.id for one, term in terms if decisions.is_waiting_keep(term)},
-    )
+    """Return the ids of a document's marks that an agreed Keep covers, and whose Keep waits."""
+    agreed: set[str] = set()
+    waiting: set[str] = set()
+    if all(decision.take_out for decision in load_decisions(review.case, uow).made.values()):
+        return agreed, waiting
+
+    loaded = load_terms(review.case, uow, vault, document=review.id)
+    read_places = _list_read_places(loaded)
+    for mark in uow.find(Proposal, item=tuple(loaded.files)):
+        term = loaded.terms.find(mark)
+        if term is None:
+            continue
+        if loaded.decisions.is_waiting_keep(term):
+            waiting.add(mark.id)
+        elif loaded.decisions.is_agreed_keep(term):
+            # A Keep of a person, place or trait covers only the sentences that its reader saw.
+            was_read = (mark.item, mark.start) in read_places
+            if was_read or mark.category not in KEPT_BY_SENTENCE:
+                agreed.add(mark.id)
+    return agreed, waiting
+
+
+def _list_read_places(loaded: CaseTerms) -> set[tuple[str, int]]:
+    """Return the file id and start of each kept mark in a sentence that a second reader saw."""
+    places = set()
+    for term in loaded.terms.list_all():
+        if not loaded.decisions.is_agreed_keep(term):
+            continue
+        read_sentences = loaded.decisions.list_read_sentences(term)
+        for sentence, (item, start, _end) in loaded.list_sentences(term):
+            if sentence in read_sentences:
+                places.add((item.id, start))
+    return places

@@ -13,42 +13,76 @@ from shared.ports.unit_of_work import UnitOfWork
 
 
 def confirm_row(row: Row, said: TermConfirmation, uow: UnitOfWork) -> None:
-    """Store ``said`` for each of a row's terms.
+    """Store the second reader's answer, ``said``, for each of a row's terms.
 
-    The row binds from then on if it is out and they agree, or is kept and they disagree.
+    From then on the row holds for the whole case if it is taken out and the reader agrees, or if
+    it is kept and the reader disagrees.
     """
-    before, made = row.decisions, dict(row.decisions.made)
-    is_out = row.state is RowState.TAKEN_OUT
-    binds = said.agreed is is_out
+    before = row.decisions
+    decisions = dict(before.made)
     for term in row.terms:
-        known = made.get(term.id)
-        now = known or (_decide_as_on_pages(row, term, said) if binds else None)
-        if now and binds:
-            since = now.binds_since if before.find_binding(term.id) else said.said_at
-            now = replace(now, binds_since=since, confirmed=now.change)
-        elif now and is_out:
-            now = replace(now, confirmed=None)
-        if now and now != known:
-            made[term.id] = now
-            (uow.save if known else uow.add)(now)
-    row = Row(row.key, row.terms, Decisions(made, before.said))
-    for term in row.own_terms:
-        read = {*before.list_read_sentences(term), *(said.sentences or ())} if said.agreed else ()
-        (uow.save if term.id in before.said else uow.add)(
-            replace(said, id=term.id, saw=row.describe(term), sentences=tuple(sorted(read)))
+        stored = decisions.get(term.id)
+        decision = _apply_answer(row, term, stored, said)
+        if decision is None or decision == stored:
+            continue
+        decisions[term.id] = decision
+        if stored:
+            uow.save(decision)
+        else:
+            uow.add(decision)
+
+    # An answer holds while the row is as the reader saw it. That includes the decisions above.
+    confirmed_row = Row(row.key, row.terms, Decisions(decisions, before.said))
+    for term in confirmed_row.own_terms:
+        sentences: set[str] = set()
+        if said.agreed:
+            sentences.update(before.list_read_sentences(term))
+            sentences.update(said.sentences or ())
+        answer = replace(
+            said, id=term.id, saw=confirmed_row.describe(term), sentences=tuple(sorted(sentences))
         )
+        if term.id in before.said:
+            uow.save(answer)
+        else:
+            uow.add(answer)
+
+
+def _apply_answer(
+    row: Row, term: Term, stored: TermDecision | None, said: TermConfirmation
+) -> TermDecision | None:
+    """Return the decision on a term as it is after the answer, if the term then has one."""
+    is_taken_out = row.state is RowState.TAKEN_OUT
+    reader_wants_it_hidden = said.agreed is is_taken_out
+    if not reader_wants_it_hidden:
+        if stored and is_taken_out:
+            return replace(stored, confirmed=None)
+        return stored
+
+    decision = stored or _decide_as_on_pages(row, term, said)
+    if decision is None:
+        return None
+    already_binds = row.decisions.find_binding(term.id) is not None
+    binds_since = decision.binds_since if already_binds else said.said_at
+    return replace(decision, binds_since=binds_since, confirmed=decision.change)
 
 
 def _decide_as_on_pages(row: Row, term: Term, said: TermConfirmation) -> TermDecision | None:
-    """The decision that a term's marks amount to. Whether "hope" is a name is said of one place."""
+    """Return the decision that officers made on a term mark by mark, if they made one."""
     state = ProposalState.ACCEPTED if said.agreed else ProposalState.REJECTED
-    officers = sorted(
-        one.decided_by
-        for one in term.marks
-        if one.state is state and one.decided_by not in {"", FOR_CASE}
-        if one.key.detector not in {"register", BY_EVERYDAY}
-    )
+    officers = []
+    for marks in term.marks:
+        # The register hides its own matches, and whether "hope" is a name is said of one place.
+        if marks.key.detector in {"register", BY_EVERYDAY}:
+            continue
+        if marks.state is state and marks.decided_by not in {"", FOR_CASE}:
+            officers.append(marks.decided_by)
     if not officers:
         return None
-    change = derive_id(row.id, said.said_at.isoformat())
-    return TermDecision(term.id, said.case, said.agreed, change, officers[0], said.said_at)
+    return TermDecision(
+        id=term.id,
+        case=said.case,
+        take_out=said.agreed,
+        change=derive_id(row.id, said.said_at.isoformat()),
+        decided_by=min(officers),
+        decided_at=said.said_at,
+    )

@@ -28,21 +28,26 @@ WordsByFile = Mapping[str, tuple[HiddenWords, ...]]
 
 
 def load_hidden_words(case: str, salt: bytes, uow: UnitOfWork, vault: Vault) -> WordsByFile:
-    """Those of every file that the case ever had; the same object until one of them changes.
+    """Return the stored words of every file that the case ever had, by file id.
 
-    What is in memory is found by the case's ``salt``, so not once the vault has destroyed that.
+    The result is the same object until one of them changes. It is cached under the case's
+    ``salt``, so it cannot be reached once the vault has destroyed that.
     """
 
     def load(documents: Sequence[str]) -> dict[str, dict[str, tuple[HiddenWords, ...]]]:
-        rows = uow.find(SealedWords, document=documents, order_by="piece")
-        opened = open_pieces(case, PURPOSE, rows, vault)
-        found: dict[str, dict[str, tuple[HiddenWords, ...]]] = defaultdict(dict)
-        for document, item in sorted({(one.document, one.item) for one in rows}):
-            found[document][item] = tuple(map(HiddenWords._make, opened[item]))
-        return found
+        pieces = uow.find(SealedWords, document=documents, order_by="piece")
+        opened = open_pieces(case, PURPOSE, pieces, vault)
+        by_document: dict[str, dict[str, tuple[HiddenWords, ...]]] = defaultdict(dict)
+        for document, item_id in sorted({(piece.document, piece.item) for piece in pieces}):
+            file_words = [HiddenWords(*fields) for fields in opened[item_id]]
+            by_document[document][item_id] = tuple(file_words)
+        return by_document
 
     def join(by_document: Mapping[str, WordsByFile]) -> WordsByFile:
-        return {item: words for its in by_document.values() for item, words in its.items()}
+        by_file: dict[str, tuple[HiddenWords, ...]] = {}
+        for document_words in by_document.values():
+            by_file.update(document_words)
+        return by_file
 
     return derive_from_documents(case, uow, ("hidden", salt), load, join)
 
@@ -50,37 +55,48 @@ def load_hidden_words(case: str, salt: bytes, uow: UnitOfWork, vault: Vault) -> 
 def store_hidden_words(
     item: Item, words: Collection[HiddenWords], uow: UnitOfWork, vault: Vault
 ) -> None:
-    """Put these in place of a file's."""
-    for (key,) in uow.tally(SealedWords, ("id",), document=item.document, item=item.id):
-        uow.remove(SealedWords, key)
-    for at, one in enumerate(
-        seal_pieces(item.case, PURPOSE, sorted(words), vault) if words else ()
-    ):
-        uow.add(SealedWords(f"{item.id}.{at}", item.case, item.document, item.id, at, one))
+    """Replace the stored words of a file with these."""
+    for (piece_id,) in uow.tally(SealedWords, ("id",), document=item.document, item=item.id):
+        uow.remove(SealedWords, piece_id)
+    if not words:
+        return
+    for number, sealed in enumerate(seal_pieces(item.case, PURPOSE, sorted(words), vault)):
+        piece_id = f"{item.id}.{number}"
+        uow.add(SealedWords(piece_id, item.case, item.document, item.id, number, sealed))
 
 
 def add_chosen_words(item: Item, key: MarkKey, words: str, uow: UnitOfWork, vault: Vault) -> Term:
-    """Store words that have no row, as if a file had a mark on them; gives the term to decide."""
-    salt, record = open_salt(item.case, uow, vault), uow.get(CaseRegister, item.case)
-    term = Terms(salt, open_labels(record, vault)).meet_value(key, words)
-    new = HiddenWords.of(term, key, " ".join(words.split()))._replace(chosen=True)
-    known = load_hidden_words(item.case, salt, uow, vault).get(item.id, ())
-    store_hidden_words(item, [new, *(one for one in known if one[:2] != new[:2])], uow, vault)
+    """Store words that have no row, as if a file had a mark on them. Return the term to decide."""
+    salt = open_salt(item.case, uow, vault)
+    labeller = open_labels(uow.get(CaseRegister, item.case), vault)
+    term = Terms(salt, labeller).meet_value(key, words)
+    single_spaced = " ".join(words.split())
+    chosen = HiddenWords.of(term, key, single_spaced)._replace(chosen=True)
+
+    stored = load_hidden_words(item.case, salt, uow, vault).get(item.id, ())
+    others = [other for other in stored if other.id != chosen.id]
+    store_hidden_words(item, [chosen, *others], uow, vault)
     return term
 
 
 def open_index_key(case: str, units: UnitOfWorkFactory, vault: Vault) -> bytes:
-    """``find_index_key`` in a transaction of its own."""
-    return commit_with_retry(partial(find_index_key, case, uow := units(), vault), uow)
+    """Call ``find_index_key`` in a transaction of its own."""
+    uow = units()
+    return commit_with_retry(partial(find_index_key, case, uow, vault), uow)
 
 
 def find_index_key(case: str, uow: UnitOfWork, vault: Vault, *, make: bool = True) -> bytes:
-    """The key of a case's word indexes, made when first needed; empty once it is destroyed."""
-    keys = case + SOURCE_KEYS
+    """Return the key of a case's word indexes. If there is none yet, ``make`` has one made.
+
+    The key is destroyed with the source documents, and the result is then empty.
+    """
+    key_set = case + SOURCE_KEYS
     with ignore_destroyed_key():
-        for known in uow.find(IndexKey, id=case):
-            return vault.open_value(keys, INDEX_PURPOSE, known.sealed)
+        stored = uow.find(IndexKey, id=case)
+        if stored:
+            return vault.open_value(key_set, INDEX_PURPOSE, stored[0].sealed)
         if make:
-            uow.add(IndexKey(case, vault.seal_value(keys, INDEX_PURPOSE, key := token_bytes(32))))
+            key = token_bytes(32)
+            uow.add(IndexKey(case, vault.seal_value(key_set, INDEX_PURPOSE, key)))
             return key
     return b""

@@ -1,4 +1,8 @@
-"""Which words a case hides and how firmly, from its stored words and today's decisions."""
+"""Says which words a case hides and how firmly, from its stored words and today's decisions.
+
+Words *bind* if they hold for the whole case: wherever they certainly stand, they are hidden without
+a question. Other words that were taken out are only proposed elsewhere.
+"""
 
 from __future__ import annotations
 
@@ -6,6 +10,7 @@ from collections.abc import Hashable, Iterator
 from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import chain
+from typing import NamedTuple
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.tables.cues import TITLES
@@ -35,17 +40,31 @@ from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_letters
 
-_LABELLED = frozenset({str(Owner.LABEL), str(Owner.ENTRY)})
+_ROWS_WITH_LABELS = frozenset({str(Owner.LABEL), str(Owner.ENTRY)})
 _MOST_CASES = 16
-_DECISIONS: Cache[list[tuple[object, Decisions]]] = Cache(
-    None, 2 * MINUTE, _MOST_CASES, sliding=True
-)
+_SHORTEST_PART = 3  # characters of a part of a name that is sought by itself
+
+
+class _LoadedDecisions(NamedTuple):
+    """A case's decisions, and the change token under which they were loaded."""
+
+    token: object
+    decisions: Decisions
+
+
+# Each value is a list of one, so that it can be replaced.
+_DECISIONS: Cache[list[_LoadedDecisions]] = Cache(None, 2 * MINUTE, _MOST_CASES, sliding=True)
 _RULES: Cache[list[WordRules]] = Cache(None, 2 * MINUTE, _MOST_CASES, sliding=True)
 
 
 @dataclass(frozen=True, eq=False)
 class WordRules:
-    """``linked`` are the rules of a national review's cases, whose binding words hold here too."""
+    """The stored words and the decisions of a case at one moment, and what follows from them.
+
+    ``linked`` are the rules of a national review's cases, whose binding words hold here too.
+    ``index_key`` is empty once the source documents are destroyed. ``prepared`` remembers what is
+    sought for each pair of stored words and decision, and is handed on to the case's next rules.
+    """
 
     case: str
     stored: WordsByFile
@@ -57,156 +76,258 @@ class WordRules:
 
     @cached_property
     def rows(self) -> dict[RowName, TermDecision]:
-        """The rows that take their new forms out."""
-        every = (one for its in self.stored.values() for one in its if one.owner in _LABELLED)
-        terms = ((one.term, one.name_row(self.labeller)) for one in every)
-        return find_hiding_rows(self.case, terms, self.decisions)
+        """The rows that take their new forms out, each with the decision by which it does."""
+        term_rows = [
+            (words.term, words.name_row(self.labeller))
+            for words in self._list_stored()
+            if words.owner in _ROWS_WITH_LABELS
+        ]
+        return find_hiding_rows(self.case, term_rows, self.decisions)
 
     def find_binding(self, words: HiddenWords) -> TermDecision | None:
-        """The decision by which these words bind: their term's, or else their row's."""
-        if own := self.decisions.find_binding(words.term):
-            return own
-        made = self.rows.get(words.name_row(self.labeller)) if words.follows_row else None
-        return (
-            made if made and made.binds_since and not self.decisions.is_lifted(words.term) else None
-        )
+        """Return the decision by which these words bind: their term's, or else their row's."""
+        own_decision = self.decisions.find_binding(words.term)
+        if own_decision:
+            return own_decision
+        if not words.follows_row:
+            return None
+        row_decision = self.rows.get(words.name_row(self.labeller))
+        if row_decision is None or not row_decision.binds_since:
+            return None
+        if self.decisions.is_lifted(words.term):
+            return None  # two people agreed to keep this form, although its row is out
+        return row_decision
 
     @cached_property
     def taken(self) -> TakenWords:
-        """All that is sought in the case's files."""
-        best: dict[tuple[str, ...], Taken] = {}
-        for one in self._list_taken():
-            known = best.setdefault(one.parts, one)
-            if known is not one:
-                best[one.parts] = _merge(known, one)
-        return TakenWords(best.values(), self.index_key)
+        """All the words that are sought in the case's files, each of them once."""
+        by_parts: dict[tuple[str, ...], Taken] = {}
+        for taken in chain(self._list_own_taken(), self._list_linked_taken()):
+            earlier = by_parts.setdefault(taken.parts, taken)
+            if earlier is not taken:
+                by_parts[taken.parts] = _merge(earlier, taken)
+        return TakenWords(by_parts.values(), self.index_key)
 
     @cached_property
     def binding(self) -> list[Taken]:
-        """The words that are hidden unasked."""
-        if not self.linked and not any(one.binds_since for one in self.decisions.made.values()):
+        """The words that are hidden without a question."""
+        any_binds = any(decision.binds_since for decision in self.decisions.made.values())
+        if not any_binds and not self.linked:
             return []
-        return [one for one in self.taken.every if one.binds_since]
+        return [taken for taken in self.taken.every if taken.binds_since]
 
     @cached_property
     def digest(self) -> str:
-        """A hash of those; empty if there are none."""
-        said = sorted(
-            (one.fingerprint, one.from_all, one.like.entry, str(one.binds_since))
-            for one in self.binding
-        )
-        return derive_id(said) if said else ""
+        """A hash of the binding words, which is empty if there are none."""
+        if not self.binding:
+            return ""
+        facts = [
+            (taken.fingerprint, taken.from_all, taken.like.entry, str(taken.binds_since))
+            for taken in self.binding
+        ]
+        return derive_id(sorted(facts))
 
     def find_for_mark(self, key: MarkKey, term: Term) -> Taken | None:
-        """The binding words that a mark certainly is, whichever term they were decided as."""
-        if not self.binding or term.registered or key.detector == BY_EVERYDAY:
+        """Return the binding words that a mark certainly is, under whichever term they bind."""
+        if not self.binding or term.registered:
             return None
-        found = self._by_value.get(key.fingerprint)
-        found = found or self._by_value.get(fold_letters(next(iter(term.written))))
-        unclear = found and found.is_everyday and term.row.doubt and key.detector != BY_TAKEN
-        return None if unclear or key.category == PICTURE else found
+        if key.detector == BY_EVERYDAY or key.category == PICTURE:
+            return None
+        taken = self._binding_by_value.get(key.fingerprint)
+        if taken is None:
+            first_spelling = next(iter(term.written))
+            taken = self._binding_by_value.get(fold_letters(first_spelling))
+        if taken is None:
+            return None
+        # A doubtful "Hope" may be the everyday word, unless the search itself read it as the name.
+        may_be_everyday = taken.is_everyday and term.row.doubt and key.detector != BY_TAKEN
+        return None if may_be_everyday else taken
 
     @cached_property
-    def _by_value(self) -> dict[str, Taken]:
-        firm = (one for one in self.binding if one.like.detector != BY_EVERYDAY)
-        return {value: one for one in firm for value in (one.fingerprint, one.letters)}
+    def _binding_by_value(self) -> dict[str, Taken]:
+        """The binding words that are not in doubt, by their fingerprint and by their letters."""
+        found = {}
+        for taken in self.binding:
+            if taken.like.detector != BY_EVERYDAY:
+                found[taken.fingerprint] = taken
+                found[taken.letters] = taken
+        return found
 
-    def _list_taken(self) -> Iterator[Taken]:
-        for words in chain.from_iterable(self.stored.values()):
-            made = self.find_binding(words)
-            if made or (words.taken and not self.decisions.is_lifted(words.term)):
-                key = (words, made)
-                if key not in self.prepared:
-                    self.prepared[key] = _prepare(words, made)
-                yield from self.prepared[key]
-        for one in (one for rules in self.linked for one in rules.binding):
-            # A label of one case means somebody else in another.
-            like = one.like._replace(label=REMOVED, entry=REMOVED) if one.like.entry else one.like
-            yield replace(one, like=like)
+    def _list_stored(self) -> Iterator[HiddenWords]:
+        return chain.from_iterable(self.stored.values())
+
+    def _list_own_taken(self) -> Iterator[Taken]:
+        """Yield what is sought for the stored words that bind, or are taken out in their file."""
+        for words in self._list_stored():
+            decision = self.find_binding(words)
+            if decision is None and (not words.taken or self.decisions.is_lifted(words.term)):
+                continue
+            key = (words, decision)
+            if key not in self.prepared:
+                self.prepared[key] = _prepare(words, decision)
+            yield from self.prepared[key]
+
+    def _list_linked_taken(self) -> Iterator[Taken]:
+        """Yield the binding words of the linked cases."""
+        for rules in self.linked:
+            for taken in rules.binding:
+                like = taken.like
+                if like.entry:
+                    # A label of one case means somebody else in another.
+                    like = like._replace(label=REMOVED, entry=REMOVED)
+                yield replace(taken, like=like)
 
 
-def _prepare(words: HiddenWords, made: TermDecision | None) -> list[Taken]:
-    """What is sought for words; of a name that binds, also its parts and its untitled form."""
-    from_all = bool(made and (made.from_all or words.given))
+def _prepare(words: HiddenWords, binding: TermDecision | None) -> list[Taken]:
+    """Return what is sought for stored words. ``binding`` is the decision by which they bind."""
+    from_all = binding is not None and bool(binding.from_all or words.given)
+    # Words that were only ever marked as perhaps everyday words have no spelling that is certain.
+    spellings = [] if words.detector == BY_EVERYDAY else [words.words]
     whole = Taken(
-        shorten_fingerprint(words.fingerprint), words.words, words.make_span(),
-        frozenset(() if words.detector == BY_EVERYDAY else [words.words]),
+        key=shorten_fingerprint(words.fingerprint),
+        words=words.words,
+        like=words.make_span(),
+        written=frozenset(spellings),
         from_list=words.chosen or (from_all and words.words.islower()),
-        fingerprint=words.fingerprint, binds_since=made.binds_since if made else None,
-        from_all=from_all, decided_by=made.decided_by if made else "",
-    )  # fmt: skip
-    if not whole.parts or not (from_all or words.given or _is_telling(whole)):
+        fingerprint=words.fingerprint,
+        binds_since=binding.binds_since if binding else None,
+        from_all=from_all,
+        decided_by=binding.decided_by if binding else "",
+    )
+    if not whole.parts:
         return []
-    is_name = made and words.category in PEOPLE and whole.parts[1:]
-    pieces = TOKEN.findall(words.words) if is_name else []
-    parts = (
-        Taken(whole.key, one, whole.like, frozenset([one])) for one in pieces if one[2:].isalpha()
+    if not (from_all or words.given or _identifies_elsewhere(whole)):
+        return []
+    if binding and words.category in PEOPLE and len(whole.parts) > 1:
+        return [whole, *_list_shorter_names(whole)]
+    return [whole]
+
+
+def _list_shorter_names(name: Taken) -> list[Taken]:
+    """Return what else is sought for a name that binds.
+
+    For "Mrs Imelda Crabtree", "Imelda Crabtree" binds too. "Imelda" and "Crabtree" do not bind, so
+    they are only asked about.
+    """
+    found = []
+    parts = TOKEN.findall(name.words)
+    first_word, _, untitled = name.words.partition(" ")
+    has_title = first_word.rstrip(".").lower() in TITLES
+    if has_title and len(parts[1:]) > 1:
+        found.append(replace(name, words=untitled, written=frozenset([untitled])))
+    for part in parts:
+        # This passes over initials, and over numbers.
+        if not part[_SHORTEST_PART - 1 :].isalpha():
+            continue
+        alone = Taken(key=name.key, words=part, like=name.like, written=frozenset([part]))
+        if not alone.is_everyday:
+            found.append(alone)
+    return found
+
+
+def _identifies_elsewhere(taken: Taken) -> bool:
+    """Return whether words that a detector proposed mean the same wherever they stand.
+
+    A trait such as "nurse" does not, nor does an everyday word that only ended a link.
+    """
+    category = taken.like.category
+    if category in DETAILS:
+        return taken.binds_since is not None and not taken.is_everyday
+    if category in NAMED:
+        return True
+    is_one_small_word = taken.words.isalpha() and taken.words.islower()
+    return not (is_one_small_word and taken.is_everyday)
+
+
+class _Strength(NamedTuple):
+    """How much words hide. Each field counts only where those before it are equal."""
+
+    has_certain_spelling: bool
+    binds: bool
+    is_hidden_from_most: bool
+    is_hidden_from_all: bool
+    binds_since: float
+    is_labelled_by_person: bool
+    confidence: float
+
+
+def _measure_strength(taken: Taken) -> _Strength:
+    binds_since = taken.binds_since.timestamp() if taken.binds_since else 0
+    return _Strength(
+        has_certain_spelling=bool(taken.written),
+        binds=bool(binds_since),
+        # Most recipients read a trait, a relationship or an event although it is taken out.
+        is_hidden_from_most=taken.from_all or taken.like.category not in DETAILS,
+        is_hidden_from_all=taken.from_all,
+        binds_since=binds_since,
+        is_labelled_by_person=bool(taken.like.entry),
+        confidence=taken.like.confidence,
     )
-    title, _, bare = words.words.partition(" ")
-    has_title = pieces[2:] and title.rstrip(".").lower() in TITLES
-    named = [replace(whole, words=bare, written=frozenset([bare]))] if has_title else []
-    return [whole, *named, *(one for one in parts if not one.is_everyday)]
 
 
-def _is_telling(found: Taken) -> bool:
-    """Whether a detector's words mean the same elsewhere: not "nurse", nor the end of a link."""
-    if found.like.category in DETAILS:
-        return bool(found.binds_since) and not found.is_everyday
-    lone = found.words.isalpha() and found.words.islower() and found.like.category not in NAMED
-    return not (lone and found.is_everyday)
-
-
-def _merge(*alike: Taken) -> Taken:
-    """Of equal words those that hide most, else those that a person labelled, else the surest."""
-
-    def rank(one: Taken) -> tuple[object, ...]:
-        firm, since = bool(one.written), one.binds_since.timestamp() if one.binds_since else 0
-        wide = one.from_all or one.like.category not in DETAILS
-        return (
-            firm,
-            bool(since),
-            wide,
-            one.from_all,
-            since,
-            bool(one.like.entry),
-            one.like.confidence,
-        )
-
-    best = max(alike, key=rank)
-    written = best.written.union(
-        *(one.written for one in alike if one.binds_since or not best.binds_since)
-    )
-    return best if written == best.written else replace(best, written=written)
+def _merge(first: Taken, second: Taken) -> Taken:
+    """Return the stronger of two records of the same words, with the spellings of both."""
+    stronger = max(first, second, key=_measure_strength)
+    spellings = stronger.written
+    for taken in (first, second):
+        # A spelling that was only taken out in one place must not come to bind by merging.
+        if taken.binds_since or not stronger.binds_since:
+            spellings |= taken.written
+    if spellings == stronger.written:
+        return stronger
+    return replace(stronger, written=spellings)
 
 
 def load_decisions(case: str, uow: UnitOfWork) -> Decisions:
-    """What was decided and confirmed for the whole case; the same object until that changes."""
+    """Return what was decided and confirmed for the case: the same object until that changes."""
     token = tuple(uow.tally(ChangeToken, ("token",), id=case))
-    latest = _DECISIONS.get(case, lambda: [(None, Decisions({}, {}))])
-    known, decisions = latest[0]
-    if known != token or not token:
-        now = Decisions(
-            {one.id: one for one in uow.find(TermDecision, case=case)},
-            {one.id: one for one in uow.find(TermConfirmation, case=case)},
-        )
-        decisions = decisions if now == decisions else now
-        latest[0] = token, decisions
+    latest = _DECISIONS.get(case, lambda: [_LoadedDecisions(None, Decisions({}, {}))])
+    cached = latest[0]
+    if token and token == cached.token:
+        return cached.decisions
+
+    decisions = Decisions(
+        made={decision.id: decision for decision in uow.find(TermDecision, case=case)},
+        said={answer.id: answer for answer in uow.find(TermConfirmation, case=case)},
+    )
+    if decisions == cached.decisions:
+        decisions = cached.decisions
+    latest[0] = _LoadedDecisions(token, decisions)
     return decisions
 
 
 def load_word_rules(case: str, uow: UnitOfWork, vault: Vault) -> WordRules:
-    """The rules as this transaction sees them. Raises Refused once the case is destroyed."""
-    salt, linked = open_salt(case, uow, vault), []
+    """Return the rules as this transaction sees them. Raises Refused once the case is destroyed."""
+    salt = open_salt(case, uow, vault)
+    linked = []
     for link in uow.find(LinkedRegister, review=case):
         with ignore_destroyed_key():
             linked.append(load_word_rules(link.case, uow, vault))
-    stored, decisions = load_hidden_words(case, salt, uow, vault), load_decisions(case, uow)
-    labeller = open_successors(uow.get(CaseRegister, case), vault)
-    index_key = find_index_key(case, uow, vault, make=False)
-    now = WordRules(case, stored, decisions, labeller, index_key, tuple(linked), {})
-    latest = _RULES.get((case, salt), lambda: [now])
-    known = latest[0]
-    same = known.stored is stored and known.decisions is decisions and known.linked == now.linked
-    if not (same and (known.index_key, known.labeller.assigned) == (index_key, labeller.assigned)):
-        known = latest[0] = replace(now, prepared=known.prepared)
-    return known
+    rules = WordRules(
+        case=case,
+        stored=load_hidden_words(case, salt, uow, vault),
+        decisions=load_decisions(case, uow),
+        labeller=open_successors(uow.get(CaseRegister, case), vault),
+        index_key=find_index_key(case, uow, vault, make=False),
+        linked=tuple(linked),
+        prepared={},
+    )
+
+    # The rules of the last call are used again if they can be, with all that they worked out.
+    latest = _RULES.get((case, salt), lambda: [rules])
+    cached = latest[0]
+    if _have_same_inputs(cached, rules):
+        return cached
+    updated = replace(rules, prepared=cached.prepared)
+    latest[0] = updated
+    return updated
+
+
+def _have_same_inputs(first: WordRules, second: WordRules) -> bool:
+    return (
+        first.stored is second.stored
+        and first.decisions is second.decisions
+        and first.linked == second.linked
+        and first.index_key == second.index_key
+        and first.labeller.assigned == second.labeller.assigned
+    )
