@@ -26,7 +26,7 @@ from services.redaction.domain.register import load_register
 from services.redaction.engine import shown_pages
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.documents import reviews
-from services.redaction.handlers.reading import readings, verifier_readings
+from services.redaction.handlers.reading import _proposing, verifier_readings
 from services.redaction.readers.host.client import ReadResult
 from shared.domain.audience import Audience
 from shared.ports.vault import Actor
@@ -182,7 +182,7 @@ def test_an_identical_scan_and_a_second_attempt_take_what_is_sealed(site, work, 
     site.read.readings[data] = reading
     event = site.accepted("doc-1", data)
     with monkeypatch.context() as patch:
-        patch.setattr(readings, "item_print", lambda *_: 1 / 0)
+        patch.setattr(_proposing, "item_print", lambda *_: 1 / 0)
         with pytest.raises(ZeroDivisionError):
             site.again(event)
     site.again(event)
