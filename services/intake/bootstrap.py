@@ -23,6 +23,7 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
+from services.intake.review.handlers._questioned_copies import on_edition_questioned
 from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.copies_clock import reconcile_copies
 from services.intake.review.handlers.dispatch import on_dispatch_changed
@@ -191,6 +192,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "document.proved": projections.document_proved,
         "edition.proved": projections.edition_proved,
         "edition.blocked": projections.edition_blocked,
+        "edition.questioned": on_edition_questioned,
         "edition.withdrawn": projections.edition_withdrawn,
         "release.opened": projections.release_opened,
         "release.recalled": projections.release_recalled,

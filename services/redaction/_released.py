@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime
 from decimal import Decimal
@@ -13,7 +13,16 @@ from PIL import Image
 from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
 from services.redaction.domain.labels import EARLIER, Labeller
 from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
-from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
+from services.redaction.domain.records import (
+    CaseRegister,
+    Edition,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Approval
 from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.term_records import TermDecision
@@ -32,10 +41,19 @@ from services.redaction.handlers.deciding.proposals import (
     select_reached,
 )
 from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.withdrawals import (
+    LIVE,
+    SHOWS_LESS,
+    _relabel_boxes,
+    announce_submitted,
+    showing_more,
+    withdraw_edition,
+)
+from services.redaction.handlers.rules.case_terms import CaseTerms
 from services.redaction.handlers.rules.older_decisions import WORDS
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import announce_secrets
-from services.redaction.handlers.rules.word_rules import load_word_rules
+from services.redaction.handlers.rules.word_rules import load_decisions, load_word_rules
 from services.redaction.proof.rotated_and_faint import find_astray
 from services.redaction.readers.base.assemble import MERGED_COLUMNS
 from services.redaction.readers.base.lines import RawWord
@@ -260,3 +278,64 @@ def split_block(text: str, start: int, end: int) -> Iterator[Range]:
 def join_wrapped_lines(text: str) -> str:
     """The same with a space for each line break after a small letter or a comma."""
     return re.sub(r"(?<=[a-z,])\n", " ", text)
+
+
+def withdraw_outdated(case: str, before: Register, after: Register, uow: UnitOfWork) -> None:
+    """Withdraw the editions that show their audience what the register now hides from it.
+
+    Those that show less than they now might stay until the approver has them replaced, who is told
+    where a relative is to read a child's name. An edition that is still to be built is stopped
+    there, because the register changed.
+    """
+    withdrawn = showing_more(case, before, after, uow)
+    for box in _relabel_boxes(case, before, after, uow):
+        uow.save(box)
+    gone = {edition.id for edition in withdrawn}
+    behind = [
+        one for one in showing_more(case, after, before, uow, gone_too=False) if one.id not in gone
+    ]
+    for edition in behind:
+        uow.save(replace(edition, reason=SHOWS_LESS))
+    named = {str(one) for entry in after.entries for one in entry.name_for}
+    withdraw_for_approval(withdrawn, uow, {one.document for one in behind if one.audience in named})
+
+
+def withdraw_for_approval(
+    editions: Sequence[Edition], uow: UnitOfWork, also: Collection[str] = ()
+) -> None:
+    """Withdraw editions; their documents, and the documents ``also``, wait for the approver."""
+    for edition in editions:
+        withdraw_edition(edition, "register-changed", uow)
+    for document in sorted({*also, *(edition.document for edition in editions)}):
+        review = uow.get(Review, document)
+        if review.state is ReviewState.SUBMITTED:
+            announce_submitted(review, uow)
+
+
+def withdraw_unasked(before: CaseTerms, uow: UnitOfWork) -> None:
+    """Withdraw relatives' copies with a Keep that an agreement covered ``before``, and not now.
+
+    The agreement spared the second reader their question about it.
+    """
+    now, items = load_decisions(before.record.id, uow), set[str]()
+    for term in filter(before.decisions.is_agreed_keep, before.terms.list_all()):
+        if not now.is_agreed_keep(term):
+            items.update(one.key.item for one in term.marks if one.state is ProposalState.REJECTED)
+        unread = {*before.decisions.list_read_sentences(term)} - {*now.list_read_sentences(term)}
+        items.update(item.id for key, (item, *_) in before.list_sentences(term) if key in unread)
+    live = uow.find(Edition, item=tuple(items), state=LIVE)
+    withdraw_for_approval(
+        [one for one in live if one.audience.startswith(AudienceKind.FAMILY)], uow
+    )
+
+
+def close_copies(
+    documents: Collection[str],
+    changed: Sequence[Proposal],
+    uow: UnitOfWork,
+    open_register: Callable[[], Register],  # noqa: ARG001 - only new decisions are compared
+) -> None:
+    """Withdraw these documents' copies that show what was hidden since their approval."""
+    every = {*documents, *(mark.document for mark in changed)}
+    for (case,) in uow.tally(Review, ("case",), id=sorted(every)):
+        reconcile_case(case, every, uow, announce=False)

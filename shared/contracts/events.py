@@ -608,6 +608,16 @@ _event(
     audience=_audience(),
     reason=_code(),
 )
+# A question has arisen about a live copy for the Panel or the public, or the last one is answered.
+_event(
+    "edition.questioned",
+    "redaction",
+    ("intake.facts",),
+    edition=_id(),
+    document=_id(),
+    audience=_audience(),
+    open=_flag(),
+)
 # A text for signature identifies nobody.
 _event(
     "decision.cleared",

@@ -475,6 +475,13 @@ _TEMPLATES: dict[str, Words] = {
         "reader to approve again those whose sources are kept.",
         "/cases",
     ),
+    "copy-questioned": Words(
+        "There is a new question about a copy for the Panel or the public",
+        "A copy on one of your cases may show something that identifies somebody. It may have been "
+        "sent or published already, and Lockgate has not taken it down. Open the case, then "
+        "Documents, and ask the second reader to answer the question today.",
+        "/cases",
+    ),
     "papers-altered": Words(
         "Check the dates and ages in papers that were sent",
         "An earlier version of Lockgate reworded dates or ages in a report, rapid review or letter "

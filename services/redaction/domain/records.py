@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from services.redaction.domain._approved_copies import APPROVED_COPY
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
@@ -97,6 +98,8 @@ class CaseRegister:
     """None until the copies that an earlier release made were held to today's rules."""
     rules_checked: bool | None = None
     """None while its decisions are as release 0.4.0 stored them; False until all files follow."""
+    labels_version: int | None = None
+    """How often a label that was handed out has changed. A new label does not count."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -332,7 +335,7 @@ class Edition:
     revision: int = 0
     answers: str = ""
     withdrawn_for: str = ""
-    """The passage of its own document whose withholding withdrew it."""
+    """The passage whose withholding withdrew it, by the id of the one that a person chose."""
     sealed_title: bytes | None = None
     """The typed title that it went out with, to be checked again when the case changes."""
     pictures: tuple[str, ...] | None = None
@@ -380,6 +383,7 @@ RECORDS = (
     *SECRET_RECORDS,
     *FINDINGS_RECORDS,
     *TERM_RECORDS,
+    APPROVED_COPY,
     Record(
         Edition,
         "edition",

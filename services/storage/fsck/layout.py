@@ -181,6 +181,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "edition.approved": ("redaction.work",),
     "edition.blocked": ("intake.facts", "notification.work"),
     "edition.proved": ("storage.work", "notification.facts", "intake.facts"),
+    "edition.questioned": ("intake.facts",),
     "edition.withdrawn": ("storage.facts", "notification.facts", "intake.facts"),
     "family-hold.changed": ("storage.facts",),
     "health-hold.changed": ("storage.facts",),

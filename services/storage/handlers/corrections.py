@@ -1,4 +1,4 @@
-"""Telling readers that a document was taken out for a change of labels, and that it is back."""
+"""Telling readers that a document was taken out to be corrected, and that it is back."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from services.storage.domain.records import (
 )
 from services.storage.domain.releases import is_readable
 from shared.contracts.envelope import Event
+from shared.domain._closing_reasons import TOLD_TO_READERS
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -20,7 +21,7 @@ from shared.ports.unit_of_work import UnitOfWork
 def begin(event: Event, uow: UnitOfWork, clock: Clock) -> None:
     """``edition.withdrawn``, before releases are settled: tell those who hold the edition."""
     body = event.body
-    if body["reason"] != "register-changed":
+    if body["reason"] not in TOLD_TO_READERS:
         return
     proved = uow.find(
         EditionFact, document=body["document"], audience=body["audience"], state=EditionState.PROVED

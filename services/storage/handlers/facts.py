@@ -22,9 +22,10 @@ from services.storage.sealing import objects
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
 from shared.domain.errors import Corrupt
+from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import ObjectContext, Vault
+from shared.ports.vault import LogEntry, ObjectContext, Vault
 from shared.web import projection
 
 
@@ -60,6 +61,9 @@ def on_edition_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) 
     body = event.body
     corrections.begin(event, uow, clock)
     known = uow.find(EditionFact, id=body["edition"])
+    if not known or known[0].state is not EditionState.WITHDRAWN:
+        about = {name: body[name] for name in ("edition", "document", "audience", "reason")}
+        log.append(uow, LogEntry(new_id("log"), "edition-withdrawn", event.case, about))
     if known:
         uow.save(replace(known[0], state=EditionState.WITHDRAWN))
     else:

@@ -29,6 +29,7 @@ from services.storage.web.schemas import (
 )
 from services.storage.web.words import (
     KINDS,
+    LOG_REASONS,
     REASONS,
     WITNESS_STATES,
     audience_called,
@@ -255,7 +256,7 @@ def _log_pages(
             errors=errors,
             most=SHOWN,
             kinds=KINDS,
-            reasons=REASONS,
+            reasons=LOG_REASONS,
             witnesses=publisher.standings() if publisher else (),
             witness_states=WITNESS_STATES,
         )

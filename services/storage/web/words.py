@@ -9,6 +9,7 @@ from services.storage.domain.releases import (
     RELATIVE_CLOSED,
 )
 from services.storage.transparency.witnessing import WitnessState
+from shared.domain._closing_reasons import IN_WORDS
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.restore_holds import ENDED_AFTER_RESTORE
@@ -19,6 +20,10 @@ REASONS = {
     RELATIVE_CLOSED: "The relative's release is closed, or encrypted to a key",
     CASE_DESTROYED: "The case was destroyed",
     ENDED_AFTER_RESTORE: "It was not reopened after a restore",
+}
+LOG_REASONS = {
+    **{code: words[0].upper() + words[1:] for code, words in IN_WORDS.items()},
+    **REASONS,
 }
 
 WITNESS_STATES = {

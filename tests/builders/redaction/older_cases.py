@@ -7,6 +7,7 @@ from dataclasses import replace
 
 import pytest
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.secret_records import SecretSearch
@@ -25,6 +26,8 @@ ADDED = {
 def forget_new_columns(site):
     """Leave the rows as the migration finds them."""
     with site.units() as uow:
+        for record in uow.find(ApprovedCopy):
+            uow.remove(ApprovedCopy, record.id)
         for kind, names in ADDED.items():
             for row in uow.find(kind):
                 uow.save(replace(row, **dict.fromkeys(names)))

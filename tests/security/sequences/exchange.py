@@ -22,6 +22,7 @@ from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
 from services.redaction import bootstrap
+from services.storage.domain.records import LogLeaf
 from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import sql_unit_of_work
 from shared.contracts.envelope import Event, from_bytes
@@ -181,6 +182,12 @@ class Exchange:
         job.finish()
         self.proved += [job.event] if job.event.type == RELEASE else []
         self.deliver()
+
+    def list_log_entries(self, case: str, kind: str) -> list[dict[str, Any]]:
+        """The entries of one kind in a case's log."""
+        with self._room.units() as uow:
+            leaves = uow.find(LogLeaf, case=case, entry_kind=kind, order_by="id")
+        return [json.loads(leaf.body) for leaf in leaves]
 
     def _empty_outbox(self, service: str) -> list[Event]:
         with self._services[service].uow.outbox.claim(1000) as messages:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from unittest.mock import patch
 
 from services.redaction._cache import Cache
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.records import Edition, Passage, Proposal, Review
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.reading.outdated_copies import _renew_file
@@ -17,6 +19,7 @@ _COMPARED = {
     Proposal: ("item", "start", "end", "state", "label"),
     Passage: ("item", "start", "end", "whole", "repeat"),
     Edition: ("id", "state"),
+    ApprovedCopy: ("id", "open_questions"),
     Review: ("id", "state"),
 }
 
@@ -40,7 +43,7 @@ def type_hidden_words(case: Case) -> Iterator[str]:
 
 
 def reconcile_afresh(case: Case) -> Iterator[str]:
-    """What changes if every file is indexed and searched anew without a cache; nothing is saved."""
+    """What changes if every file is searched and every copy compared anew; nothing is saved."""
     vault = case.exchange.vault
     with case.exchange.units() as uow, patch.object(Cache, "get", lambda _c, _key, make: make()):
 
@@ -50,6 +53,8 @@ def reconcile_afresh(case: Case) -> Iterator[str]:
         before = list_rows()
         for item in list_files(case.id, uow):
             _renew_file(item, uow, vault)
+        for record in uow.find(ApprovedCopy, case=case.id):
+            uow.save(replace(record, document_stamp=""))
         reconcile_case(case.id, None, uow, vault, case.exchange.clock.now())
         changed = before ^ list_rows()
     if changed:

@@ -114,14 +114,18 @@ def test_the_officer_sees_beforehand_what_will_close(case):
 
 
 def test_an_everyday_word_is_hidden_as_a_name_and_asked_about_elsewhere(case):
-    """A copy that may only have the word stays open."""
+    """A professional's copy that may only have the word stays open. A relative's awaits an answer."""
     case.upload("earlier", "We hope that the visit goes well.")
     case.share("earlier")
+    case.approve("earlier", "reviewer")
     case.upload("source", "They have a lodger called Hope.")
     case.try_change("source", "select", **case.locate("source", "Hope"), everywhere=True)
     case.upload("named", "The door was opened by Hope that day.")
     case.upload("unclear", "By then hope was gone.")
 
+    assert "We hope that" in case.read("earlier", "reviewer")
+    assert case.read("earlier") == ""
+    case.approve("earlier", "father")
     assert "We hope that" in case.read("earlier")
     assert set(case.find_marks("named", "Hope").values()) == {"accepted"}
     assert set(case.find_marks("unclear", "Hope").values()) == {"open"}

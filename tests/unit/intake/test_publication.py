@@ -201,6 +201,46 @@ def test_it_comes_down_by_itself_when_its_edition_no_longer_stands(at, cause):
     assert (len(at.mailed("taken-down")), len(at.notices("review-taken-down"))) == (3 * told, told)
 
 
+def test_a_question_takes_no_published_report_down_and_its_manager_is_told(at):
+    """Once, however often it is heard."""
+    document, edition = at.published()
+    about = {"edition": edition, "document": document, "audience": "PUBLIC"}
+
+    at.tell("edition.questioned", open=True, **about)
+    at.tell("edition.questioned", open=True, **about)
+    at.sweep()
+
+    assert at.public.get("/public/reviews/2027-1/download").data == FIRST
+    assert [notice["roles"] for notice in at.notices("copy-questioned")] == [
+        ["partnership-manager"]
+    ]
+    assert at.mailed("taken-down") == []
+
+
+def test_a_report_with_an_open_question_is_published_once_that_is_answered(at):
+    """The copies that were sent ahead still count."""
+    document, edition = at.copied()
+    at.on(2027, 4, 7)
+    about = {"edition": edition, "document": document, "audience": "PUBLIC"}
+
+    at.tell("edition.questioned", open=True, **about)
+    assert "new question" in at.refused("publication", CHECKS)
+
+    at.tell("edition.questioned", open=False, **about)
+    at.adds("publication", CHECKS)
+    assert at.listed()
+
+
+def test_nobody_is_emailed_about_a_copy_for_the_panel_that_is_in_no_pack(at):
+    """The board shows its question."""
+    document = at.hand_in()
+    edition = at.prove(document, audience="PANEL")
+
+    at.tell("edition.questioned", edition=edition, document=document, audience="PANEL", open=True)
+
+    assert at.notices("copy-questioned") == []
+
+
 def test_the_learning_alone_needs_the_reasons_too(at):
     """The report stays unpublished, though it has an edition for the public."""
     at.prove(at.hand_in())

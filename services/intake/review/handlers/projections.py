@@ -37,6 +37,7 @@ from services.intake.review.handlers.decisions import (
 from services.intake.review.handlers.marks import on_text_checked
 from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
 from shared.contracts.envelope import Event
+from shared.domain._closing_reasons import IN_WORDS
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
@@ -116,11 +117,11 @@ def edition_blocked(event: Event, uow: UnitOfWork) -> None:
 def edition_withdrawn(event: Event, uow: UnitOfWork) -> None:
     """``edition.withdrawn``: it counts no longer.
 
-    Where the register changed, the document needs people again before anybody gets it anew.
+    Where the rules changed, the document needs people again before anybody gets it anew.
     """
     reason, stage = event.body["reason"], uow.find(DocumentProgress, id=event.body["document"])
     _edition(event, EditionState.WITHDRAWN, reason, uow)
-    if reason == "register-changed" and stage and stage[0].stage in _PEOPLE_DONE:
+    if reason in IN_WORDS and stage and stage[0].stage in _PEOPLE_DONE:
         _tell(event, uow, stage=WorkStage.PROPOSED, reason="")
 
 

@@ -21,6 +21,7 @@ from services.intake.handlers.national import is_national
 from services.intake.handlers.restore_holds import lift_hold
 from services.intake.notices import send_notice
 from services.intake.people.handlers.directory import names_of
+from services.intake.review.handlers._questioned_copies import explain_open_question
 from services.intake.review.handlers.commissioned import not_commissioned
 from services.intake.review.handlers.dispatch import (
     Body,
@@ -135,6 +136,7 @@ def not_publishable(at: Recording) -> str:
     return (
         while_online(at)
         or find_hold(at.case, PUBLIC, at.uow, [found.edition.id])
+        or explain_open_question(found.edition.id, at.uow)
         or _copies_lacking(found.edition, at)
         or _reasons_lacking(at)
     )

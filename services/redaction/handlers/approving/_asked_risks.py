@@ -21,19 +21,15 @@ from services.redaction.handlers.approving.near_copies import CaseFile
 from services.redaction.handlers.approving.passage_answers import CaseAnswers
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
 from services.redaction.handlers.documents.labels import reserving
-from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.stored_register import CaseSecrets
-from services.redaction.handlers.documents.withheld_passages import withheld_from
+from services.redaction.handlers.rules._document_questions import DocumentQuestions
 from services.redaction.handlers.rules.file_questions import (
-    FileState,
     Keys,
     Recipient,
     list_passage_keys,
-    list_questions,
     write_copies,
 )
-from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
@@ -77,6 +73,7 @@ class WordQuestions:
     """The register by which words are judged. A caller may give another than the stored one."""
     stored: CaseSecrets
     """The case's stored register, from which copies are planned, and its salt."""
+    review: Review
     items: Mapping[str, Item]
     """Every file of the document, by id."""
     passages: Sequence[Passage]
@@ -114,55 +111,26 @@ class WordQuestions:
     def _ask_about_file(self, file: CaseFile) -> list[tuple[Recipient, tuple[Risk, ...]]]:
         """Return each recipient about whose copy of the file there are questions, with those."""
         item = file.item
-        reading = self.readings.open(item)
-        secrets = load_file_secrets(
-            item,
-            reading.text,
-            self.register,
-            self.units,
-            self.readings.vault,
-            has_earlier_sentences=reading.has_earlier_sentences,
-        )
-        recipients = tuple(
-            self._describe_recipient(audience, secrets) for audience in self.audiences
-        )
-        with self.units() as uow:
-            is_own_paper = item.path == "0" and is_paper(file.review, uow)
-        state = FileState(
-            item=item.id,
-            proposals=file.proposals,
+        reading, vault = self.readings.open(item), self.readings.vault
+        document = DocumentQuestions(
+            review=self.review,
             register=self.register,
-            agreed=frozenset(self.agreed_keeps),
-            late=tuple(risk for risk in self.late_names if risk.item == item.id),
-            is_record=not is_own_paper,
+            items=self.items,
+            passages=self.passages,
+            late_names=self.late_names,
+            agreed_keeps=self.agreed_keeps,
+            open_reading=self.readings.open,
+            units=self.units,
+            vault=vault,
         )
-        questions = compute_once(list_questions, reading, state, recipients)
-        return [
-            (recipient, risks)
-            for recipient, risks in zip(recipients, questions, strict=True)
-            if risks
-        ]
-
-    def _open_text(self, item_id: str) -> str:
-        return self.readings.open(self.items[item_id]).text
-
-    def _describe_recipient(self, audience: Audience, secrets: FileSecrets) -> Recipient:
-        """Return what is withheld from an audience in a file, and what she reads as a requester."""
-        item = secrets.item
-        reading = self.readings.open(item)
-        withheld = withheld_from(audience, item.id, self.passages, self.register, self._open_text)
-        about_secrets = {risk.id: risk for risk in secrets.list_risks(audience, withheld)}
-        recipient = Recipient(audience, tuple(withheld), tuple(about_secrets.values()))
-
-        requesters_copy = load_requesters_copy(
-            item, reading, audience, secrets.register, self.units, self.readings.vault
-        )
-        if requesters_copy is None:
-            return recipient
-        withheld_places = [(passage.start, passage.end) for passage in withheld]
-        sentences = requesters_copy.list_risks(item.id, reading.text, withheld_places)
-        own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
-        return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
+        readers = {
+            audience: load_requesters_copy(
+                item, reading, audience, self.register, self.units, vault
+            )
+            for audience in self.audiences
+        }
+        questions = document.ask_about_file(item, file.proposals, readers)
+        return [(recipient, risks) for recipient, risks in questions if risks]
 
     def _list_keys(
         self, file: CaseFile, questions: Sequence[tuple[Recipient, tuple[Risk, ...]]]

@@ -10,6 +10,7 @@ import hashlib
 from collections.abc import Sequence
 from dataclasses import replace
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
     require_other_person,
@@ -48,6 +49,10 @@ from services.redaction.handlers.documents.withdrawals import (
     announce_submitted,
     announce_wanted,
     withdraw_edition,
+)
+from services.redaction.handlers.rules._copy_records import (
+    record_approved_copies,
+    record_older_copies,
 )
 from services.redaction.handlers.rules.checked_pages import keep_relied_on, require_still_checked
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -117,6 +122,7 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
+        uow.remove(ApprovedCopy, edition.id)
     reconcile_case(review.case, [document], uow)
     announce_sent_back(review, uow)
     _tell_stage(review, "sent-back", uow)
@@ -208,6 +214,7 @@ def approve(
         )
     require_still_checked(review, uow)
     answers = require_clear(clearance, audiences, uow)
+    record_older_copies(review.case, uow, vault)
     _remember(review, audiences, uow, clock)
     _agree_to_lifting(review, clearance, audiences, uow)
     approved: list[Edition] = []
@@ -220,6 +227,10 @@ def approve(
             approved.append(replace(edition, answers=answers[str(audience)]))
     withdraw_for_new_pictures(approved, uow)
     made = [key for edition in approved for key in _order(edition, uow, vault)]
+    asked = {audience: clearance.risks_for(audience) for audience in map(str, audiences)}
+    record_approved_copies(review, uow.find(Edition, id=made), asked, uow, vault)
+    # The answers may have settled questions about copies that are out already.
+    reconcile_case(review.case, [document], uow, vault, announce=False)
     if made:
         _tell_stage(review, "approved", uow)
     if (wanted := not copies_of(review, uow).approved) or not made:

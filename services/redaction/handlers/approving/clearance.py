@@ -19,6 +19,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import (
@@ -72,7 +73,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import list_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
-from services.redaction.handlers.rules.reconciling import catch_up
+from services.redaction.handlers.rules.reconciling import catch_up, reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import canonical
@@ -262,6 +263,7 @@ def _ask_about_words(
         audiences=audiences,
         register=register or stored.register,
         stored=stored,
+        review=state.review,
         items=state.items,
         passages=state.passages,
         late_names=state.late_names,
@@ -369,7 +371,15 @@ def answer_risks(
                 # A first answer carries only to those passages that nobody has answered elsewhere.
                 changed.append((answer, question.new.intersection(keys)))
     keep_answers(changed, uow)
+    if _has_questioned_copy(review, uow):
+        reconcile_case(review.case, [review.id], uow, vault, announce=False)
     return len(changed)
+
+
+def _has_questioned_copy(review: Review, uow: UnitOfWork) -> bool:
+    """Return whether a question arose about a copy of the document that is out already."""
+    copies = uow.tally(ApprovedCopy, ("open_questions",), document=review.id)
+    return any(open_questions for (open_questions,) in copies)
 
 
 def _seal_note(typed: str, case: str, vault: Vault) -> tuple[str, bytes]:

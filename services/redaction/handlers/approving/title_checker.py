@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import partial
 
 from services.redaction.domain.records import Edition, EditionState
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.approving.text_checker import Prove, open_checker
 from services.redaction.handlers.deciding.file_titles import PURPOSE
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules._copy_records import note_failed_checks
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.marks import Mark
+from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
 
@@ -63,7 +68,11 @@ class TitleChecker:
                 )
                 failing = self.find_marks(case, audience, dict(zip(sealed, opened, strict=True)))
                 if documents := [one.document for one in titled if one.id in failing]:
-                    with self.units() as uow:
-                        live = uow.find(Edition, document=documents, audience=audience, state=LIVE)
-                        withdraw_for_approval(live, uow)
-                        uow.commit()
+                    uow = self.units()
+                    commit_with_retry(partial(self._close, case, documents, audience, uow), uow)
+
+    def _close(self, case: str, documents: Sequence[str], audience: str, uow: UnitOfWork) -> None:
+        live = uow.find(Edition, document=documents, audience=audience, state=LIVE)
+        failed = {edition.id: ClosingReason.TITLE_IDENTIFIES for edition in live}
+        note_failed_checks(case, failed, uow, self.vault)
+        reconcile_case(case, documents, uow, self.vault, announce=False)

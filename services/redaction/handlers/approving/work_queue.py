@@ -10,6 +10,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.recipients import Assignment, walk_versions
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -29,11 +30,12 @@ from shared.ports.unit_of_work import UnitOfWork
 
 
 class Stage(StrEnum):
-    """What a document waits for. FINISHED means that every chosen recipient has it."""
+    """What a document waits for. FINISHED means that all have it, and no question is open."""
 
     OFFICER = "officer"
     SECOND_READER = "second-reader"
     LATE_NAME = "late-name"
+    QUESTION = "question"
     HELD_BACK = "held-back"
     READING = "reading"
     BUILDING = "building"
@@ -73,6 +75,8 @@ class Work:
     officer: str = ""
     second_reader: str = ""
     is_for_nobody: bool = False
+    has_open_question: bool = False
+    """Whether a question arose about a copy that stays open, and no second reader has answered."""
 
     @property
     def stage(self) -> Stage:
@@ -85,6 +89,8 @@ class Work:
             return Stage.SECOND_READER
         if self.shows_late_name:
             return Stage.LATE_NAME
+        if self.has_open_question:
+            return Stage.QUESTION
         return Stage.BUILDING if self.copies.being_made else Stage.FINISHED
 
     @property
@@ -110,6 +116,8 @@ class Work:
 
     def waits_for(self, person: str, role: str) -> bool:
         """Whether it waits for somebody with this role and was not given to a colleague."""
+        if self.stage is Stage.QUESTION:
+            return role == Role.REDACTION_APPROVER and self.second_reader in {"", person}
         return self.stage is STAGE_OF.get(role) and self.given_to in {"", person}
 
 
@@ -131,6 +139,7 @@ def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOf
     sent_back = uow.tally(SendBack, ("id",), case=case, answered=False)
     submitted = [one for one in reviews if one.state is ReviewState.SUBMITTED]
     late = find_shared_late_names(submitted, uow)
+    questioned = _list_questioned(submitted, uow)
     given = find_assignments([one.id for one in reviews], recipients, uow)
     staff = {(one.person, one.role) for one in recipients.members}
 
@@ -147,9 +156,17 @@ def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOf
             officer=keep_member(given[one.id].officer, Role.REDACTION_OFFICER),
             second_reader=keep_member(given[one.id].second_reader, Role.REDACTION_APPROVER),
             is_for_nobody=not copies[one.id].wanted and recipients.is_settled(one.id),
+            has_open_question=one.id in questioned,
         )
         for one in reviews
     ]
+
+
+def _list_questioned(reviews: Sequence[Review], uow: UnitOfWork) -> set[str]:
+    """Return those of the documents that have a live copy with an open question."""
+    documents = [review.id for review in reviews]
+    copies = uow.tally(ApprovedCopy, ("document", "open_questions"), document=documents)
+    return {document for document, open_questions in copies if open_questions}
 
 
 def list_case_work(case: str, uow: UnitOfWork) -> list[Work]:

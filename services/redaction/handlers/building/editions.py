@@ -17,6 +17,7 @@ from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.chronology_records import ChronologyFile
 from services.redaction.domain.decisions import matches_register
 from services.redaction.domain.labels import Labeller
@@ -77,7 +78,9 @@ from services.redaction.handlers.reading.verifier_readings import (
     add_missed,
     list_kept_as_read,
 )
+from services.redaction.handlers.rules._live_copies import announce_questioned
 from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import announce_secrets
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
@@ -630,6 +633,7 @@ def _block(
     closed = reason in _CLOSED
     state = EditionState.WITHDRAWN if closed else EditionState.BLOCKED
     uow.save(replace(current, state=state, reason=reason, places=places, sealed_stops=sealed_stops))
+    uow.remove(ApprovedCopy, edition.id)
     _log(edition, f"edition-{state}", {"reason": reason, "places": len(places)}, workshop)
     if closed:
         return
@@ -659,6 +663,10 @@ def _record_proved(
     if stale_reason:
         _block(edition, stale_reason, (), uow, workshop)
         return
+    # A change that was made at the same moment as the approval has not seen this edition.
+    reconcile_case(edition.case, [edition.document], uow, workshop.vault, announce=False)
+    if _find_approved(edition, uow) is None:
+        return
 
     proved = replace(
         current,
@@ -678,6 +686,9 @@ def _record_proved(
         uow.add(job.summary)
     retire_earlier(proved, uow)
     _announce_edition(proved, edition.approver, uow)
+    for record in uow.find(ApprovedCopy, id=proved.id):
+        if record.open_questions:
+            announce_questioned(proved, uow, is_open=True)
     _announce_document(proved, uow)
     _request_chronology(proved, uow)
     _log(edition, "edition-proved", {"sha256": sealed.sha256}, workshop)

@@ -11,7 +11,14 @@ from typing import Any
 
 from services.redaction.domain.decisions import Covered, places_of
 from services.redaction.domain.passages import TO_THE_END, Passage
-from services.redaction.domain.records import Item, Proposal, ProposalState, Review, ReviewState
+from services.redaction.domain.records import (
+    Edition,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+)
 from services.redaction.domain.secret_records import Match, SecretHit, SecretKind, SecretPlace
 from services.redaction.domain.senders_words import blank_notes
 from services.redaction.handlers.documents.case_files import (
@@ -24,7 +31,6 @@ from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_secrets import name_words
 from services.redaction.handlers.rules.closing import list_copies, name_copies
 from services.redaction.handlers.rules.likenesses import Alike, list_likenesses
-from shared.domain.audience import name_audiences
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -69,11 +75,9 @@ def describe_reach(
     )
     if doubts := len(places) - len(sure) + len(list_open_likenesses(case, uow, secrets)):
         said.append(f"{_count(doubts, 'other place')} may give it away.")
-    names = name_documents(case, uow)
-    gone = {
-        f"{names[one.document]} ({name_audiences(one.withdrawn)})" for one in hits if one.withdrawn
-    }
-    if named := "; ".join(sorted(gone)) or name_copies(list_copies(case, closed, uow)):
+    held_it = uow.tally(Edition, ("id",), case=case, withdrawn_for=tuple(secrets))
+    closed = [edition for (edition,) in held_it] or closed
+    if named := name_copies(list_copies(case, closed, uow)):
         said.append(f"These copies held it and are withdrawn: {named}.")
     return " ".join(said)
 

@@ -20,6 +20,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.domain.register import Register
 from services.redaction.domain.strangers import Stranger
 from services.redaction.handlers.deciding.proposals import in_open_reviews
 from services.redaction.handlers.deciding.strangers import stranger_of
@@ -27,8 +28,9 @@ from services.redaction.handlers.deciding.term_decisions import Deciding
 from services.redaction.handlers.documents.labels import open_labels, with_labels
 from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.documents.withdrawals import withdraw_for_approval
+from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.case_terms import load_terms
+from services.redaction.handlers.rules.closing import Closings
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -94,7 +96,14 @@ def would_withdraw(
     case: str, change: Relabelling, *, person: str, uow: UnitOfWork, vault: Vault
 ) -> list[Edition]:
     """The editions that the change would withdraw."""
-    return _outcome(uow.get(CaseRegister, case), change, person, uow, vault)[1]
+    record = uow.get(CaseRegister, case)
+    actor = Actor(person, "register-change")
+    register = open_register(record, vault, actor).register
+    before = open_labels(record, vault)
+    after = _apply_change(change, before, register)
+    boxed = uow.tally(Region, ("document",), case=case)  # a box may have anybody's label
+    files = shared_files(uow, document=(*change.of.documents, *(key for (key,) in boxed)))
+    return labelled_otherwise(files, register, before, after, vault, actor)
 
 
 def relabel(
@@ -105,8 +114,10 @@ def relabel(
     Of what is not a person, the mentions that nobody has decided are kept once that is agreed.
     """
     record = uow.get(CaseRegister, case)
-    labels, outdated = _outcome(record, change, person, uow, vault)
-    save_labels(record, labels, change.of.documents, outdated, uow, vault)
+    closings = Closings(case, uow)
+    register = open_register(record, vault, Actor(person, "register-change")).register
+    labels = _apply_change(change, open_labels(record, vault), register)
+    save_labels(record, labels, change.of.documents, (), uow, vault)
     if change.kind == _DISMISSED:
         mentions = set(change.of.proposals)
         waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
@@ -115,6 +126,7 @@ def relabel(
         terms = {term for one in undecided if (term := loaded.terms.find(one))}
         Deciding(new_id("change"), person, clock.now(), uow).record(loaded, terms, take_out=False)
     reconcile_case(case, None, uow, vault, clock.now())
+    outdated = uow.find(Edition, id=closings.list_ids(), order_by="approved_at")
     facts: dict[str, str | int] = {"by": person, "person": change.of.id, "withdrawn": len(outdated)}
     log_relabelling(record, change.kind, facts, vault)
     return outdated
@@ -124,15 +136,16 @@ def save_labels(
     record: CaseRegister,
     labels: Labeller,
     documents: tuple[str, ...],
-    outdated: Sequence[Edition],
+    outdated: Sequence[Edition],  # noqa: ARG001 - programs of earlier releases give it
     uow: UnitOfWork,
     vault: Vault,
 ) -> None:
-    """Put changed labels in force for these documents, and withdraw the outdated editions."""
+    """Put changed labels in force for these documents, which withdraws the copies with old ones."""
+    record_older_copies(record.id, uow, vault)
     uow.save(with_labels(record, labels, vault))
     for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
         uow.save(review)  # an approval that is under way was given for the old labels
-    withdraw_for_approval(outdated, uow)
+    reconcile_case(record.id, documents, uow, vault, announce=False)
 
 
 def log_relabelling(
@@ -143,15 +156,8 @@ def log_relabelling(
     vault.log(LogEntry(f"{record.id}.{record.revision}.{kind}.{digest}", kind, record.id, facts))
 
 
-def _outcome(
-    record: CaseRegister, change: Relabelling, person: str, uow: UnitOfWork, vault: Vault
-) -> tuple[Labeller, list[Edition]]:
-    actor = Actor(person, "register-change")
-    register = open_register(record, vault, actor).register
-    before = open_labels(record, vault)
+def _apply_change(change: Relabelling, before: Labeller, register: Register) -> Labeller:
     after = Labeller(before.assigned)
     after.avoid(entry.label for entry in register.entries)
     change.apply(after)
-    boxed = uow.tally(Region, ("document",), case=record.id)  # a box may have anybody's label
-    files = shared_files(uow, document=(*change.of.documents, *(key for (key,) in boxed)))
-    return after, labelled_otherwise(files, register, before, after, vault, actor)
+    return after

@@ -30,7 +30,7 @@ from services.redaction.handlers.deciding import renaming, word_list
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.proposals import set_state
-from services.redaction.handlers.deciding.term_decisions import Deciding, is_news, withdraw_unasked
+from services.redaction.handlers.deciding.term_decisions import Deciding, is_news
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
 from services.redaction.handlers.documents import labels
@@ -338,7 +338,6 @@ def _undo(work: _Work, change: Change) -> None:
             if row["kind"] == renaming.UNDO_KIND:
                 work.renamed += work.start_renaming().undo(row)
         undo((row for row in made.rows if row["kind"] != renaming.UNDO_KIND), uow)
-        withdraw_unasked(work.case, uow)
         return
     raise Invalid("change-missing", "You made no such change to this table.")
 

@@ -9,7 +9,6 @@ from datetime import datetime
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import Row
 from services.redaction.domain.records import (
-    Edition,
     Proposal,
     ProposalState,
     Review,
@@ -18,11 +17,8 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import BY_HAND
 from services.redaction.domain.term_records import FOR_CASE, TermDecision
 from services.redaction.domain.terms import Owner, Term
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.following import find_marks, set_for_case
-from services.redaction.handlers.rules.word_rules import load_decisions
-from shared.domain.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
@@ -169,23 +165,6 @@ def _may_spread(term: Term, review: Review, *, take_out: bool) -> bool:
     if term.registered:
         return take_out and not term.row.doubt
     return take_out or review.agency != PARTNERSHIP
-
-
-def withdraw_unasked(before: CaseTerms, uow: UnitOfWork) -> None:
-    """Withdraw relatives' copies with a Keep that an agreement covered ``before``, and not now.
-
-    The agreement spared the second reader their question about it.
-    """
-    now, items = load_decisions(before.record.id, uow), set[str]()
-    for term in filter(before.decisions.is_agreed_keep, before.terms.list_all()):
-        if not now.is_agreed_keep(term):
-            items.update(one.key.item for one in term.marks if one.state is _KEPT)
-        unread = {*before.decisions.list_read_sentences(term)} - {*now.list_read_sentences(term)}
-        items.update(item.id for key, (item, *_) in before.list_sentences(term) if key in unread)
-    live = uow.find(Edition, item=tuple(items), state=LIVE)
-    withdraw_for_approval(
-        [one for one in live if one.audience.startswith(AudienceKind.FAMILY)], uow
-    )
 
 
 def find_deciders(marks: Sequence[Proposal], uow: UnitOfWork, vault: Vault) -> dict[str, str]:

@@ -20,7 +20,6 @@ from services.redaction.domain.passages import (
 )
 from services.redaction.domain.records import (
     UNDER_REVIEW,
-    Edition,
     Review,
     ReviewState,
 )
@@ -28,12 +27,6 @@ from services.redaction.domain.second_reading import Approval
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import current_items
-from services.redaction.handlers.documents.withdrawals import (
-    LIVE,
-    announce_wanted,
-    withdraw_edition,
-    withdraw_for_approval,
-)
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import (
@@ -98,13 +91,7 @@ def withhold(
     )  # fmt: skip
     uow.add(passage)
     uow.remove(LiftedPassage, passage_id)
-    live = uow.find(Edition, document=document, state=LIVE)
-    outdated = [one for one in live if _names(passage, one.audience)]
-    for edition in outdated:
-        withdraw_edition(replace(edition, withdrawn_for=passage_id), "replaced", uow)
-    if outdated and review.state is ReviewState.SUBMITTED:
-        announce_wanted(review, uow, wanted=True)
-    reconcile_case(review.case, (), uow)
+    reconcile_case(review.case, [document], uow, announce=False)
     return 1
 
 
@@ -176,8 +163,7 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
     documents = {one.document for one in same}
     for other in uow.find(Review, id=tuple(documents), state=UNDER_REVIEW):
         uow.save(other)  # an approval made from an earlier look at it is refused
-    theirs = uow.find(Edition, document=tuple(documents), audience=audience, state=LIVE)
-    withdraw_for_approval(theirs, uow)
+    reconcile_case(review.case, documents, uow, announce=False)
 
 
 def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:

@@ -103,7 +103,20 @@ def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseR
     spellings = {_name_spelling(key) for key in stored if _has_name(key)} & labeller.assigned.keys()
     stored |= dict.fromkeys([*spellings, _SPELLINGS_NOTED], _NO_LABEL)
     text = json.dumps(stored, sort_keys=True, ensure_ascii=False)
+    record = _count_change(record, labeller, vault)
     return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
+
+
+def _count_change(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
+    """Return the record with a new ``labels_version``, if a copy may have a label that changed."""
+    before = open_assigned(record, vault)
+    lost = before.items() - labeller.assigned.items()
+    added = labeller.assigned.keys() - before.keys()
+    has_changed_label = any(not key.startswith(EARLIER) for key, _ in lost)
+    has_new_successor = any(key.startswith(">|") for key in added)
+    if not has_changed_label and not has_new_successor:
+        return record
+    return replace(record, labels_version=(record.labels_version or 0) + 1)
 
 
 def reserving(

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import cache, partial
 
+from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.boxes import follow_entry
 from services.redaction.domain.policy import no_longer_kept, outdates_dates
 from services.redaction.domain.records import (
@@ -15,7 +15,6 @@ from services.redaction.domain.records import (
     ProposalState,
     Region,
     Review,
-    ReviewState,
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
@@ -38,6 +37,7 @@ def withdraw_edition(edition: Edition, reason: str, uow: UnitOfWork) -> None:
     if edition.pictures and uow.count(Edition, id=edition.id, state=EditionState.WITHDRAWN):
         return  # it went with one of its pictures
     uow.save(replace(edition, state=EditionState.WITHDRAWN, reason=reason))
+    uow.remove(ApprovedCopy, edition.id)
     announce_end("edition.withdrawn", edition, reason, uow)
     for other in uow.find(
         Edition, document=edition.document, audience=edition.audience, state=EditionState.PROVED
@@ -75,26 +75,6 @@ def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> 
             "reason": reason,
         },
     )
-
-
-def withdraw_outdated(case: str, before: Register, after: Register, uow: UnitOfWork) -> None:
-    """Withdraw the editions that show their audience what the register now hides from it.
-
-    Those that show less than they now might stay until the approver has them replaced, who is told
-    where a relative is to read a child's name. An edition that is still to be built is stopped
-    there, because the register changed.
-    """
-    withdrawn = showing_more(case, before, after, uow)
-    for box in _relabel_boxes(case, before, after, uow):
-        uow.save(box)
-    gone = {edition.id for edition in withdrawn}
-    behind = [
-        one for one in showing_more(case, after, before, uow, gone_too=False) if one.id not in gone
-    ]
-    for edition in behind:
-        uow.save(replace(edition, reason=SHOWS_LESS))
-    named = {str(one) for entry in after.entries for one in entry.name_for}
-    withdraw_for_approval(withdrawn, uow, {one.document for one in behind if one.audience in named})
 
 
 def showing_more(
@@ -140,18 +120,6 @@ def _relabel_boxes(case: str, before: Register, after: Register, uow: UnitOfWork
         for box in boxes
         for label in [changed[box.entry or ""]]
     ]
-
-
-def withdraw_for_approval(
-    editions: Sequence[Edition], uow: UnitOfWork, also: Collection[str] = ()
-) -> None:
-    """Withdraw editions; their documents, and the documents ``also``, wait for the approver."""
-    for edition in editions:
-        withdraw_edition(edition, "register-changed", uow)
-    for document in sorted({*also, *(edition.document for edition in editions)}):
-        review = uow.get(Review, document)
-        if review.state is ReviewState.SUBMITTED:
-            announce_submitted(review, uow)
 
 
 def announce_submitted(review: Review, uow: UnitOfWork) -> None:

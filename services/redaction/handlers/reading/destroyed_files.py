@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
@@ -35,15 +35,17 @@ from services.redaction.handlers.documents.decision_hashes import is_requesters_
 from services.redaction.handlers.documents.labels import open_labels, with_labels
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.handlers.documents.stored_register import open_salt
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading.readings import ReadFile
+from services.redaction.handlers.rules._copy_records import note_failed_checks
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import load_terms
-from services.redaction.handlers.rules.closing import announce_closed
+from services.redaction.handlers.rules.closing import Closings, announce_closed
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.taken_words import open_index_key, store_hidden_words
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import Event
+from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt, Invalid
 from shared.ports.retry import commit_with_retry
@@ -151,25 +153,31 @@ def close_surviving_copies(
     times = [one.binds_since for one in rules.words.binding] + [
         one.added_at for one, _ in rules.passages
     ]
-    closed = []
+    failed: dict[str, ClosingReason] = {}
     for edition in editions:
-        if edition.register_version < version or any(
-            at and at >= edition.approved_at for at in times
-        ):
-            try:
-                text = _TEXTS.get(edition.sha256, partial(_read_copy, edition, read, vault))
-            except (Invalid, Corrupt):
-                closed.append(edition.id)  # nobody can say that it is clean
-            else:
-                closed += [edition.id] * _shows_hidden(edition, text, rules, units, vault)
+        is_hidden_since = any(time and time >= edition.approved_at for time in times)
+        if edition.register_version == version and not is_hidden_since:
+            continue
+        try:
+            text = _TEXTS.get(edition.sha256, partial(_read_copy, edition, read, vault))
+        except (Invalid, Corrupt):
+            failed[edition.id] = ClosingReason.COPY_UNREADABLE  # nobody can say that it is clean
+            continue
+        if _shows_hidden(edition, text, rules, units, vault):
+            failed[edition.id] = ClosingReason.MORE_TAKEN_OUT
+    if failed:
+        uow = units()
+        commit_with_retry(partial(_close_failed, rules.case, failed, uow, vault), uow)
 
-    def close() -> None:
-        if live := uow.find(Edition, id=closed, state=LIVE):
-            for one in live:
-                withdraw_edition(one, "register-changed", uow)
-            announce_closed(rules.case, len(live), uow)
 
-    commit_with_retry(close, uow := units())
+def _close_failed(
+    case: str, failed: Mapping[str, ClosingReason], uow: UnitOfWork, vault: Vault
+) -> None:
+    closings = Closings(case, uow)
+    documents = note_failed_checks(case, failed, uow, vault)
+    reconcile_case(case, documents, uow, vault, announce=False)
+    if closed := closings.list_ids():
+        announce_closed(case, len(closed), uow)
 
 
 def _read_copy(edition: Edition, read: ReadFile, vault: Vault) -> str:

@@ -9,34 +9,30 @@ from itertools import chain
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.copies import find_stretches, list_moved
-from services.redaction.domain.passages import Passage, concerns, list_unnamed
+from services.redaction.domain.passages import Passage, list_unnamed
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
     Edition,
     Item,
-    Proposal,
-    ProposalState,
     Review,
     ReviewState,
 )
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.documents.case_files import list_files
-from services.redaction.handlers.documents.kept_values import shows_unexplained_value
 from services.redaction.handlers.documents.own_papers import list_altered_papers, reopen_unchosen
 from services.redaction.handlers.documents.stored_register import open_register, own_part
 from services.redaction.handlers.documents.withdrawals import (
     LIVE,
-    withdraw_for_approval,
 )
 from services.redaction.handlers.reading.copies import OpenWords
 from services.redaction.handlers.reading.ended_versions import supersede
+from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.checked_pages import reopen_unseen
 from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
 from services.redaction.handlers.rules.name_search import index_file, pass_over
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from shared.domain.audience import Audience
 from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -53,15 +49,26 @@ def check_older_cases(units: UnitOfWorkFactory, vault: Vault) -> None:
     A case that fails is tried again at the next call, and its error raised after all the others.
     """
     with units() as uow:
-        cases = _list_older(uow)
+        older = {record.id: record for record in _list_older(uow)}
+        with_copies = {case for (case,) in uow.tally(Edition, ("case",), state=LIVE)}
     failures = []
-    for case in cases:
+    for case in sorted(with_copies | older.keys()):
         try:
-            _check_case(case, units, vault)
+            _record_copies(case, units, vault)
+            if case in older:
+                _check_case(older[case], units, vault)
         except LockgateError as error:
             failures.append(error)
     if failures:
         raise failures[0]
+
+
+def _record_copies(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Record what an earlier release's copies hide, a document at a time so that nobody waits."""
+    uow = units()
+    unrecorded = commit_with_retry(partial(list_unrecorded, case, uow), uow)
+    for document in sorted({edition.document for edition in unrecorded}):
+        commit_with_retry(partial(record_older_copies, case, uow, vault, document), uow)
 
 
 def list_copies_to_close(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tuple[str, str]]:
@@ -71,6 +78,7 @@ def list_copies_to_close(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tup
     for record in cases:
         with ignore_destroyed_key(), units() as uow:  # never committed
             closings = Closings(record.id, uow)
+            record_older_copies(record.id, uow, vault)
             for item in list_files(record.id, uow):
                 _renew_file(item, uow, vault)
             reconcile_case(record.id, None, uow, vault, record.changed_at)
@@ -107,22 +115,9 @@ def _check_case(record: CaseRegister, units: UnitOfWorkFactory, vault: Vault) ->
         with ignore_destroyed_key():
             _record_relatives(case, units, vault)
             _record_stretches(case, units, vault)
-            _withdraw_unexplained(case, units, vault)
     for item in commit_with_retry(partial(list_files, case, uow), uow):
         commit_with_retry(partial(_renew_file, item, uow, vault), uow)
     commit_with_retry(finish, uow)
-
-
-def _withdraw_unexplained(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Withdraw the copies that show a kept registered value for which nobody gave a reason."""
-    with units() as uow:
-        kept = uow.tally(Proposal, ("item",), case=case, state=ProposalState.REJECTED)
-        editions = [one for one in uow.find(Edition, case=case, state=LIVE) if (one.item,) in kept]
-    for edition in editions:
-        with units() as uow:
-            if shows_unexplained_value(edition, uow, vault, _CHECKER):
-                withdraw_for_approval(uow.find(Edition, id=edition.id, state=LIVE), uow)
-                uow.commit()
 
 
 def _close_replaced(case: str, uow: UnitOfWork) -> None:
@@ -141,17 +136,11 @@ def _record_relatives(case: str, units: UnitOfWorkFactory, vault: Vault) -> None
     register = own_part(record, open_register(record, vault, _CHECKER).register)
     with units() as uow:
         uow.save(replace(record, relatives=register.relatives))  # stale if it changed meanwhile
-        outdated, approved = {}, uow.tally(Edition, ("audience",), case=case)
+        approved = uow.tally(Edition, ("audience",), case=case)
         for old in (one for one in uow.find(Passage, case=case) if one.shown_to is None):
             unchanged = record.changed_at <= old.withheld_at
             known = [one for one in register.relatives if unchanged or (one,) in approved]
-            passage = replace(old, shown_to=list_unnamed(old.audiences, known))
-            uow.save(passage)
-            for one in uow.find(Edition, document=old.document, version=old.version, state=LIVE):
-                reader = Audience.parse(one.audience)
-                if concerns(passage, reader) and not concerns(old, reader):
-                    outdated[one.id] = one
-        withdraw_for_approval(list(outdated.values()), uow)
+            uow.save(replace(old, shown_to=list_unnamed(old.audiences, known)))
         uow.commit()
 
 

@@ -10,9 +10,8 @@ import hashlib
 from collections.abc import Sequence
 from dataclasses import replace
 
-from services.redaction.domain.records import UNDER_REVIEW, Edition, Item, Review, ReviewState
+from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
 from services.redaction.handlers.documents.reviews import current_items, source_context
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
 from services.redaction.handlers.reading.readings import READERS
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Conflict
@@ -63,7 +62,6 @@ def request_reading(document: str, *, person: str, units: UnitOfWorkFactory, vau
     )  # fmt: skip
     with units() as uow:
         uow.save(waiting)  # conflicts with any change since it was looked at
-        withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
         reconcile_case(review.case, [document], uow)
         body = {"document": document, "version": version}
         uow.emit("reading.requested", case=review.case, aggregate=document, body=body)

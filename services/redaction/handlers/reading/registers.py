@@ -23,7 +23,6 @@ from services.redaction.domain.register import (
 )
 from services.redaction.domain.register_merge import merge_registers
 from services.redaction.handlers.documents import labels
-from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.documents.stored_register import (
     SALT,
     CaseSecrets,
@@ -33,10 +32,10 @@ from services.redaction.handlers.documents.stored_register import (
     own_part,
 )
 from services.redaction.handlers.documents.withdrawals import (
-    withdraw_for_approval,
-    withdraw_outdated,
+    _relabel_boxes,
 )
 from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
+from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
@@ -215,6 +214,7 @@ def _put_in_force(
     vault: Vault,
 ) -> None:
     case, person = record.id, actor.id
+    record_older_copies(case, uow, vault)
     version, text = record.version + 1, dump_register(register)
     sealed = vault.seal(
         register_object(case, version, before.salt, text),
@@ -224,10 +224,11 @@ def _put_in_force(
     )
     saved = replace(record, version=version, object=sealed.object, listed=True)
     saved = replace(saved, relatives=own_part(saved, register).relatives)
-    uow.save(_making_way(saved, register, actor, uow, vault))
+    uow.save(_making_way(saved, register, vault))
     _list_people(saved, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
-    withdraw_outdated(case, before.register, register, uow)
+    for box in _relabel_boxes(case, before.register, register, uow):
+        uow.save(box)
     reconcile_case(case, (), uow, vault, record.changed_at)
     vault.log(
         LogEntry(
@@ -262,17 +263,13 @@ def checked_register(
     return load_register(dump_register(replace(register, entries=register.entries + theirs)))
 
 
-def _making_way(
-    record: CaseRegister, register: Register, actor: Actor, uow: UnitOfWork, vault: Vault
-) -> CaseRegister:
+def _making_way(record: CaseRegister, register: Register, vault: Vault) -> CaseRegister:
     """The record with new labels for those whose label the register gives to somebody else."""
     before = labels.open_labels(record, vault)
     after = Labeller(before.assigned)
     make_way(after, register)
     if after.assigned == before.assigned:
         return record
-    files = shared_files(uow, case=record.id)
-    withdraw_for_approval(labelled_otherwise(files, register, before, after, vault, actor), uow)
     return labels.with_labels(record, after, vault)
 
 

@@ -7,7 +7,7 @@ stay, and count as approved under the new register.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import Covered, carry_forward, span_of
@@ -31,7 +31,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Why
-from services.redaction.domain.spans import BY_HAND, SPREAD, Detect, Span
+from services.redaction.domain.spans import BY_HAND, SPREAD, Detect
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.decision_hashes import (
@@ -40,16 +40,13 @@ from services.redaction.handlers.documents.decision_hashes import (
     is_requesters_copy,
     mark_for_requester,
 )
-from services.redaction.handlers.documents.kept_values import shows_unexplained_value
-from services.redaction.handlers.documents.labels import open_labels
-from services.redaction.handlers.documents.outdated import SharedFile, shared_files
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import (
     current_proposals,
     open_reading,
 )
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
-from services.redaction.handlers.documents.withdrawals import SHOWS_LESS, withdraw_for_approval
+from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
 from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.verifier_readings import (
@@ -57,6 +54,7 @@ from services.redaction.handlers.reading.verifier_readings import (
     add_new_spots,
     propose_missed,
 )
+from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.name_search import describe_findings, renew_findings
 from services.redaction.handlers.rules.namesakes import identify_proposals
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -116,11 +114,14 @@ def read_again(
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
         with units() as uow:
+            record_older_copies(event.case, uow, vault)
+            as_decided = _list_as_decided(review, uow)
             _propose_again(review, changed, found, version, uow, vault)
             renew_findings(found.findings, uow)
             twins = uow.tally(PageCopy, ("source_document",), document=review.id)
             documents, is_last = {review.id}.union(*twins), review is stale[-1]
             reconcile_case(event.case, documents, uow, vault, event.occurred_at, announce=is_last)
+            _carry_editions(review.id, as_decided, uow)
             uow.commit()
         failed = failed or left
     if failed:
@@ -202,15 +203,11 @@ def _propose_again(
     """Swap the proposals of a document, keeping what people decided to take out.
 
     What is still to be decided opens a submitted document again, and so does a file that is held
-    back or comes back. That withdraws all its editions; otherwise only those go that would now
-    be written otherwise, and where nothing is to be decided the approver is told.
+    back or comes back.
     """
     current = uow.get(Review, review.id)
     if current.version != review.version or current.state not in UNDER_REVIEW:
         return
-    files = shared_files(uow, document=review.id)
-    as_decided = {one.id for file in files for one in file.editions if is_as_approved(one, uow)}
-    requested = {one.id for file in files for one in file.editions if is_requesters_copy(one, uow)}
     for item in changed:
         uow.save(item)
     known = current_proposals(review, uow)
@@ -233,20 +230,6 @@ def _propose_again(
     uow.save(current)
     if reopened:
         note_reopening(current, Why.REGISTER, uow)
-    outdated: list[Edition] = []
-    for file in files:
-        now = [one for one in merged.values() if one.item == file.item.id]
-        comparable = as_decided - requested
-        whole = changed or file.item.id in spotted
-        gone = file.editions if whole else _outdated(file, now, comparable, found, uow, vault)
-        for edition in file.editions:
-            if edition in gone or shows_unexplained_value(
-                edition, uow, vault, READER, found.register
-            ):
-                outdated.append(edition)
-            elif edition.id in as_decided:
-                _carry(edition, file.item, current, uow, requested=edition.id in requested)
-    withdraw_for_approval(outdated, uow)
     if new and open_again:
         uow.emit(
             "document.proposed",
@@ -326,47 +309,27 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
     return merged
 
 
-def _outdated(
-    file: SharedFile,
-    now: Iterable[Proposal],
-    comparable: set[str],
-    found: _Found,
-    uow: UnitOfWork,
-    vault: Vault,
-) -> list[Edition]:
-    """The editions of a file that its proposals outdate; what is open counts as taken out.
+def _list_as_decided(review: Review, uow: UnitOfWork) -> dict[str, bool]:
+    """Return the copies made by today's decisions, each with whether it is a requester's."""
+    return {
+        edition.id: is_requesters_copy(edition, uow)
+        for edition in uow.find(Edition, document=review.id, state=EditionState.PROVED)
+        if is_as_approved(edition, uow)
+    }
 
-    Any change outdates one that is not ``comparable``: the text of one that was made by earlier
-    decisions, or for a subject access requester, is not known here.
+
+def _carry_editions(document: str, as_decided: Mapping[str, bool], uow: UnitOfWork) -> None:
+    """Let the editions that the change left as they are stand for the decisions as they are now.
+
+    Approving the document again then builds them no second time. Their certificates and the log
+    keep the hash and the register's version that they were approved and proved with.
     """
-    spans = _out(now)
-    if file.item.id not in found.texts:
-        return list(file.editions)
-    if _without_doubt(spans) == _without_doubt(_out(file.proposals)):
-        return []
-    labels = open_labels(uow.get(CaseRegister, file.item.case), vault)
-    text = found.texts[file.item.id]
-    differ = list(file.written_otherwise(text, found.register, labels, spans=spans))
-    return [one for one in file.editions if one in differ or one.id not in comparable]
-
-
-def _out(proposals: Iterable[Proposal]) -> list[Span]:
-    return sorted(span_of(one) for one in proposals if one.state is not ProposalState.REJECTED)
-
-
-def _without_doubt(spans: Iterable[Span]) -> list[Span]:
-    return [span._replace(confidence=1.0) for span in spans]
-
-
-def _carry(
-    edition: Edition, item: Item, review: Review, uow: UnitOfWork, *, requested: bool
-) -> None:
-    """Let an edition that the change left as it is stand for the decisions as they are now.
-
-    Approving the document again then builds it no second time. Its certificate and the log keep
-    the hash and the register's version that it was approved and proved with.
-    """
-    if edition.state is EditionState.PROVED and edition.reason != SHOWS_LESS:
-        plain = hash_decisions(item, review, POLICY_VERSION, uow, edition.audience)
-        decisions = mark_for_requester(plain) if requested else plain
+    review = uow.get(Review, document)
+    for edition in uow.find(Edition, id=sorted(as_decided), state=EditionState.PROVED):
+        if edition.reason == SHOWS_LESS:
+            continue
+        item = uow.get(Item, edition.item)
+        decisions = hash_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+        if as_decided[edition.id]:
+            decisions = mark_for_requester(decisions)
         uow.save(replace(edition, decisions=decisions, register_version=review.register_version))

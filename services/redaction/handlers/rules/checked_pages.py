@@ -35,7 +35,7 @@ from services.redaction.domain.second_reading import NamedPlace, Why
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.documents.reopenings import note_reopening
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
+from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules.found_names import announce_names
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from shared.domain.errors import Conflict
@@ -95,16 +95,17 @@ def require_still_checked(review: Review, uow: UnitOfWork) -> None:
         )
 
 
-def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = None) -> None:
+def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = None) -> set[str]:
     """Open again the documents whose repeated pages are outdated by a change to ``sources``.
 
-    Without ``sources``, any document of the case may have changed. The copies of the opened
-    documents are withdrawn, their officers are told, and each such page needs a look.
+    Without ``sources``, any document of the case may have changed. Return the opened documents.
+    Their officers are told, and each such page needs a look before a copy may show it.
     """
     if sources is None:
         sources = [document for (document,) in uow.tally(Review, ("id",), case=case)]
     broken = _find_broken(case, uow, source_document=tuple(sources))
     _reopen_pages(case, broken, uow)
+    return {page.document for page in broken}
 
 
 def reopen_unseen(case: str, spared: Sequence[PageCopy], uow: UnitOfWork) -> None:
@@ -143,7 +144,6 @@ def _reopen_document(case: str, document: str, places: list[NamedPlace], uow: Un
     review = uow.get(Review, document)
     uow.save(replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None))
     note_reopening(review, Why.REPEATED_PAGE, uow, places)
-    withdraw_for_approval(uow.find(Edition, document=document, state=LIVE), uow)
     announce_names(case, document, uow)
     proposals = uow.count(Proposal, document=document)
     body = {"document": document, "version": review.version, "proposals": proposals}

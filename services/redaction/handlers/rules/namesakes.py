@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hmac
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from functools import cache
 from typing import NamedTuple
@@ -20,11 +20,8 @@ from services.redaction.detectors.registered.naming import is_shared_name
 from services.redaction.domain.decisions import is_identified, reopen_as_doubt, span_of
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.passages import Passage, concerns
-from services.redaction.domain.policy import is_own
 from services.redaction.domain.records import (
     CaseRegister,
-    Edition,
     Item,
     Proposal,
     ProposalState,
@@ -42,11 +39,8 @@ from services.redaction.handlers.documents.labels import open_labels, proposal_l
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import open_register, open_salt
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
-from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_terms import NotedFile, load_files, store_words
 from services.redaction.handlers.rules.name_search import SEARCHER, pass_over
-from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
@@ -258,7 +252,7 @@ class _ChangedName(NamedTuple):
 
 
 def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault) -> bool:
-    """Put the names that now read otherwise to the officer, and close the copies that show one.
+    """Put the names that now read otherwise to the officer.
 
     Returns whether there were any.
     """
@@ -287,19 +281,12 @@ def _resolve_again(item: Item, register: Register, uow: UnitOfWork, vault: Vault
 
     for change in changes:
         uow.save(reopen_as_doubt(change.new, old_labels[change.old.id]))
-    passages = passages_of(review, uow)
-    showing_a_name = [
-        edition
-        for edition in uow.find(Edition, item=item.id, state=LIVE)
-        if any(_is_shown(change.old, edition, register, passages) for change in changes)
-    ]
     if review.state is ReviewState.SUBMITTED:
         review = replace(review, state=ReviewState.PROPOSED, submitted_by="", submitted_at=None)
         note_reopening(review, Why.NAMESAKE, uow)
         body = {"document": review.id, "version": review.version, "proposals": len(marks)}
         uow.emit("document.proposed", case=review.case, aggregate=review.id, body=body)
     uow.save(review)
-    withdraw_for_approval(showing_a_name, uow)
     store_words(item, text, uow, vault)
     return True
 
@@ -311,19 +298,3 @@ def _reads_otherwise(old: Proposal, new: Proposal) -> bool:
         # A name that was taken out as nobody in particular says nothing false, so it stays.
         return False
     return old != new
-
-
-def _is_shown(
-    mark: Proposal, copy: Edition, register: Register, passages: Sequence[Passage]
-) -> bool:
-    """Return whether a copy shows this name as its reader's own, outside any withheld passage."""
-    reader = Audience.parse(copy.audience)
-    if not is_own(span_of(mark), reader, register):
-        return False
-    for passage in passages:
-        if not concerns(passage, reader, register):
-            continue
-        is_around_mark = passage.start <= mark.start and mark.end <= passage.end
-        if passage.whole or (passage.item == mark.item and is_around_mark):
-            return False
-    return True

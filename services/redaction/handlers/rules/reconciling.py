@@ -2,6 +2,9 @@
 
 Nothing here is told what a change was. It compares what is with what should be, so it can be
 repeated or resumed at any point.
+
+No other module withdraws a copy because the rules have changed. Explicit acts withdraw their own:
+a document that is withdrawn or replaced, a recipient who is taken off one, and a new approval.
 """
 
 from __future__ import annotations
@@ -14,6 +17,7 @@ from functools import partial
 from typing import TypeVar
 from weakref import WeakValueDictionary
 
+from services.redaction.domain._copy_comparison import find_reason_to_close, list_newly_withheld
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import concerns
@@ -39,14 +43,23 @@ from services.redaction.handlers.documents.case_files import (
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.documents.withdrawals import (
+    LIVE,
+    announce_submitted,
+    withdraw_edition,
+)
+from services.redaction.handlers.rules._copy_records import record_older_copies
+from services.redaction.handlers.rules._live_copies import (
+    leave_open,
+    list_changed_documents,
+    list_due_copies,
+)
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_secrets import store_wordings
 from services.redaction.handlers.rules.checked_pages import reopen_twins
 from services.redaction.handlers.rules.closing import (
     Closings,
     announce_closed,
-    close_copies,
     replace_telling_labels,
 )
 from services.redaction.handlers.rules.due_files import list_due_files
@@ -62,6 +75,7 @@ from services.redaction.handlers.rules.role_changes import note_role_changes
 from services.redaction.handlers.rules.secret_origins import announce_secrets, list_withheld
 from services.redaction.handlers.rules.secret_search import list_unsearched, search_stored_files
 from services.redaction.handlers.rules.word_rules import WordRules, load_word_rules
+from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -82,14 +96,23 @@ def reconcile_case(
     *,
     announce: bool = True,
 ) -> list[Proposal]:
-    """Finish a change to these documents, or to all, in its transaction. Return the changed marks.
+    """Finish a change to these documents, or to all (None), in the change's own transaction.
 
-    A change that hides no words needs no ``vault``. Its marks are then left to a worker.
+    With the ``vault`` and the time ``at``, marks and withheld passages first follow the case's
+    decisions, and the marks that changed are returned. Without either, that is left to a worker.
+
+    Live copies are compared with today's rules in any case, and withdrawn if they may not stay
+    open. Without the vault only new decisions can be compared, and a worker compares the rest.
     """
     touched = set(list_documents(case, uow) if documents is None else documents)
     is_upgrading = vault is not None and not uow.count(CaseRegister, id=case, rules_checked=True)
     closings = Closings(case, uow) if is_upgrading else None
 
+    # 1. What an earlier release's copies hide is recorded before any mark changes.
+    if vault:
+        record_older_copies(case, uow, vault)
+
+    # 2. Marks and withheld passages follow the case's decisions.
     changed_marks: list[Proposal] = []
     if vault and at:
         with ignore_destroyed_key():
@@ -99,21 +122,50 @@ def reconcile_case(
             note_role_changes(case, uow, vault)
     else:
         _announce_if_changed(case, None, uow)
-
     changed_documents = {mark.document for mark in changed_marks}
-    touched |= changed_documents
     _refuse_earlier_looks(changed_documents, uow)
-    rules = CaseRules(case, join_transaction(uow), vault) if vault else None
-    close_copies(touched, changed_marks, uow, lambda: rules.register if rules else Register())
-    reopen_twins(case, uow, touched)
+    touched |= changed_documents
 
+    # 3. A page that was spared a look, as a repeat of a page that has changed, needs one now.
+    reopened = reopen_twins(case, uow, touched)
+
+    # 4. The live copies of all those documents are compared with today's rules.
+    _close_outdated_copies(case, touched | reopened, uow, vault)
+
+    # 5. Others hear of it.
     if closings and (closed := closings.list_ids()):
-        # Nobody made this change, so nobody has seen what it closes.
+        # An upgrade closed them, so nobody was warned. The manager is told.
         announce_closed(case, len(closed), uow)
     if touched and (announce or changed_documents):
-        # A worker then looks for these documents' names in the rest of the case.
+        # A worker then runs ``catch_up`` for the rest of the case.
         announce_names(case, min(touched), uow)
     return changed_marks
+
+
+def _close_outdated_copies(
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault | None
+) -> None:
+    """Withdraw each live copy for which ``find_reason_to_close`` has a reason.
+
+    Only copies that are due are compared: those of these documents for which something has changed
+    since the last time and, with the vault, all of the case's if its register or a label has.
+    """
+    lost_a_copy: set[str] = set()
+    for due in list_due_copies(case, documents, uow, vault):
+        reason = find_reason_to_close(due.copy)
+        if reason is None:
+            leave_open(due, uow)
+            continue
+        edition = due.edition
+        if reason is ClosingReason.PASSAGE_WITHHELD:
+            # Whoever withheld the passage is told which copies held it.
+            edition = replace(edition, withdrawn_for=list_newly_withheld(due.copy)[0].secret)
+        withdraw_edition(edition, reason, uow)
+        lost_a_copy.add(edition.document)
+
+    # A document that is sent on waits for its second reader again. An open one is its officer's.
+    for review in uow.find(Review, id=sorted(lost_a_copy), state=ReviewState.SUBMITTED):
+        announce_submitted(review, uow)
 
 
 def _refuse_earlier_looks(documents: Collection[str], uow: UnitOfWork) -> None:
@@ -146,9 +198,9 @@ def _apply_rules(
             unsettled = list_undecided(case, uow) | _list_reopened(case, uow)
             changed_marks += follow_rules(case, unsettled - pending, at, uow, vault)
             words = load_word_rules(case, uow, vault)
-            new_marks = _search_words(None, words, uow, vault)
+            new_marks = _search_words(None, words, touched, uow, vault)
         else:
-            new_marks = _search_words(pending, words, uow, vault)
+            new_marks = _search_words(pending, words, touched, uow, vault)
         if not new_marks:
             break
         changed_marks += new_marks
@@ -197,13 +249,21 @@ def _digest_passages(case: str, uow: UnitOfWork) -> str:
 
 
 def _search_words(
-    documents: Collection[str] | None, words: WordRules, uow: UnitOfWork, vault: Vault
+    documents: Collection[str] | None,
+    words: WordRules,
+    searched: set[str],
+    uow: UnitOfWork,
+    vault: Vault,
 ) -> list[Proposal]:
-    """Search the files that may hold a name or word that is new to them. Return the new marks."""
+    """Search the files that may hold a name or word that is new to them. Return the new marks.
+
+    Their documents are added to ``searched``: one that is sent on may get a question, not a mark.
+    """
     names = CaseNames(words.case, uow)
     salt = open_salt(words.case, uow, vault)
     new_marks: list[Proposal] = []
     for review, item in list_due_files(documents, names, words, salt, uow):
+        searched.add(item.document)
         with pass_over(item):
             if not uow.count(FileFindings, id=item.id):
                 # An early release read this file, and made no index of its words.
@@ -283,12 +343,34 @@ def catch_up(
                 with pass_over(item, document):
                     open_reading(item, vault, SEARCHER)
         have_marks_changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
+        _catch_up_copies(case, asked_for, units, vault)
     return have_marks_changed
+
+
+def _catch_up_copies(
+    case: str, documents: Collection[str] | None, units: UnitOfWorkFactory, vault: Vault
+) -> None:
+    """Compare every live copy for which anything has changed, whichever route changed it."""
+    with units() as uow:
+        changed = list_changed_documents(case, documents, uow)
+    for document in sorted(changed):
+        _retry(partial(_compare_copies, case, document, units, vault))
+
+
+def _compare_copies(case: str, document: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    with units() as uow:
+        reconcile_case(case, [document], uow, vault, announce=False)
+        uow.commit()
 
 
 def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bool:
     with units() as uow:
-        changed = bool(uow.count(CaseRegister, id=case)) and follow_namesakes(case, uow, vault)
+        if not uow.count(CaseRegister, id=case):
+            return False
+        record_older_copies(case, uow, vault)
+        changed = follow_namesakes(case, uow, vault)
+        if changed:
+            reconcile_case(case, None, uow, vault, announce=False)
         uow.commit()
     return changed
 
@@ -297,7 +379,7 @@ def _reconcile_document(
     case: str, document: str, at: datetime | None, units: UnitOfWorkFactory, vault: Vault
 ) -> bool:
     with units() as uow:
-        # Any time will do for the marks: ``close_copies`` is told which changed.
+        # Any time will do for the marks, since copies are compared by what they hide.
         at = at or uow.get(Review, document).received_at
         changed = reconcile_case(case, [document], uow, vault, at, announce=False)
         uow.commit()
@@ -338,8 +420,9 @@ def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault)
     with units() as uow:
         if not has_older_decisions(case, uow):
             store_wordings(case, uow, vault)
+        record_older_copies(case, uow, vault)
         store_findings(uow)
-        reopen_twins(case, uow)
+        reconcile_case(case, None, uow, vault, announce=False)
         uow.commit()
     return list(due)
 

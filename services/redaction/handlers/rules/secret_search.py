@@ -1,4 +1,4 @@
-"""Withholds the copies of a case's passages in its files, and withdraws editions that hold one.
+"""Withholds the copies of a case's passages in its files.
 
 Each file is searched once for each secret, so the work can be repeated or resumed at any point,
 and a place that an officer then decides to show is not taken out again.
@@ -16,14 +16,12 @@ from typing import Any
 from services.redaction.domain.passages import (
     LEFT_OUT,
     Passage,
-    concerns,
     is_repeated_exactly,
     names_relative,
 )
 from services.redaction.domain.reader_notes import blank_pictures
 from services.redaction.domain.records import (
     CaseRegister,
-    Edition,
     Item,
     Review,
     ReviewState,
@@ -42,13 +40,10 @@ from services.redaction.handlers.documents.case_files import (
     list_files_with_reviews,
     open_text,
 )
-from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
-from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_for_approval
 from services.redaction.handlers.rules import case_secrets
 from services.redaction.handlers.rules.secret_files import WHOLE_FILE, SecretFiles
 from services.redaction.handlers.rules.secret_origins import list_withheld
-from shared.domain.audience import Audience
 from shared.domain.document_names import IMPROVEMENTS, REPORT
 from shared.domain.errors import Corrupt
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -237,19 +232,9 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
         copies = []  # A report may tell what was only left out, so its second reader is asked.
     _withhold_copies(found, copies, uow)
 
-    outdated = [
-        one
-        for one in (uow.find(Edition, document=item.document, state=LIVE) if copies else ())
-        if concerns(secret, Audience.parse(one.audience), found.keys.register)
-        and not is_as_approved(one, uow)
-    ]
-    withdraw_for_approval(outdated, uow)
-    outdated += [e for e in uow.find(Edition, item=item.id) if e.withdrawn_for == secret.origin]
-
     hit = replace(
         hit,
         found=tuple(f"{place.start}.{place.end}.{place.match}" for place in found.places),
-        withdrawn=tuple(sorted({*hit.withdrawn, *(edition.audience for edition in outdated)})),
     )
     if stored:
         uow.save(hit)

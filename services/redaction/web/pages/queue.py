@@ -44,6 +44,7 @@ STAGES = {
     Stage.OFFICER: "With the officers",
     Stage.SECOND_READER: "With the second readers",
     Stage.LATE_NAME: "Name found later",
+    Stage.QUESTION: "New question",
     Stage.HELD_BACK: "Held back",
     Stage.READING: "Being read",
     Stage.BUILDING: "Copies being made",
@@ -123,6 +124,8 @@ def describe_state(work: Work) -> tuple[str, str]:
         return "Needs approval again", "govuk-tag--orange"
     if work.shows_late_name:
         return STAGES[Stage.LATE_NAME], "govuk-tag--orange"
+    if work.has_open_question:
+        return STAGES[Stage.QUESTION], "govuk-tag--orange"
     colour = {Stage.FINISHED: "green", Stage.BUILDING: "grey"}.get(work.stage, "purple")
     return f"Released to {len(copies.released)} of {len(copies.wanted)}", f"govuk-tag--{colour}"
 

@@ -35,6 +35,7 @@ from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import is_stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.kept_values import select_registered
+from services.redaction.handlers.approving._closed_copies import explain_closed_copies
 from services.redaction.handlers.approving.approvals import sent_back_note
 from services.redaction.handlers.approving.second_reading import take
 from services.redaction.handlers.deciding import faults, page_views
@@ -423,6 +424,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         )
         items = current_items(review, uow)
         stopped = faults.list_stopped(review, uow)
+        closed = explain_closed_copies(review, uow)
         reasons = {why for why, _ in list_reasons(find_reopening(review, uow))}
         count = sum(seen.pages for _, seen in page_views.views_of(review, uow))
         if deciding:
@@ -454,6 +456,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         and may(Action.REDACTION_DECIDE, Target(case=review.case)),
         addressee=desk.addressee(document),
         stopped=_explain_stops(stopped),
+        closed=closed,
         reopened=[faults.REOPENED_BECAUSE[why] for why in sorted(reasons - {Why.SECOND_READER})],
         refusal=refusal_message,
         named=audience_named,

@@ -215,7 +215,18 @@ def test_a_register_that_changes_while_an_edition_is_built_stops_it(decided: Roo
     assert decided.sent("edition.proved") == []
 
 
-def test_decisions_that_change_while_an_edition_is_built_stop_it(decided: Room):
+@pytest.mark.parametrize(
+    ("change", "outcome"),
+    [
+        (lambda room: room.add_words("doc-1", "Larch Grove"), (WITHDRAWN, "more-taken-out")),
+        (
+            lambda room: room.decide_here("doc-1", ProposalState.REJECTED),
+            (BLOCKED, "decisions-changed"),
+        ),
+    ],
+    ids=["more is taken out", "more is kept"],
+)
+def test_decisions_that_change_while_an_edition_is_built_stop_it(decided: Room, change, outcome):
     """One audience is stopped, which opens the document; the other is not built on old decisions."""
     reviewer, panel = decided.approve("doc-1", "REVIEWER", "PANEL")
 
@@ -232,12 +243,12 @@ def test_decisions_that_change_while_an_edition_is_built_stop_it(decided: Room):
     def meanwhile() -> None:
         decided.prove.finds = [FOUND]
         built(reviewer, "REVIEWER")
-        decided.add_words("doc-1", "Larch Grove")
+        change(decided)
 
     decided.prove.meanwhile = meanwhile
     built(panel, "PANEL")
-    reasons = {one.audience: one.reason for one in decided.editions("doc-1", BLOCKED)}
-    assert reasons == {"REVIEWER": "verifier-found", "PANEL": "decisions-changed"}
+    ended = {one.audience: (one.state, one.reason) for one in decided.editions("doc-1")}
+    assert ended == {"REVIEWER": (BLOCKED, "verifier-found"), "PANEL": outcome}
 
 
 def test_sending_back_stops_what_is_not_built_yet(decided: Room):
@@ -265,7 +276,7 @@ def test_new_decisions_retire_the_edition_before(decided: Room):
     decided.work()
     assert sorted(one.state for one in decided.editions("doc-1")) == [PROVED, WITHDRAWN]
     [gone] = decided.sent("edition.withdrawn")
-    assert gone["reason"] == "replaced"
+    assert gone["reason"] == "more-taken-out"
 
 
 def test_new_decisions_withdraw_every_earlier_file_at_once(room: Room):

@@ -1,0 +1,39 @@
+"""Tells officers and second readers why a document's copies were closed, or are in question."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+from services.redaction.domain._approved_copies import ApprovedCopy
+from services.redaction.domain.records import Edition, EditionState, Review
+from shared.domain._closing_reasons import IN_WORDS
+from shared.domain.audience import name_audiences
+from shared.ports.unit_of_work import UnitOfWork
+
+
+def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
+    """Return a sentence for each reason that closed a copy, until that copy is approved again."""
+    editions = uow.find(Edition, document=review.id, version=review.version, order_by="approved_at")
+    newest: dict[tuple[str, str], Edition] = {}
+    # A live edition is the newest of its file, even if another was approved at the same instant.
+    for edition in sorted(editions, key=lambda found: found.state is not EditionState.WITHDRAWN):
+        newest[edition.item, edition.audience] = edition
+
+    audiences_by_reason = defaultdict(set)
+    for edition in newest.values():
+        if edition.state is EditionState.WITHDRAWN and edition.reason in IN_WORDS:
+            audiences_by_reason[edition.reason].add(edition.audience)
+    sentences = [
+        f"The copy for {name_audiences(sorted(audiences))} was closed because {IN_WORDS[reason]}."
+        for reason, audiences in sorted(audiences_by_reason.items())
+    ]
+
+    records = uow.tally(ApprovedCopy, ("id", "open_questions"), document=review.id)
+    questioned = {edition for edition, open_questions in records if open_questions}
+    in_question = sorted({edition.audience for edition in editions if edition.id in questioned})
+    if in_question:
+        sentences.append(
+            f"There is a new question about the copy for {name_audiences(in_question)}. "
+            "That copy stays open while people answer it."
+        )
+    return sentences

@@ -1,0 +1,350 @@
+"""Works out what a document's copies would leave out if they were made now, and what is asked.
+
+Without the vault there is no register and no text, and once the sources are destroyed there is no
+text. The decisions alone then say where something is hidden, but not which label stands there.
+"""
+
+from __future__ import annotations
+
+import hmac
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from functools import cached_property
+from typing import NamedTuple
+
+from services.redaction.domain._approved_copies import (
+    CopyContents,
+    Cover,
+    HiddenMark,
+    Replaced,
+    Shows,
+    WithheldRange,
+)
+from services.redaction.domain._copy_comparison import Question
+from services.redaction.domain.boxes import get_label
+from services.redaction.domain.decisions import (
+    Covered,
+    accepted_spans,
+    in_doubt,
+    matches_register,
+    span_of,
+)
+from services.redaction.domain.guesses import list_replacements
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.policy import Treatment, is_own, treatment
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import (
+    Item,
+    Proposal,
+    ProposalState,
+    Region,
+    Review,
+    RiskAnswer,
+    Spot,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.residual import Risk, RiskKind
+from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.domain.terms import derive_id
+from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.reviews import current_items, open_reading
+from services.redaction.handlers.documents.transactions import join_transaction
+from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from services.redaction.handlers.rules._document_questions import DocumentQuestions
+from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.found_names import list_late_names
+from services.redaction.handlers.rules.name_search import pass_over
+from shared.domain.audience import Audience
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+from shared.sealed_text import ignore_destroyed_key
+
+
+@dataclass(frozen=True, slots=True)
+class OpenedCase:
+    """What only the vault gives of a case. Describing a copy may add labels to ``labeller``."""
+
+    vault: Vault
+    register: Register
+    register_version: int
+    salt: bytes
+    labeller: Labeller
+
+
+class CopyToday(NamedTuple):
+    """One reader's copy of one file, as it would be made now."""
+
+    contents: CopyContents
+    questions: list[Question]
+    has_text: bool
+
+
+class DocumentToday:
+    """Today's decisions about one document, loaded once for all its copies.
+
+    With ``before``, what people decided at that time or later is left out.
+    """
+
+    def __init__(
+        self,
+        review: Review,
+        case: OpenedCase | None,
+        uow: UnitOfWork,
+        before: datetime | None = None,
+    ) -> None:
+        self._review = review
+        self._case = case
+        self._uow = uow
+        self._before = before
+        self._register = case.register if case else Register()
+        self._items = {item.id: item for item in current_items(review, uow)}
+        self._passages = [
+            passage for passage in passages_of(review, uow) if self._counts(passage.withheld_at)
+        ]
+        self._readings: dict[str, Reading] = {}
+
+    def describe(self, item: Item, readers: Mapping[Audience, bool]) -> dict[Audience, CopyToday]:
+        """Return each reader's copy of a file. Each is given with whether she is a requester."""
+        marks = [
+            mark
+            for mark in find_proposals(item, self._uow)
+            if not mark.decided_by or self._counts(mark.decided_at)
+        ]
+        boxes = [box for box in self._uow.find(Region, item=item.id) if self._counts(box.drawn_at)]
+        spots = sorted(spot for (spot,) in self._uow.tally(Spot, ("id",), item=item.id))
+        held_back = [file.id for file in self._items.values() if file.state == "quarantined"]
+        spans = accepted_spans(marks)
+
+        reading = self._open_readings_for(item)
+        requesters = dict.fromkeys(readers, None) | self._plan_requesters(reading, marks, readers)
+        questions = self._ask(item, marks, requesters) if reading else {}
+
+        copies = {}
+        for audience in readers:
+            passages = self._list_withheld_from(audience)
+            if reading:
+                replaced = self._replace_in_text(item, spans, audience, requesters[audience])
+            else:
+                replaced = self._replace_without_text(item, spans, audience, passages)
+            asked = questions.get(audience, [])
+            contents = CopyContents(
+                passages=passages,
+                marks=[self._describe_mark(span, audience) for span in spans],
+                replaced=sorted(replaced),
+                covers=[self._describe_box(box, audience) for box in boxes],
+                spots=spots,
+                held_back=held_back,
+                questions=sorted({key for question in asked for key in question.keys.values()}),
+            )
+            copies[audience] = CopyToday(contents, asked, has_text=reading is not None)
+        return copies
+
+    def list_lifted(self, audience: Audience) -> list[WithheldRange]:
+        """Return the passages that an officer wants this relative to read after all."""
+        return [
+            _describe_passage(passage)
+            for passage in self._passages
+            if str(audience) in (passage.lifted or ())
+        ]
+
+    def _counts(self, decided_at: datetime | None) -> bool:
+        return self._before is None or decided_at is None or decided_at < self._before
+
+    def _open_readings_for(self, item: Item) -> Reading | None:
+        """Return a file's reading, if it and those of the withheld passages can all be opened."""
+        if self._case is None or item.id not in self._items:
+            return None
+        with pass_over(item), ignore_destroyed_key():
+            for passage in self._passages:
+                if not passage.whole:
+                    self._open_reading(self._items[passage.item])
+            return self._open_reading(item)
+        return None
+
+    def _open_reading(self, item: Item) -> Reading:
+        assert self._case is not None
+        if item.id not in self._readings:
+            self._readings[item.id] = open_reading(item, self._case.vault, SEARCHER)
+        return self._readings[item.id]
+
+    def _plan_requesters(
+        self, reading: Reading | None, marks: Sequence[Proposal], readers: Mapping[Audience, bool]
+    ) -> dict[Audience, RequestersCopy]:
+        if reading is None or self._case is None:
+            return {}
+        labeller = self._case.labeller
+        return {
+            audience: plan_requesters_copy(reading, marks, audience, self._register, labeller)
+            for audience, is_requester in readers.items()
+            if is_requester
+        }
+
+    # --- what is left out -----------------------------------------------------------------------
+    def _list_withheld_from(self, audience: Audience) -> list[WithheldRange]:
+        register = self._case.register if self._case else None
+        return [
+            _describe_passage(passage)
+            for passage in self._passages
+            # An implied passage only notes a repeat that its original takes anyway.
+            if not passage.implied and concerns(passage, audience, register)
+        ]
+
+    def _describe_mark(self, span: Span, audience: Audience) -> HiddenMark:
+        return HiddenMark(
+            start=span.start,
+            end=span.end,
+            category=str(span.category),
+            by_hand=span.detector == BY_HAND,
+            treatment=str(treatment(span, audience, self._register)),
+        )
+
+    def _describe_box(self, box: Region, audience: Audience) -> Cover:
+        under_it = Span(0, 0, Category.OTHER, "", Reason.DIRECT_ID, BY_HAND, 1.0, box.entry or "")
+        hides = not is_own(under_it, audience, self._register)
+        label_hash = ""
+        if hides and self._case:
+            label_hash = self._hash_label(get_label(box, self._case.labeller))
+        return Cover(box.page, box.x0, box.y0, box.x1, box.y1, hides, label_hash)
+
+    def _replace_in_text(
+        self,
+        item: Item,
+        spans: Sequence[Span],
+        audience: Audience,
+        requesters_copy: RequestersCopy | None,
+    ) -> list[Replaced]:
+        """Return the withheld ranges, and what the policy writes outside them."""
+        assert self._case is not None
+        withheld = withheld_from(
+            audience,
+            item.id,
+            self._passages,
+            self._register,
+            lambda file: self._open_reading(self._items[file]).text,
+        )
+        replaced = [Replaced(place.start, place.end, Shows.NOTHING, "") for place in withheld]
+        gone = Covered((place.start, place.end) for place in withheld)
+
+        register = self._register
+        if requesters_copy:
+            spans = requesters_copy.leave_readable(spans)
+            register = requesters_copy.register
+        broader = Covered(
+            (span.start, span.end) for span in spans if self._shows_broader(span, audience)
+        )
+        reading = self._open_reading(item)
+        for place in list_replacements(reading, spans, audience, register, self._case.labeller):
+            if gone.touches(place.start, place.end):
+                # A label that a passage touches goes with it.
+                replaced.append(Replaced(place.start, place.end, Shows.NOTHING, ""))
+            elif broader.touches(place.start, place.end):
+                replaced.append(Replaced(place.start, place.end, Shows.BROADER, ""))
+            else:
+                label_hash = self._hash_label(place.text)
+                replaced.append(Replaced(place.start, place.end, Shows.LABEL, label_hash))
+        return replaced
+
+    def _replace_without_text(
+        self,
+        item: Item,
+        spans: Sequence[Span],
+        audience: Audience,
+        passages: Sequence[WithheldRange],
+    ) -> list[Replaced]:
+        replaced = [
+            Replaced(passage.start, passage.end, Shows.NOTHING, "")
+            for passage in passages
+            if passage.item in {"", item.id}
+        ]
+        for span in spans:
+            if self._shows_broader(span, audience):
+                replaced.append(Replaced(span.start, span.end, Shows.BROADER, ""))
+            elif treatment(span, audience, self._register) is not Treatment.KEEP:
+                replaced.append(Replaced(span.start, span.end, Shows.LABEL, ""))
+        return replaced
+
+    def _shows_broader(self, span: Span, audience: Audience) -> bool:
+        if span.category is Category.STAFF:
+            return False  # The public reads a role, which is a label without its number.
+        return treatment(span, audience, self._register) is Treatment.GENERALISE
+
+    def _hash_label(self, label: str) -> str:
+        assert self._case is not None
+        return hmac.digest(self._case.salt, f"label\0{label}".encode(), "sha256").hex()[:12]
+
+    # --- what is asked --------------------------------------------------------------------------
+    def _ask(
+        self,
+        item: Item,
+        marks: Sequence[Proposal],
+        readers: Mapping[Audience, RequestersCopy | None],
+    ) -> dict[Audience, list[Question]]:
+        undecided = [mark for mark in marks if mark.state is ProposalState.OPEN]
+        questions = {}
+        for recipient, risks in self._questions.ask_about_file(item, marks, readers):
+            audience = recipient.audience
+            questions[audience] = [self._describe_risk(risk, audience) for risk in risks]
+            for mark in undecided:
+                # A mark that this reader may read either way is no question about her copy.
+                if treatment(span_of(mark), audience, self._register) is not Treatment.KEEP:
+                    questions[audience].append(_describe_undecided(mark))
+        return questions
+
+    @cached_property
+    def _questions(self) -> DocumentQuestions:
+        assert self._case is not None
+        agreed_keeps, _ = list_kept_marks(self._review, self._uow, self._case.vault)
+        return DocumentQuestions(
+            review=self._review,
+            register=self._register,
+            items=self._items,
+            passages=self._passages,
+            late_names=list_late_names(self._review, self._uow),
+            agreed_keeps=agreed_keeps,
+            open_reading=self._open_reading,
+            units=join_transaction(self._uow),
+            vault=self._case.vault,
+        )
+
+    @cached_property
+    def _answered(self) -> set[tuple[str, str]]:
+        """The id of each risk that a second reader has answered, with the audience."""
+        review = self._review
+        answers = self._uow.tally(
+            RiskAnswer, ("risk", "audience"), document=review.id, version=review.version
+        )
+        return {(risk, audience) for risk, audience in answers}
+
+    def _describe_risk(self, risk: Risk, audience: Audience) -> Question:
+        return Question(
+            id=risk.id,
+            keys={place: _derive_key(risk.kind, place, risk.about) for place in risk.places},
+            is_answered=(risk.id, str(audience)) in self._answered,
+            matches_register=risk.kind is RiskKind.REGISTERED_KEPT,
+        )
+
+
+def _describe_passage(passage: Passage) -> WithheldRange:
+    secret = passage.secret or passage.id
+    if passage.whole:
+        return WithheldRange("", 0, TO_THE_END, secret)
+    return WithheldRange(passage.item, passage.start, passage.end, secret)
+
+
+def _describe_undecided(mark: Proposal) -> Question:
+    place = (mark.start, mark.end)
+    return Question(
+        id=mark.id,
+        keys={place: _derive_key("undecided", place, (mark.entry,))},
+        is_answered=False,
+        matches_register=matches_register(mark) or bool(mark.candidates),
+        is_unsure=in_doubt(mark),
+    )
+
+
+def _derive_key(kind: str, place: tuple[int, int], about: Sequence[str]) -> str:
+    return derive_id(str(kind), place, [str(subject) for subject in about])[:16]

@@ -1,0 +1,65 @@
+"""Stamps for all that a copy is compared with, so that no file is opened while they stay the same.
+
+Whatever ``DocumentToday`` or ``LiveCopy`` comes to depend on must be in a stamp. The stateful test
+compares every copy afresh after each step, and fails if a stamp missed a change.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection
+
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    Proposal,
+    ProposalState,
+    Region,
+    Spot,
+)
+from services.redaction.domain.secret_records import SecretHit
+from services.redaction.domain.terms import derive_id
+from services.redaction.handlers.rules.secret_origins import list_withheld
+from shared.ports.records import ChangeToken
+from shared.ports.unit_of_work import UnitOfWork
+
+
+def stamp_case(record: CaseRegister) -> str:
+    """Return a stamp of what may concern any copy of a case: its register and its labels."""
+    return f"{record.version}.{record.labels_version or 0}"
+
+
+def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> dict[str, str]:
+    """Return a stamp of each document's own state, and of the case's rules that meet it."""
+    ids = sorted(documents)
+    items = [item for (item,) in uow.tally(Item, ("id",), document=ids)]
+    facts: dict[str, list[object]] = defaultdict(list)
+
+    # A document's token changes with its review, its files, its marks and the names found in it.
+    # The case's own token changes with the decisions that were made for the whole case.
+    tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=[case, *ids]).keys())
+    for document in ids:
+        facts[document].append(tokens.get(document))
+    for (document,) in uow.tally(
+        Proposal, ("document",), document=ids, state=ProposalState.REJECTED
+    ):
+        # A Keep is asked about unless two people agree on it for the case.
+        facts[document].append(tokens.get(case))
+
+    for passage in uow.find(Passage, document=ids):
+        facts[passage.document].append(passage)
+    for box in uow.find(Region, item=items):
+        facts[box.document].append(box)
+    for document, spot in uow.tally(Spot, ("document", "id"), document=ids):
+        facts[document].append(spot)
+
+    secrets = {secret.id: secret for secret in list_withheld(case, uow)}
+    for hit in uow.find(SecretHit, item=items):
+        facts[hit.document].append((hit.found, secrets.get(hit.secret)))
+    # The people whom an informant's passage names are asked about wherever they are mentioned.
+    informants = [secret for secret in secrets.values() if secret.reason == "informant"]
+
+    return {
+        document: derive_id(sorted(map(repr, [*facts[document], *informants]))) for document in ids
+    }
