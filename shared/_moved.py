@@ -349,10 +349,49 @@ for _old, _names in _UNUSED.items():
         {name: f"services.{_old.partition('.')[0]}._released:{name}" for name in _names.split()}
     )
 
-# `import *` from a module with moved names also gave what it imported from the standard library.
-_STANDARD_NAMES = {
-    "services.redaction.handlers.rules.found_names": ("collections.abc:Iterator", "typing:Any"),
+# `import *` from a module with moved names also gave what it imported.
+_IMPORTED_NAMES = {
+    "services.redaction.handlers.deciding.term_decisions": (
+        "services.redaction.domain.records:Edition",
+        "services.redaction.handlers.documents.withdrawals:LIVE",
+        "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+        "services.redaction.handlers.rules.word_rules:load_decisions",
+        "shared.domain.audience:AudienceKind",
+    ),
+    "services.redaction.handlers.deciding.withholding": (
+        "services.redaction.domain.records:Edition",
+        "services.redaction.handlers.documents.withdrawals:LIVE",
+        "services.redaction.handlers.documents.withdrawals:announce_wanted",
+        "services.redaction.handlers.documents.withdrawals:withdraw_edition",
+        "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+    ),
+    "services.redaction.handlers.reading.outdated_copies": (
+        "services.redaction.domain.passages:concerns",
+        "services.redaction.domain.records:Proposal",
+        "services.redaction.domain.records:ProposalState",
+        "services.redaction.handlers.documents.kept_values:shows_unexplained_value",
+        "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+        "shared.domain.audience:Audience",
+    ),
+    "services.redaction.handlers.reading.registers": (
+        "services.redaction.handlers.documents.outdated:labelled_otherwise",
+        "services.redaction.handlers.documents.outdated:shared_files",
+        "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+        "services.redaction.handlers.documents.withdrawals:withdraw_outdated",
+    ),
+    "services.redaction.handlers.rules.found_names": (
+        "collections.abc:Iterator",
+        "typing:Any",
+    ),
     "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
+    "services.redaction.handlers.rules.secret_search": (
+        "services.redaction.domain.passages:concerns",
+        "services.redaction.domain.records:Edition",
+        "services.redaction.handlers.documents.decision_hashes:is_as_approved",
+        "services.redaction.handlers.documents.withdrawals:LIVE",
+        "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+        "shared.domain.audience:Audience",
+    ),
 }
-for _old, _homes in _STANDARD_NAMES.items():
+for _old, _homes in _IMPORTED_NAMES.items():
     NAMES[_old].update({home.partition(":")[2]: home for home in _homes})

@@ -2,6 +2,8 @@
 
 A *copy* is one recipient's edition of one file. It is *live* from its approval until it is
 withdrawn. What it hid when it was approved is compared with what today's rules would hide.
+To *close* a copy is to withdraw its edition.
+
 Nothing here knows what was changed or by whom, and nothing here does I/O.
 """
 
@@ -22,7 +24,10 @@ from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience, AudienceKind
 
 MAY_HAVE_LEFT = frozenset({AudienceKind.PANEL, AudienceKind.PUBLIC})
-"""Their copies are sent in packs or published. Closing one sends it again, or takes it down."""
+"""Those whose copies may have left Lockgate, in a pack or published.
+
+Closing one sends it again, or takes it down.
+"""
 
 
 class Question(NamedTuple):
@@ -54,15 +59,15 @@ class LiveCopy:
     approved: CopyContents
     """What the copy leaves out."""
     today: CopyContents
-    """What it would leave out if it were made now."""
+    """What it would leave out if it were made now. An undecided mark is a question, not a part."""
     questions: Sequence[Question] = ()
     """What would be asked if it were approved now. Empty if the file's text cannot be opened."""
     registers: Registers | None = None
     """None for a caller without the vault. Then only new decisions are compared."""
     is_register_new: bool = False
-    """Whether the register has changed since the document was last read and compared."""
+    """Whether the register has changed, and this copy was not yet held to the marks it brings."""
     is_read_again: bool = False
-    """Whether an officer has had the document read again, which makes a new version of it."""
+    """Whether an officer has had its pages recognised anew. A new register does not do that."""
     needs_page_check: bool = False
     """Whether a page was spared a look as a repeat of another, which has changed since."""
     lifted: Sequence[WithheldRange] = ()
@@ -77,12 +82,13 @@ class LiveCopy:
 def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901, PLR0911, PLR0912
     """Return why a copy must close, or None if it may stay open. The first reason found is given.
 
-    A copy that only hides more than today's rules ask stays open, with one exception below.
+    Hiding more than today's rules ask is no reason by itself. Only step 4 closes a harmless copy.
     """
     # 1. It was approved for another reading of the document, or for another person.
     if copy.is_read_again:
         return ClosingReason.READ_AGAIN
     if copy.approved.held_back != copy.today.held_back:
+        # A copy tells its reader which files of the document could not be read.
         return ClosingReason.FILES_CHANGED
     if _is_for_somebody_else(copy):
         return ClosingReason.RECIPIENT_CHANGED
@@ -100,6 +106,7 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
         return copy.failed_check
 
     # 3. It shows something that a person has yet to look at.
+    # A spot is a region of a scanned page that an officer must cover or leave.
     has_new_spot = not set(copy.today.spots) <= set(copy.approved.spots)
     if copy.needs_page_check or has_new_spot:
         return ClosingReason.PAGE_NOT_CHECKED
@@ -111,7 +118,7 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
 
     # 4. It does no harm, but stands in the way of the copy that is wanted.
     if _hides_lifted_passage(copy):
-        # The exception: while this copy is live, the document would wait for no second reader.
+        # Only a recipient who lacks a copy puts the document back in the second reader's queue.
         return ClosingReason.PASSAGE_LIFTED
     if copy.cannot_be_built:
         # Building would fail, and send the document back to its officer.
@@ -124,12 +131,14 @@ def _closes(question: Question, copy: LiveCopy) -> bool:
     kind = copy.audience.kind
     if kind is AudienceKind.FAMILY:
         # A relative recognises everybody, so she reads nothing that people have not judged.
+        # An earlier answer does not count: it was given for what was known then.
         return True
     if question.is_answered or not question.matches_register:
-        # A machine's doubt must not stop a professional's work.
+        # A doubt about somebody who is not on the register must not stop a professional's work.
         return False
     if question.is_unsure:
-        # Nor does a guess take down a published report, or have a pack sent again.
+        # It may be a registered person's name, so the reviewer's and partners' copies close. But
+        # a guess never takes down a published report, or has a pack sent again.
         return kind not in MAY_HAVE_LEFT
     return True
 
@@ -161,7 +170,14 @@ def list_newly_withheld(copy: LiveCopy) -> list[WithheldRange]:
 
 def _blame_register_or(reason: ClosingReason, copy: LiveCopy) -> ClosingReason:
     """Return "the register changed" if the difference came with a new register, else the reason."""
-    return ClosingReason.REGISTER_CHANGED if copy.is_register_new else reason
+    if not copy.is_register_new:
+        return reason
+    # While a new register is applied to a large case, officers go on taking words out.
+    places_before = {(mark.start, mark.end) for mark in copy.approved.marks}
+    for mark in copy.today.marks:
+        if mark.by_hand and (mark.start, mark.end) not in places_before:
+            return reason
+    return ClosingReason.REGISTER_CHANGED
 
 
 def _is_for_somebody_else(copy: LiveCopy) -> bool:
@@ -192,8 +208,8 @@ def _shows_hidden_words(copy: LiveCopy) -> bool:
     if not all(replaced.touches(place.start, place.end) for place in labelled_today):
         return True
 
-    # The marks also tell of a date that was shown as a month and is to be hidden wholly. And they
-    # are all that there is to compare if the text cannot be opened.
+    # The marks tell the rest: words that the copy hides only in part, and a date that it shows as
+    # a month and is to be hidden wholly. They are all there is if the text cannot be opened.
     unchanged = set(copy.approved.marks)
     if copy.registers is None:
         # How a mark is treated depends on the register. Without it, only a new mark counts.
@@ -220,7 +236,8 @@ def _lacks_a_cover(copy: LiveCopy) -> bool:
 
 def _has_outdated_label(copy: LiveCopy) -> bool:
     """Return whether today's copy has another label in a place where this one has a label."""
-    labels = [place for place in copy.approved.replaced if place.label_hash]
+    # A label has no hash without the vault or the file's text, and is then not compared.
+    labels = sorted(place for place in copy.approved.replaced if place.label_hash)
     ends = [place.end for place in labels]
     for today in copy.today.replaced:
         index = bisect_right(ends, today.start)
@@ -242,9 +259,13 @@ def _hides_lifted_passage(copy: LiveCopy) -> bool:
 
 
 def shows_less_than_allowed(copy: LiveCopy) -> bool:
-    """Return whether the copy hides something that its recipient could read in a new one."""
+    """Return whether the copy hides something that its recipient could read in a new one.
+
+    That closes nothing. It only has the next approval make a new copy.
+    """
     if copy.registers and _has_dates(copy):
         before, now = copy.registers
+        # Asked the other way round: would today's dates be too fine for the earlier register?
         if outdates_dates(now, before, copy.audience):
             return True
     replaced_today = Covered((place.start, place.end) for place in copy.today.replaced)
@@ -255,7 +276,7 @@ def shows_less_than_allowed(copy: LiveCopy) -> bool:
 
 
 class _Ranges:
-    """Ranges of a text. Those that meet or overlap count as one."""
+    """Ranges, to ask whether they hold all of another. ``Covered`` asks about any part."""
 
     def __init__(self, places: Iterable[Replaced]) -> None:
         self._starts: list[int] = []

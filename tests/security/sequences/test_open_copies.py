@@ -148,6 +148,19 @@ def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch)
     assert case.read("note") == ""
 
 
+def test_an_officers_own_mark_is_not_blamed_on_a_register_that_is_still_being_applied(
+    case, monkeypatch
+):
+    """In a large case that takes minutes."""
+    _share(case, "note", HIS, "reviewer")
+    monkeypatch.setattr(case.exchange, "lost", "register.changed")
+    case.register(label="Cousin", role="relative", names=["Bryn Tudor"])
+
+    _take_out_words(case)
+
+    assert _get_reason(case) == "more-taken-out"
+
+
 def _take_out_words(case):
     case.ask_about("note", "approver", "DELETE", "/submission")
     place = case.locate("note", "clinic")

@@ -98,13 +98,16 @@ def reconcile_case(
 ) -> list[Proposal]:
     """Finish a change to these documents, or to all (None), in the change's own transaction.
 
-    With the ``vault`` and the time ``at``, marks and withheld passages first follow the case's
-    decisions, and the marks that changed are returned. Without either, that is left to a worker.
+    With both the ``vault`` and the time ``at``, marks and withheld passages first follow the case's
+    decisions, and the marks that changed are returned. If one is missing, a worker does that later.
 
     Live copies are compared with today's rules in any case, and withdrawn if they may not stay
-    open. Without the vault only new decisions can be compared, and a worker compares the rest.
+    open. If the register or a label has changed, that is every copy of the case, whichever
+    documents are named. Without the vault only new decisions can be compared, and a worker compares
+    the rest. ``announce`` asks for that worker even if no mark has changed.
     """
     touched = set(list_documents(case, uow) if documents is None else documents)
+    # An upgrade from 0.4.0 or earlier sets ``rules_checked`` once it is through with the case.
     is_upgrading = vault is not None and not uow.count(CaseRegister, id=case, rules_checked=True)
     closings = Closings(case, uow) if is_upgrading else None
 
@@ -118,6 +121,7 @@ def reconcile_case(
         with ignore_destroyed_key():
             changed_marks = _apply_rules(case, touched, at, uow, vault)
             if documents is None:
+                # This weighs every name of the case, so a smaller change leaves it to a worker.
                 follow_namesakes(case, uow, vault)
             note_role_changes(case, uow, vault)
     else:
@@ -137,7 +141,7 @@ def reconcile_case(
         # An upgrade closed them, so nobody was warned. The manager is told.
         announce_closed(case, len(closed), uow)
     if touched and (announce or changed_documents):
-        # A worker then runs ``catch_up`` for the rest of the case.
+        # A worker then runs ``catch_up`` for the whole case, whichever document the event names.
         announce_names(case, min(touched), uow)
     return changed_marks
 
@@ -171,7 +175,7 @@ def _close_outdated_copies(
 def _refuse_earlier_looks(documents: Collection[str], uow: UnitOfWork) -> None:
     """Give these documents a new revision, so that an approval from an earlier look is refused."""
     for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
-        uow.save(review)
+        uow.save(review)  # Saving counts its revision up.
 
 
 def _apply_rules(
@@ -234,6 +238,7 @@ def _announce_if_changed(case: str, words_digest: str | None, uow: UnitOfWork) -
     passages = _digest_passages(case, uow)
     if (words, passages) == (last_words, last_passages):
         return False
+    # This also makes the row that is saved below. Roles are checked again only for new passages.
     announce_secrets(case, uow, own_roles=passages != last_passages)
     uow.save(replace(uow.get(SecretsVersion, case), digest=f"{words} {passages}"))
     return True
@@ -430,7 +435,10 @@ def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault)
 def open_rules(
     case: str, units: UnitOfWorkFactory, vault: Vault, register: Register | None = None
 ) -> CaseRules:
-    """Return a case's rules, once what an earlier release decided there and in its links counts."""
+    """Return a case's rules, after converting any decisions that release 0.4.0 stored for it.
+
+    Those of the cases that a national review links are converted too.
+    """
     _retry(partial(_adopt_older_cases, case, units, vault))
     return CaseRules(case, units, vault, register)
 
