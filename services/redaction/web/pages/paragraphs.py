@@ -16,7 +16,7 @@ from services.redaction.domain.decisions import Covered, require_other_person
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.passages import LEFT_OUT, REASONS, Passage
+from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS, Passage
 from services.redaction.domain.reader_notes import list_diagrams
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item
@@ -216,9 +216,11 @@ def _save(desk: Desk, copy: _Copy, item: Item, paragraphs: Sequence[_Paragraph])
         else:
             shown.add(one.place)
             undone += one.own
+        # Relatives talk to each other, so a secret is kept from all of them.
+        whom = EVERY_RELATIVE if why and why != LEFT_OUT else str(copy.reader)
         # A requester's schedule must name the exemption.
         why = why or ("third-party" if copy.reader in copy.looked.requesters else LEFT_OUT)
-        chosen += [Chosen([str(copy.reader)], why, item.id, *at) for at in parts]
+        chosen += [Chosen([whom], why, item.id, *at) for at in parts]
     if chosen:
         withhold_all(desk, document, chosen, at_approval=True)
     with desk.units() as uow:
