@@ -392,6 +392,13 @@ _IMPORTED_NAMES = {
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
         "shared.domain.audience:Audience",
     ),
+    "services.redaction.handlers.rules.case_secrets": (
+        "services.redaction.handlers.rules._sealed_passages:json",
+    ),
+    "services.redaction.handlers.rules.secret_origins": (
+        "services.redaction.domain.records:Item",
+        "services.redaction.domain.records:ReviewState",
+    ),
 }
 for _old, _homes in _IMPORTED_NAMES.items():
     NAMES[_old].update({home.partition(":")[2]: home for home in _homes})

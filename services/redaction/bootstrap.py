@@ -35,6 +35,7 @@ from services.redaction.handlers.chronology import chronology_copies, chronology
 from services.redaction.handlers.documents import authorship, requesters
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.reading import (
+    _stored_passages,
     destroyed_files,
     ended_versions,
     outdated_copies,
@@ -175,6 +176,11 @@ def build(
                 60.0,
                 partial(outdated_copies.check_older_cases, units, vault),
             ),
+            Tick(
+                "redaction.hash-passages",
+                60.0,
+                partial(_stored_passages.hash_older_passages, units, vault),
+            ),
         ),
         consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
     )
@@ -215,6 +221,9 @@ def _consumers(
                 commit_with_retry(
                     partial(destroyed_files.forget_hashes, item, uow := units(), vault), uow
                 )
+            if destroyed:
+                uow = units()
+                commit_with_retry(partial(_stored_passages.forget_wordings, case, uow, vault), uow)
             catch_up(case, units, vault, workshop.clock.now())
             if destroyed and event.type != "names.changed":
                 rules, read_text = open_rules(case, units, vault), partial(read, ocr=False)

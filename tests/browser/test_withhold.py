@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.builders.browser.redaction import served
+from tests.builders.browser.redaction import BOARD, served
 from tests.builders.redaction.site import APPROVER, OFFICER
 from tests.builders.redaction.withheld_files import (
     BEGINS,
@@ -78,4 +78,32 @@ def test_a_passage_is_lifted_for_a_requester_who_came_later(served):
     assert asked.count() == 2
     assert asked.last.get_by_role("link", name="Attachment 2, all of it").count() == 1
     approver.look("lifted passage")
+    assert served.faults == []
+
+
+def test_two_people_lift_a_passage_that_a_correction_left_out(served):
+    """The officer finds it from the correction's page, and the second reader from the board."""
+    site, said = served.site, b"A neighbour reported shouting on most weekends."
+    site.accept("doc-1", REPORT)
+    item = site.items("doc-1")[0]
+    for words, reason in ((said, "informant"), (b"Counsel advised against", "privilege")):
+        start = REPORT.index(words)
+        place = {"item": item.id, "start": start, "end": start + len(words)}
+        Bench(site).do("withhold", **place, audiences=["FAMILY"], reason=reason)
+    site.accept("doc-2", REPORT.replace(said, b""), 2, "doc-1")
+    site.accept("doc-3", b"The nurse wrote. " + said)
+
+    officer = served.visit(OFFICER, "/documents/doc-2/withhold")
+    officer.look("a passage that a correction left out")
+    officer.page.get_by_role("link", name="withheld in the whole case").click()
+    officer.look("withheld passages")
+    officer.page.get_by_role("button", name="Ask to stop withholding").click()
+    officer.page.get_by_text("someone else must agree").wait_for()
+
+    approver = served.visit(APPROVER, BOARD)
+    approver.page.get_by_role("link", name="Withheld passages").click()
+    approver.look("a passage that waits for a second reader")
+    approver.page.get_by_role("button", name="Agree to stop withholding").click()
+    approver.page.get_by_text("It is no longer withheld").wait_for()
+    assert approver.page.locator(".govuk-summary-card").count() == 1
     assert served.faults == []

@@ -57,6 +57,9 @@ class Passage:
     What is withheld from one relative is withheld from all but those ``shown_to``, who were on the
     case then and were not chosen, and those for whom it was since ``lifted``, each with the
     officer who did. ``shown_to`` is None for a passage of an earlier release, until it is checked.
+
+    A passage holds for the whole case, whichever version it is in, until it has ``ended``. One
+    that has ended says only what the copies of its own version leave out.
     """
 
     id: str
@@ -78,6 +81,12 @@ class Passage:
     implied: bool = False
     shown_to: tuple[str, ...] | None = None
     lifted: Mapping[str, str] | None = field(default=None, hash=False)
+    ended: bool | None = None
+
+    @property
+    def secret_id(self) -> str:
+        """The id that it shares with the same passage in other versions, and with its repeats."""
+        return self.secret or self.id
 
     @property
     def takes_file(self) -> bool:

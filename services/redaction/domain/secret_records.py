@@ -62,22 +62,48 @@ class Secret:
     shown_to: tuple[str, ...] | None = None
 
 
+class HashedBlock(NamedTuple):
+    """The keyed hash of some words in a row, and how many words and letters they are."""
+
+    digest: str
+    words: int
+    letters: int
+
+
+class PassageHashes(NamedTuple):
+    """What remains of a passage once the source documents are destroyed.
+
+    ``informants`` are the words that name the unregistered people of an informant's passage. A
+    passage that ``is_short`` is one block. If it also ``is_common``, it may occur by chance.
+    """
+
+    key: bytes
+    blocks: tuple[HashedBlock, ...]
+    informants: tuple[HashedBlock, ...]
+    is_short: bool
+    is_common: bool
+
+
 class Wording(NamedTuple):
     """A secret's text, and the people in it.
 
     ``names`` are all names as written. Only for an informant's passage, ``strangers`` are the
     words that name its unregistered people and ``entries`` the labels of its registered ones.
+    ``earlier`` are the texts of a whole document's earlier versions. Once a passage's source is
+    destroyed, it has ``hashes`` and no text.
     """
 
     text: str
     names: tuple[str, ...] = ()
     strangers: tuple[str, ...] = ()
     entries: tuple[str, ...] = ()
+    earlier: tuple[str, ...] = ()
+    hashes: PassageHashes | None = None
 
 
 @dataclass(frozen=True, slots=True)
 class SealedSecret:
-    """A secret's wording under the case's key, so that it outlasts the source documents."""
+    """A wording as releases up to 0.5.0 sealed it, until it has become a ``SealedPassage``."""
 
     id: str
     case: str
@@ -85,13 +111,36 @@ class SealedSecret:
 
 
 @dataclass(frozen=True, slots=True)
+class SealedPassage:
+    """The secret ``id``'s wording under the sources' key, and its hashes under the case's key."""
+
+    id: str
+    case: str
+    wording: bytes
+    hashes: bytes
+
+
+@dataclass(frozen=True, slots=True)
+class LiftRequest:
+    """An officer's wish to end the secret ``id``, to which a second reader has yet to agree."""
+
+    id: str
+    case: str
+    asked_by: str
+
+
+@dataclass(frozen=True, slots=True)
 class SecretsVersion:
-    """How often the secrets of the case ``id`` have changed, and a hash of them as they were."""
+    """How often the secrets of the case ``id`` have changed, and a hash of them as they were.
+
+    ``hashed`` is None while the passages that an earlier release stored have no hashes.
+    """
 
     id: str
     version: int
     revision: int = 0
     digest: str | None = None
+    hashed: bool | None = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -161,6 +210,8 @@ class Likeness:
 SECRET_RECORDS = (
     Record(Likeness, "likeness", indexed=(("case",),)),
     Record(SealedSecret, "sealed_secret", indexed=(("case",),)),
+    Record(SealedPassage, "sealed_passage", indexed=(("case",),)),
+    Record(LiftRequest, "lift_request", indexed=(("case",),)),
     Record(SecretsVersion, "secrets_version"),
     Record(SecretSearch, "secret_search", indexed=(("case",),)),
     Record(SecretHit, "secret_hit", indexed=(("case", "secret"), ("item",))),

@@ -12,6 +12,7 @@ from bisect import bisect_right
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import accumulate
 from typing import Any
 
@@ -24,7 +25,14 @@ from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
 from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.secret_records import Match, SecretKind, SecretPlace, Wording
+from services.redaction.domain.secret_records import (
+    Match,
+    PassageHashes,
+    SecretKind,
+    SecretPlace,
+    Wording,
+)
+from services.redaction.engine._passage_hashes import HashedText, hash_passage
 from shared.text.folding import fold_case, fold_letters
 from shared.text.sentences import Layout, find_sentence, split_sentences
 from shared.text.words import LETTER_WORD, WORD, split_words
@@ -65,6 +73,11 @@ class FoldedText:
         chunks = [fold_letters(text[at : at + _CHUNK]) for at in range(0, len(text), _CHUNK)]
         self.text, self.letters = text, "".join(chunks)
         self._starts = [0, *accumulate(map(len, chunks))]
+
+    @cached_property
+    def hashed(self) -> HashedText:
+        """The text, prepared for passages of which only hashes remain."""
+        return HashedText(self.text)
 
     def locate_letters(self, first: int, last: int) -> Range:
         """The range of the text that holds ``letters[first:last]``."""
@@ -148,8 +161,8 @@ class SecretMatcher:
 
     def __init__(self, kind: SecretKind, wording: Wording) -> None:
         self._kind, self._wording = kind, wording
-        self._short = kind is SecretKind.WORDS or len(fold_letters(wording.text)) < _LEAST_LETTERS
-        self._short |= wording.text.isascii() and len(WORD.findall(wording.text)) < _LEAST_WORDS
+        self._earlier = [SecretMatcher(kind, Wording(text)) for text in wording.earlier]
+        self._short = kind is SecretKind.WORDS or _is_short(wording.text)
         if self._short:
             return
         self._rule = rule = _RULES[kind]
@@ -170,7 +183,12 @@ class SecretMatcher:
 
     def find_places(self, within: FoldedText) -> list[SecretPlace]:
         """Every copy of the secret, and every doubt outside those copies, in order."""
-        found = list(self._find_short(within) if self._short else self._find_copies(within))
+        if self._wording.hashes:
+            found = list(_find_hashed(self._wording.hashes, _RULES[self._kind], within))
+        else:
+            found = list(self._find_short(within) if self._short else self._find_copies(within))
+        for earlier_version in self._earlier:
+            found += earlier_version.find_places(within)
         same = _merge_places(one for one in found if one.certain)
         found += [] if self._short else self._find_retellings(_blank_places(within, same))
         found += [
@@ -188,10 +206,8 @@ class SecretMatcher:
         return sorted(same + doubts)
 
     def _find_short(self, within: FoldedText) -> Iterator[SecretPlace]:
-        words = self._wording.text
-        others = set(WORD.findall(words)).difference(*map(WORD.findall, self._wording.names))
-        sure = self._kind is SecretKind.WORDS or any(map(_is_rare, others))
-        for place in find_words(words, within):
+        sure = self._kind is SecretKind.WORDS or _has_rare_word(self._wording)
+        for place in find_words(self._wording.text, within):
             yield SecretPlace(*place, Match.SAME if sure else Match.SIMILAR)
 
     def _find_copies(self, within: FoldedText) -> Iterator[SecretPlace]:
@@ -274,6 +290,51 @@ class SecretMatcher:
                     there = set(map(_stem_word, WORD.findall(within.text[start:stop])))
                     if len(stems & there) * 2 > len(stems):
                         yield SecretPlace(start, stop, Match.SIMILAR)
+
+
+def _is_short(text: str) -> bool:
+    """Return whether a passage is so short that only all of it, word for word, is sought."""
+    has_few_words = text.isascii() and len(WORD.findall(text)) < _LEAST_WORDS
+    return has_few_words or len(fold_letters(text)) < _LEAST_LETTERS
+
+
+def _has_rare_word(wording: Wording) -> bool:
+    others = set(WORD.findall(wording.text)).difference(*map(WORD.findall, wording.names))
+    return any(map(_is_rare, others))
+
+
+def hash_wording(wording: Wording, key: bytes) -> PassageHashes:
+    """Return the hashes by which ``SecretMatcher`` finds a passage without its text."""
+    is_short = _is_short(wording.text)
+    is_common = is_short and not _has_rare_word(wording)
+    return hash_passage(wording, key, is_short=is_short, is_common=is_common)
+
+
+def _find_hashed(hashes: PassageHashes, rule: _Rule, within: FoldedText) -> Iterator[SecretPlace]:
+    """Yield the places of a passage of which only hashes remain, judged as its text would be."""
+    for name in hashes.informants:
+        for start, end in within.hashed.find_block(hashes.key, name):
+            if not within.text[start].islower() or _is_rare(within.text[start:end]):
+                yield SecretPlace(start, end, Match.MENTION)
+
+    if hashes.is_short:
+        match = Match.SIMILAR if hashes.is_common else Match.SAME
+        for block in hashes.blocks:
+            for start, end in within.hashed.find_block(hashes.key, block):
+                yield SecretPlace(start, end, match)
+        return
+
+    size = sum(block.letters for block in set(hashes.blocks))
+    for repeat in within.hashed.find_repeats(hashes):
+        covered = sum(block.letters for block in repeat.blocks)
+        # One changed word loses a whole block, which is much of a single sentence.
+        missing = len(set(hashes.blocks) - repeat.blocks)
+        is_whole = missing == 0 or (missing == 1 and covered >= _SHORT)
+        if is_whole or covered >= min(rule.same, max(_SHORT, size * 0.7)):
+            # Names and changed words match no block, but belong to the copy too.
+            yield SecretPlace(*widen_to_sentence(within.text, repeat.start, repeat.end))
+        elif covered >= min(rule.similar, size * 0.5):
+            yield SecretPlace(repeat.start, repeat.end, Match.SIMILAR)
 
 
 def _blank_places(within: FoldedText, places: list[SecretPlace]) -> FoldedText:

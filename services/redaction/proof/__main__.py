@@ -124,7 +124,7 @@ def _withheld(given: Any) -> Withheld:
 
 
 def _read_secrets(given: Any) -> Secrets:
-    if not isinstance(given, dict) or {*given, "labels"} != set(Secrets.__slots__):
+    if not isinstance(given, dict) or {*given, "labels", "hashed"} != set(Secrets.__slots__):
         raise _unreadable()
     for texts in given.values():
         if not isinstance(texts, list) or not all(isinstance(text, str) for text in texts):

@@ -342,7 +342,7 @@ def stop_withholding(case: Case, name: str) -> None:
         case.change(name, "unwithhold", passage=passage)
     document, model = case.model.documents[name], case.model
     document.stopped_withholding = True
-    model.withholdings = [one for one in model.withholdings if not one.is_chosen_in(document)]
+    model.withholdings = [one for one in model.withholdings if not one.stands_in(document)]
 
 
 def _list_words(case: Case, name: str) -> list[str]:

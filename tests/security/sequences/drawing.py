@@ -6,10 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random
 
-from tests.security.sequences.actions import ACTIONS, Choices, list_readers
+from tests.security.sequences import actions, passage_actions
+from tests.security.sequences.actions import Choices, list_readers
 from tests.security.sequences.case import LATER_RELATIVES, Case
 from tests.security.sequences.papers import KINDS
 
+ACTIONS = actions.ACTIONS | passage_actions.ACTIONS
 _TURNS = 12
 _FOLLOWING = 0.5  # how often a step concerns the document of the step before
 
@@ -72,6 +74,7 @@ def draw_steps(seed: int, case: Case) -> Iterator[str]:
         yield f"add-relative {LATER_RELATIVES[-1]}"
     for name in documents:
         yield from _share(name, random.choice(["father", *case.list_later_relatives() * 2]))
+    yield from passage_actions.draw_ending(random, case)
 
 
 def _draw_action(

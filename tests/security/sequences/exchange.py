@@ -120,7 +120,7 @@ class Exchange:
     ``jobs`` are the slow events that wait; ``failures`` those that a consumer refused. Events
     of the type ``lost`` are never delivered, which plants a fault. ``proved`` are those that
     storage has handled of editions, and ``said`` the last of each type. ``sought`` is what the
-    verifier was last asked to look for in a copy.
+    verifier was last asked to look for in a copy, and ``hashes_sought`` the hashed part of that.
     """
 
     def __init__(self, folder: Path) -> None:
@@ -149,12 +149,16 @@ class Exchange:
         self.proved: list[Event] = []
         self.said: dict[str, Event] = {}
         self.lost = self.sought = ""
+        self.hashes_sought: list[str] = []
         self.units = units
 
     def _prove(self, name: str, *arguments: Any) -> Any:
         _pause()
         if name.startswith("edition"):
             secrets = (one.secrets for one in arguments[5:] if one.secrets)
+            self.hashes_sought = [
+                run for one in arguments[5:] if one.secrets for run in one.secrets.hashed
+            ]
             self.sought = repr([arguments[1], *((one.words, one.passages) for one in secrets)])
         return FakeProof()(name, *arguments)
 
@@ -188,6 +192,12 @@ class Exchange:
         with self._room.units() as uow:
             leaves = uow.find(LogLeaf, case=case, entry_kind=kind, order_by="id")
         return [json.loads(leaf.body) for leaf in leaves]
+
+    def tick(self, name: str) -> None:
+        """Run one of redaction's periodic jobs, and deliver what it says."""
+        [tick] = (tick for tick in self._services["redaction"].ticks if tick.name == name)
+        tick.run()
+        self.deliver()
 
     def _empty_outbox(self, service: str) -> list[Event]:
         with self._services[service].uow.outbox.claim(1000) as messages:

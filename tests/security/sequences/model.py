@@ -144,6 +144,12 @@ class Withholding:
         """Whether it was withheld in this document or in one of its earlier versions."""
         return any(one is self.origin for one in document.list_versions())
 
+    def stands_in(self, document: Document) -> bool:
+        """Whether it can be stopped in this document: not if a correction has left it out."""
+        files = {file for _, file in document.file.walk()}
+        is_there = self.whole or (self.marks <= document.file.marks and self.files <= files)
+        return is_there and self.is_chosen_in(document)
+
     def covers(self, mark: str, document: Document) -> bool:
         """Whether this keeps a mark of a document from somebody."""
         if self.whole and self.is_chosen_in(document):

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import closing
 
+import lxml.html
 import pypdfium2
 import pytest
 
@@ -94,6 +95,27 @@ class Notes(Case):
         """Withhold some words of an open document."""
         how |= {"audiences": [AUDIENCES[whom]], "reason": "harm"}
         return self.try_change(name, "withhold", **self.locate(name, words), **how)
+
+    def list_withheld(self, name):
+        """What the workbench shows as withheld in a document."""
+        return self.ask_about(name, "officer", "GET", "/workbench")["withheld"]
+
+    def stop_withholding(self, name):
+        """Stop all that was withheld in an open document itself; what it repeats stays."""
+        for passage in self.list_withheld(name):
+            if not passage["source"]:
+                assert self.try_change(name, "unwithhold", passage=passage["id"])["error"] is None
+
+    def mark_secret(self, name):
+        """On the father's page, withhold a document's first paragraph "from the report too"."""
+        approver = self.make_id("approver")
+        page = f"/documents/{self.make_id(name)}/paragraphs?audience=FAMILY:Father&page=1"
+        shown = lxml.html.fromstring(self.exchange.visit("redaction", approver, page).text)
+        form = dict(shown.get_element_by_id("paragraphs").form_values())
+        del form["csrf_token"]
+        form["why-0"] = "informant"
+        assert self.exchange.send_form(approver, page, page, **form).status_code == 303
+        self.settle()
 
     def find_row(self, words):
         """The first row of the table that has these words, with its sentences."""

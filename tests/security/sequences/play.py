@@ -7,9 +7,8 @@ from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from functools import partial
 
-from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.case import Case, Refusal
-from tests.security.sequences.drawing import draw_steps
+from tests.security.sequences.drawing import ACTIONS, draw_steps
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.invariants import INVARIANTS
 from tests.security.sequences.model import PUBLIC

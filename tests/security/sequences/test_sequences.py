@@ -21,7 +21,7 @@ from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.rules import reconciling
 from tests.security.sequences import model
-from tests.security.sequences.actions import ACTIONS
+from tests.security.sequences.drawing import ACTIONS
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.play import (
     Leak,
@@ -105,6 +105,11 @@ KNOWN = {
         "upload A note red; read A; upload B note red; read B; withhold A red1 father; "
         f"withhold B red1 father; stop-withholding A; {share('B')}"
     ),
+    "a correction that leaves out a withheld passage, and then destruction": (
+        f"upload A note red; read A; withhold A red1 father; {share('A')}; "
+        "correct-without B A red1; read B; stop-withholding B; destroy; write-report; "
+        f"read paper; {share('paper')}"
+    ),
     "a covered photograph and its twin": (
         f"upload A photo red; read A; submit A; twin B A; read B; {share('B')}; send-back A; cover A"
     ),
@@ -153,7 +158,8 @@ EVERY_ACTION = (
     "agree-to-keep edith; submit F; choose F father; approve-if-chosen F father; build F father; "
     "approve F mother; begin-building F mother; take-off F mother; finish; disagree edith; "
     "undo approver; take-out-row harold; relabel harold; merge edith; keep-row edith; "
-    "unchoose F father"
+    "unchoose F father; withhold B B1 mother; correct-without G B B1; finish; destroy; "
+    "write-report"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),
@@ -195,7 +201,7 @@ def test_drawn_sequences_open_only_what_the_model_allows(exchange):
 
     steps = (
         "upload twin correct withdraw take-out submit send-back withhold register add-relative "
-        "hold approve recall"
+        "hold approve recall correct-without destroy write-report"
     ).split()
     closed = [f"closed: {rule}" for rule in ("replaced", "withheld", "taken out")]
     assert [one for one in (*steps, *closed, *_OPENED) if not counts[one]] == []

@@ -39,7 +39,7 @@ def test_staff_open_it_neither_on_a_page_nor_in_the_vault(case, document):
         case.exchange.vault.read(document, place, Actor(officer, "review"))
 
 
-def test_deleting_it_spares_other_files_and_what_it_hid(case, document):
+def test_deleting_it_takes_its_passages_and_spares_other_files_and_hidden_words(case, document):
     """Its correction can still be read and shared."""
 
     def list_stored():
@@ -55,4 +55,4 @@ def test_deleting_it_spares_other_files_and_what_it_hid(case, document):
     case.upload("right", f"The brindlewick one was shut. Then {SECRET}.", replaces="note")
     case.share("right")
     assert "was shut" in case.read("right")
-    assert [one for one in ("brindlewick", "shouting") if one in case.read("right")] == []
+    assert [one for one in ("brindlewick", "shouting") if one in case.read("right")] == ["shouting"]

@@ -16,7 +16,6 @@ from services.redaction.domain.decisions import (
     require_other_person,
     require_submittable,
 )
-from services.redaction.domain.passages import LiftedPassage
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -34,6 +33,7 @@ from services.redaction.handlers.approving.recipients import note_approved
 from services.redaction.handlers.approving.second_reading import copies_of
 from services.redaction.handlers.approving.waiting_work import announce_sent_back
 from services.redaction.handlers.approving.work_queue import work_on
+from services.redaction.handlers.deciding._passage_lifting import end_stopped_passages
 from services.redaction.handlers.documents.authorship import require_approvable
 from services.redaction.handlers.documents.decision_hashes import item_decisions
 from services.redaction.handlers.documents.reopenings import note_reopening
@@ -216,7 +216,7 @@ def approve(
     answers = require_clear(clearance, audiences, uow)
     record_older_copies(review.case, uow, vault)
     _remember(review, audiences, uow, clock)
-    _agree_to_lifting(review, clearance, audiences, uow)
+    _agree_to_lifting(review, clearance, audiences, person, uow)
     approved: list[Edition] = []
     for item in current_items(review, uow):
         if item.state != "read":
@@ -239,7 +239,11 @@ def approve(
 
 
 def _agree_to_lifting(
-    review: Review, clearance: Clearance, audiences: Sequence[Audience], uow: UnitOfWork
+    review: Review,
+    clearance: Clearance,
+    audiences: Sequence[Audience],
+    person: str,
+    uow: UnitOfWork,
 ) -> None:
     """End the passages that an officer stopped withholding, and that these copies will show."""
     shown = {
@@ -248,10 +252,7 @@ def _agree_to_lifting(
         if one.risk.kind is RiskKind.SECRET_SHOWN and {*map(str, audiences)} & {*one.audiences}
         for secret in one.risk.about
     }
-    for passage in uow.find(LiftedPassage, case=review.case) if shown else ():
-        if (passage.secret or passage.id) in shown:
-            uow.remove(LiftedPassage, passage.id)
-            reconcile_case(review.case, (), uow)
+    end_stopped_passages(review.case, shown, person, uow)
 
 
 def _remember(review: Review, audiences: Sequence[Audience], uow: UnitOfWork, clock: Clock) -> None:

@@ -11,6 +11,7 @@ from dataclasses import asdict, replace
 
 from services.redaction.domain.passages import (
     EVERY_RELATIVE,
+    LEFT_OUT,
     REASONS,
     TO_THE_END,
     LiftedPassage,
@@ -24,7 +25,8 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.second_reading import Approval
-from services.redaction.domain.secret_records import SecretSearch
+from services.redaction.domain.secret_records import LiftRequest, SecretSearch
+from services.redaction.handlers.deciding._passage_lifting import end_earlier_versions, note_request
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
@@ -89,10 +91,30 @@ def withhold(
         tuple(sorted(named)), reason, person, clock.now(), at_approval,
         shown_to=None if relatives is None else list_unnamed(named, relatives),
     )  # fmt: skip
+    passage = _resume_if_stopped(passage, uow)
     uow.add(passage)
-    uow.remove(LiftedPassage, passage_id)
     reconcile_case(review.case, [document], uow, announce=False)
     return 1
+
+
+def _resume_if_stopped(passage: Passage, uow: UnitOfWork) -> Passage:
+    """Return the passage as it was before an officer stopped it, if this is her Undo.
+
+    As a new passage it would count as never approved, and she could then end it alone.
+    """
+    for stopped in uow.find(LiftedPassage, id=passage.id):
+        if _get_place(stopped) != _get_place(passage):
+            raise Conflict("passage-changed", "Another passage has this key.")
+        uow.remove(LiftedPassage, stopped.id)
+        uow.remove(LiftRequest, stopped.secret_id)
+        return Passage(**asdict(stopped))
+    return passage
+
+
+def _get_place(passage: Passage) -> tuple[object, ...]:
+    if passage.whole:
+        return passage.document, passage.version
+    return passage.item, passage.start, passage.end
 
 
 def unwithhold(
@@ -107,33 +129,58 @@ def unwithhold(
     found = uow.find(Passage, id=passage_id, document=document, version=review.version)
     if not found:
         raise Invalid("passage-missing", "This passage is not withheld in this document.")
-    if found[0].implied:
+    passage = found[0]
+    if passage.implied:
         raise Conflict(
             "passage-repeated",
             "This repeats another passage of this document. Stop withholding that one.",
         )
-    if at_approval and not (found[0].at_approval and found[0].withheld_by == person):
+    if at_approval and not may_take_back(passage, person, uow):
         raise Conflict(
-            "review-not-open", "Somebody else withheld this. Send the document back to change it."
+            "review-not-open",
+            "Somebody else withheld this, or it was approved. Send the document back to change it.",
         )
     uow.remove(Passage, passage_id)
-    if not (found[0].repeat or found[0].lost) and _is_confirmed(found[0], person, uow):
-        uow.add(LiftedPassage(**asdict(found[0])))
-        for one in uow.find(
-            Passage, document=document, secret=found[0].secret or passage_id, repeat=True
-        ):
-            uow.remove(Passage, one.id)
+    # A repeat or a lost passage only stands in for one elsewhere, which goes on holding.
+    if not (passage.repeat or passage.lost or passage.ended):
+        if _is_confirmed(passage, person, uow):
+            _wait_for_second_reader(passage, uow)
+            if not at_approval:
+                note_request(review.case, passage.secret_id, person, uow)
+        else:
+            end_earlier_versions(passage, uow)
     reconcile_case(review.case, (), uow)
-    return found[0]
+    return passage
+
+
+def may_take_back(passage: Passage, person: str, uow: UnitOfWork) -> bool:
+    """Return whether a second reader may stop a withholding without sending the document back.
+
+    She may stop only her own, and a secret only until it was approved: after that she would be
+    agreeing to her own request.
+    """
+    if not (passage.at_approval and passage.withheld_by == person):
+        return False
+    return passage.reason == LEFT_OUT or not _is_confirmed(passage, person, uow)
+
+
+def _wait_for_second_reader(passage: Passage, uow: UnitOfWork) -> None:
+    """Keep a stopped passage a secret of the case, and let only its own document show it."""
+    uow.add(LiftedPassage(**asdict(passage)))
+    repeats = uow.find(Passage, document=passage.document, secret=passage.secret_id, repeat=True)
+    for repeat in repeats:
+        uow.remove(Passage, repeat.id)
 
 
 def _is_confirmed(passage: Passage, person: str, uow: UnitOfWork) -> bool:
-    """Whether another second reader withheld it, or it was approved in any version since."""
-    same = find_origins([passage.secret], uow)
-    documents = [one.document for one in (passage, *same)]
-    return (passage.at_approval and passage.withheld_by != person) or any(
-        one.approved_at > passage.withheld_at for one in uow.find(Approval, id=documents)
-    )
+    """Return whether another second reader withheld it, or a document was approved without it."""
+    if passage.at_approval and passage.withheld_by != person:
+        return True
+    first_chosen = find_origins([passage.secret], uow)
+    carried_or_repeated = uow.find(Passage, case=passage.case, secret=passage.secret_id)
+    documents = {same.document for same in (passage, *first_chosen, *carried_or_repeated)}
+    approvals = uow.find(Approval, id=tuple(documents))
+    return any(approval.approved_at > passage.withheld_at for approval in approvals)
 
 
 def list_added_later(passage: Passage, relatives: Iterable[str]) -> list[str]:

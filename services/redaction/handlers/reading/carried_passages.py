@@ -21,31 +21,47 @@ def carried_passages(
 ) -> list[Passage]:
     """The passages of the ``earlier`` files, placed in those of a new version, given with texts.
 
-    Where the words cannot be found again, the whole document is withheld from the same recipients.
+    Where the words cannot be found again, the whole document is withheld from the same recipients
+    until an officer has looked. Either way the passage keeps holding for the case.
     """
     with units() as uow:
         known = [(item, uow.find(Passage, item=item.id, repeat=False)) for item in earlier]
-    made: dict[str, Passage] = {}
-    for item, passages in known:
-        text, wanted = "", [one for one in passages if one.whole]
+    carried: dict[str, Passage] = {}
+    for item, stored in known:
+        passages = [passage for passage in stored if not passage.ended]
+        text = ""
+        wanted = [passage for passage in passages if passage.whole]
         if wanted != passages:
-            with ignore_destroyed_key():  # those of a deleted file hold for the case as they are
+            # If the file cannot be opened, a search finds the repeats of its passages instead.
+            with ignore_destroyed_key():
                 text, wanted = text_of(item), passages
         for passage in wanted:
-            made |= {one.id: one for one in _placed(passage, text, now)}
-    return list(made.values())
+            carried |= {placed.id: placed for placed in _place_passage(passage, text, now)}
+    return list(carried.values())
 
 
-def _placed(passage: Passage, before: str, now: Sequence[tuple[Item, str]]) -> Iterator[Passage]:
+def _place_passage(
+    passage: Passage, before: str, now: Sequence[tuple[Item, str]]
+) -> Iterator[Passage]:
     words = before[passage.start : passage.end]
     places = [(item, *place) for item, text in now for place in repeats(words, text)]
     if passage.end == TO_THE_END:
         places = [(item, 0, TO_THE_END) for item, _, _ in places]
     lost = passage.lost or not (places or passage.whole)
-    for item, start, end in places or [(now[0][0], 0, 0)]:
-        named = f"{item.id}|{start}|{end}|{passage.audiences}|{passage.reason}"
+    main_file, _ = now[0]
+    for item, start, end in places or [(main_file, 0, 0)]:
+        # Lost passages with the same recipients and reason share one id, so that the officer has
+        # one thing to stop. A document that is withheld whole must not share it.
+        named = f"{item.id}|{start}|{end}|{passage.audiences}|{passage.reason}|{lost}"
         yield replace(
-            passage, id=f"passage-{hashlib.sha256(named.encode()).hexdigest()[:32]}", item=item.id,
-            document=item.document, version=item.version, start=start, end=end, whole=not places,
-            lost=lost, secret="" if passage.whole and not lost else passage.secret or passage.id,
-        )  # fmt: skip
+            passage,
+            id=f"passage-{hashlib.sha256(named.encode()).hexdigest()[:32]}",
+            item=item.id,
+            document=item.document,
+            version=item.version,
+            start=start,
+            end=end,
+            whole=not places,
+            lost=lost,
+            secret=passage.secret_id,
+        )

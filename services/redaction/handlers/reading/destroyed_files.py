@@ -36,6 +36,7 @@ from services.redaction.handlers.documents.labels import open_labels, with_label
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.reading._stored_passages import delete_passages
 from services.redaction.handlers.reading.readings import ReadFile
 from services.redaction.handlers.rules._copy_records import note_failed_checks
 from services.redaction.handlers.rules.case_rules import CaseRules
@@ -107,8 +108,9 @@ def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
 
 
 def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
-    """``document.deleted``: of a wrong child's file, keep only what was hidden for the case."""
+    """``document.deleted``: of a wrong child's file, keep only the words hidden for the case."""
     document = event.body["document"]
+    delete_passages(event.case, [item.id for item in uow.find(Item, document=document)], uow)
     with ignore_destroyed_key():
         for item in uow.find(Item, document=document):
             rules = load_word_rules(event.case, uow, vault)

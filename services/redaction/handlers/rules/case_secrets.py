@@ -3,17 +3,17 @@
 from __future__ import annotations
 
 import hashlib
-import json
 import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
 from services.redaction.detectors.tables import cues
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.passages import TO_THE_END
+from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.reader_notes import blank_pictures
 from services.redaction.domain.records import Item, Proposal
 from services.redaction.domain.secret_records import (
+    SealedPassage,
     SealedSecret,
     Secret,
     SecretKind,
@@ -23,15 +23,18 @@ from services.redaction.domain.secret_records import (
 from services.redaction.domain.spans import Category
 from services.redaction.engine.taken_words import Taken
 from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.transactions import join_transaction
+from services.redaction.handlers.rules import _sealed_passages
 from services.redaction.handlers.rules.secret_origins import find_origins, list_withheld
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.domain.audience import AudienceKind
+from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
 
-_PURPOSE = "redaction-secret"
+_OLDER_PURPOSE = "redaction-secret"
 EVERYBODY = tuple(str(kind) for kind in AudienceKind if kind is not AudienceKind.OWN)
 _NAME_PART = re.compile(r"[^\W\d_]{3,}")
 
@@ -59,23 +62,14 @@ def open_wordings(
 ) -> dict[str, Wording]:
     """Return the wording of each secret, by the secret's id.
 
-    It is the sealed wording if there is one, and is otherwise read from the secret's source. It
-    is empty if the key was destroyed.
+    A passage whose source was destroyed has only hashes. The wording is empty for a destroyed
+    whole file, and once the case itself is destroyed.
     """
     wordings = {secret.id: Wording("") for secret in secrets}
     for case in {secret.case for secret in secrets}:
-        with units() as uow:
-            rows = [row for row in uow.find(SealedSecret, case=case) if row.id in wordings]
+        of_case = [secret for secret in secrets if secret.case == case]
         with ignore_destroyed_key():
-            sealed = _open_rows(case, rows, vault)
-            wordings.update(sealed)
-            for secret in secrets:
-                if secret.case != case or secret.id in sealed:
-                    continue
-                if secret.kind is SecretKind.WORDS:
-                    wordings[secret.id] = _read_words(secret, units, vault)
-                else:
-                    wordings[secret.id] = _read_passage(secret, units, vault)
+            wordings.update(_open_wordings_of_case(case, of_case, units, vault))
     # Lockgate's own note about a picture is no part of a secret.
     return {
         secret_id: wording._replace(text=blank_pictures(wording.text))
@@ -83,35 +77,73 @@ def open_wordings(
     }
 
 
-def _open_rows(case: str, rows: Sequence[SealedSecret], vault: Vault) -> dict[str, Wording]:
-    if not rows:
-        return {}
-    wordings = {}
-    values = vault.open_values(case, _PURPOSE, [row.sealed for row in rows])
-    for row, value in zip(rows, values, strict=True):
-        text, *lists_of_people = json.loads(value)
-        wordings[row.id] = Wording(text, *map(tuple, lists_of_people))
+def _open_wordings_of_case(
+    case: str, secrets: Sequence[Secret], units: UnitOfWorkFactory, vault: Vault
+) -> dict[str, Wording]:
+    """Take each wording from its sealed row, or else from its source, or else take its hashes."""
+    wanted = {secret.id for secret in secrets}
+    with units() as uow:
+        # The older rows first: one that is converted meanwhile is then found in either form.
+        older_rows = [row for row in uow.find(SealedSecret, case=case) if row.id in wanted]
+        rows = {row.id: row for row in uow.find(SealedPassage, case=case) if row.id in wanted}
+    wordings = _open_older_rows(case, older_rows, vault)
+    wordings.update(_sealed_passages.open_words(case, list(rows.values()), vault))
+
+    destroyed = []
+    for secret in secrets:
+        if secret.id in wordings:
+            continue
+        # The review's own papers outlast the sources, so their passages can still be read.
+        is_in_paper = name_key_set(case, secret.document) == case
+        if secret.kind is SecretKind.WORDS:
+            wordings[secret.id] = _read_words(secret, units, vault)
+        elif secret.id in rows and not is_in_paper:
+            destroyed.append(rows[secret.id])
+        else:
+            wordings[secret.id] = _read_passage(secret, units, vault)
+    wordings.update(_sealed_passages.open_hashes(case, destroyed, vault))
     return wordings
 
 
-def store_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
-    """Seal the wording of a case's new passages, and forget that of those which were undone.
+def _open_older_rows(case: str, rows: Sequence[SealedSecret], vault: Vault) -> dict[str, Wording]:
+    if not rows:
+        return {}
+    values = vault.open_values(case, _OLDER_PURPOSE, [row.sealed for row in rows])
+    return {
+        row.id: _sealed_passages.parse_wording(value)
+        for row, value in zip(rows, values, strict=True)
+    }
 
-    Whole files are not copied: that would keep them after the source documents are destroyed.
+
+def store_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Seal the wording and the hashes of a case's new passages, and forget those that have ended.
+
+    Wordings that an earlier release sealed under the case's key are stored in the same way, and
+    then removed: they would outlast the source documents.
     """
-    passages = [
-        secret
-        for secret in list_withheld(case, uow)
-        if secret.case == case and secret.kind is not SecretKind.FILE
-    ]
-    sealed_ids = {secret_id for (secret_id,) in uow.tally(SealedSecret, ("id",), case=case)}
+    passages = _list_passages_to_seal(case, uow)
+    sealed_ids = {secret_id for (secret_id,) in uow.tally(SealedPassage, ("id",), case=case)}
     unsealed = [secret for secret in passages if secret.id not in sealed_ids]
-    for secret_id, wording in open_wordings(unsealed, join_transaction(uow), vault).items():
-        if wording.text:
-            sealed = vault.seal_value(case, _PURPOSE, json.dumps(wording).encode())
-            uow.add(SealedSecret(secret_id, case, sealed))
+    wordings = open_wordings(unsealed, join_transaction(uow), vault)
+    readable = {secret_id: wording for secret_id, wording in wordings.items() if wording.text}
+    if readable:
+        salt = open_salt(case, uow, vault)
+        for secret_id, wording in readable.items():
+            uow.add(_sealed_passages.seal_passage(secret_id, case, wording, salt, vault))
     for secret_id in sealed_ids - {secret.id for secret in passages}:
+        uow.remove(SealedPassage, secret_id)
+    for (secret_id,) in uow.tally(SealedSecret, ("id",), case=case):
         uow.remove(SealedSecret, secret_id)
+
+
+def _list_passages_to_seal(case: str, uow: UnitOfWork) -> list[Secret]:
+    """Return the case's own secrets but for whole files, which are neither copied nor hashed."""
+    secrets = [secret for secret in list_withheld(case, uow) if secret.case == case]
+    long_ones = [secret.origin for secret in secrets if secret.kind is SecretKind.FILE]
+    if not long_ones:
+        return secrets
+    whole_files = {origin.id for origin in find_origins(long_ones, uow) if origin.takes_file}
+    return [secret for secret in secrets if secret.origin not in whole_files]
 
 
 def describe_words(case: str, taken: Taken) -> Secret:
@@ -153,22 +185,24 @@ def _read_passage(secret: Secret, units: UnitOfWorkFactory, vault: Vault) -> Wor
         if not origins:  # It was undone a moment ago.
             return Wording("")
         passage = origins[0]
-        items = uow.find(Item, document=passage.document, version=passage.version, order_by="path")
         marks = uow.tally(Proposal, _Person._fields, item=passage.item, category=tuple(PEOPLE))
+        earlier = _list_earlier_versions(passage, uow)
 
-    if passage.whole:
-        start, end = 0, TO_THE_END
-    else:
-        start, end = passage.start, passage.end
-        items = [item for item in items if item.id == passage.item]
-    text = "\n".join(open_text(item, vault) for item in items if item.reading)
+    text = _read_text(passage, units, vault)
+    start, end = (0, TO_THE_END) if passage.whole else (passage.start, passage.end)
+    # A correction may leave out some of what was withheld with the whole document.
+    earlier_texts = {_read_text(version, units, vault) for version in earlier} - {text, ""}
 
     people = [_Person(*mark) for mark in marks]
     people_inside = [person for person in people if start < person.end and person.start < end]
     names: set[str] = set()
     if secret.kind is SecretKind.PASSAGE:
         names = {text[person.start : person.end] for person in people_inside} - {""}
-    wording = Wording(text[start:end], names=tuple(sorted(names)))
+    wording = Wording(
+        text[start:end],
+        names=tuple(sorted(names)),
+        earlier=tuple(sorted(map(blank_pictures, earlier_texts))),
+    )
     if secret.reason != "informant":
         return wording
 
@@ -180,6 +214,24 @@ def _read_passage(secret: Secret, units: UnitOfWorkFactory, vault: Vault) -> Wor
     }
     name_parts = _list_unregistered_name_parts(text, people, people_inside)
     return wording._replace(strangers=tuple(sorted(name_parts)), entries=tuple(sorted(entries)))
+
+
+def _list_earlier_versions(passage: Passage, uow: UnitOfWork) -> list[Passage]:
+    """Return the withholding of a whole document in the versions from which it was carried."""
+    if not passage.whole or not passage.secret:
+        return []
+    carried = uow.find(Passage, case=passage.case, secret=passage.secret, whole=True, lost=False)
+    versions = [*find_origins([passage.secret], uow), *carried]
+    return [version for version in versions if version.id != passage.id]
+
+
+def _read_text(passage: Passage, units: UnitOfWorkFactory, vault: Vault) -> str:
+    """Return the text of a passage's file, or of all files if it takes the whole document."""
+    with units() as uow:
+        items = uow.find(Item, document=passage.document, version=passage.version, order_by="path")
+    if not passage.whole:
+        items = [item for item in items if item.id == passage.item]
+    return "\n".join(open_text(item, vault) for item in items if item.reading)
 
 
 def _list_unregistered_name_parts(

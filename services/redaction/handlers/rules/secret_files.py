@@ -31,6 +31,7 @@ def _list_carried_from(passage: Passage, uow: UnitOfWork) -> Iterator[Passage]:
     """Yield the same withholding of the whole document in this version and each one before.
 
     Each version has other bytes, and a file that is identical to any of them is withheld.
+    Releases up to 0.5.0 gave the withholding a new secret's id in each version.
     """
     document = passage.document
     visited = set()

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import LEFT_OUT, LiftedPassage, Passage
-from services.redaction.domain.records import Item, Review, ReviewState
+from services.redaction.domain.records import Review
 from services.redaction.domain.secret_records import Secret, SecretKind, SecretsVersion
 from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.handlers.rules.role_changes import announce_roles
@@ -22,9 +23,7 @@ def list_withheld(case: str, uow: UnitOfWork) -> list[Secret]:
     secrets = list(_list_own_secrets(case, uow))
     for link in uow.find(LinkedRegister, review=case):
         secrets += [_drop_labels(secret) for secret in _list_own_secrets(link.case, uow)]
-    # A correction can carry one passage to several places, which are all the same secret.
-    secrets_by_id = {secret.id: secret for secret in secrets}
-    return list(secrets_by_id.values())
+    return secrets
 
 
 def _drop_labels(secret: Secret) -> Secret:
@@ -37,55 +36,49 @@ def _drop_labels(secret: Secret) -> Secret:
 
 
 def _list_own_secrets(case: str, uow: UnitOfWork) -> Iterator[Secret]:
-    """Yield the passages of each document's last version that was read, even if it was withdrawn.
+    """Yield a secret for each passage that has not ended, whatever became of its document.
 
     A passage that an officer wants to lift is among them until a second reader agrees.
     """
     passages = [*uow.find(LiftedPassage, case=case), *uow.find(Passage, case=case, repeat=False)]
-    if not passages:
-        return
-    # The pairs are sorted, so each document ends up with its highest version.
-    last_versions = dict(sorted(uow.tally(Item, ("document", "version"), case=case)))
-    taken_over = _list_taken_over(case, set(last_versions), uow)
+    versions_by_secret = defaultdict(list)
     for passage in passages:
-        if passage.reason == LEFT_OUT and 0 < passage.end - passage.start < _SHORTEST_LEFT_OUT:
-            continue
-        is_last_version = passage.version == last_versions[passage.document]
-        is_current = is_last_version and passage.document not in taken_over
-        if is_current or isinstance(passage, LiftedPassage):
-            yield _describe_passage(passage, _find_origin(passage, passages))
+        is_trivial = 0 < passage.end - passage.start < _SHORTEST_LEFT_OUT
+        if not passage.ended and not (passage.reason == LEFT_OUT and is_trivial):
+            versions_by_secret[passage.secret_id].append(passage)
+    _sort_oldest_first(list(versions_by_secret.values()), uow)
+
+    for versions in versions_by_secret.values():
+        newest = versions[-1]
+        origin = _find_origin(versions)
+        if origin:
+            yield _describe_passage(newest, origin)
 
 
-def _list_taken_over(case: str, read_documents: set[str], uow: UnitOfWork) -> set[str]:
-    """Return the replaced documents whose passages a later version has taken over.
-
-    Until that version has been read, the replaced document's passages stay in force.
-    """
-    superseded = set()
-    carried_over = set()
-    reviews = uow.tally(Review, ("id", "state", "replaces", "carried_from"), case=case)
-    for document, state, replaces, carried_from in reviews:
-        if state == ReviewState.SUPERSEDED:
-            superseded.add(document)
-        if document not in read_documents:
-            continue
-        if carried_from is None:  # An earlier release read it, and did not record this.
-            carried_over.add(replaces)
-        else:
-            carried_over.add(carried_from)
-    return superseded & carried_over
+def _sort_oldest_first(secrets: Sequence[list[Passage]], uow: UnitOfWork) -> None:
+    """Sort the versions of each secret. A correction is another document, received later."""
+    carried = [versions for versions in secrets if len(versions) > 1]
+    if not carried:
+        return
+    documents = {passage.document for versions in carried for passage in versions}
+    received = dict(list(uow.tally(Review, ("id", "received_at"), id=tuple(documents))))
+    for versions in carried:
+        versions.sort(key=lambda passage: (received[passage.document], passage.version))
 
 
-def _find_origin(passage: Passage, passages: Sequence[Passage]) -> Passage:
-    """Return the passage whose place holds the secret's words.
+def _find_origin(versions: Sequence[Passage]) -> Passage | None:
+    """Return the version of a passage whose place holds the secret's words.
 
     A ``lost`` passage has no place in its own version, so the one first chosen stands for it.
+    There is none if that was deleted with a wrong child's file.
     """
-    if passage.lost:
-        for earlier in passages:
-            if earlier.id == passage.secret:
-                return earlier
-    return passage
+    if not versions[-1].lost:
+        return versions[-1]
+    for passage in versions:
+        # Release 0.2.0 did not record where a lost passage came from, so it stands for itself.
+        if not passage.lost or not passage.secret:
+            return passage
+    return None
 
 
 def _describe_passage(passage: Passage, origin: Passage) -> Secret:
@@ -93,7 +86,7 @@ def _describe_passage(passage: Passage, origin: Passage) -> Secret:
     if origin.whole or origin.end - origin.start > _LONGEST_PASSAGE:
         kind = SecretKind.FILE
     return Secret(
-        id=passage.secret or passage.id,
+        id=passage.secret_id,
         case=passage.case,
         kind=kind,
         origin=origin.id,

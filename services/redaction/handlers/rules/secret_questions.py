@@ -24,6 +24,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.secret_records import Match, Secret, SecretHit, SecretKind, Wording
 from services.redaction.domain.spans import Category, Replacement
+from services.redaction.engine._passage_hashes import list_runs_to_verify
 from services.redaction.engine.secret_matching import FoldedText, find_words, widen_to_sentence
 from services.redaction.engine.taken_words import Taken, find_in_text, is_certain
 from services.redaction.handlers.documents.by_document import find_proposals
@@ -119,7 +120,13 @@ class FileSecrets:
             s[:2] for s in accepted_spans(self.proposals) if is_own(s, audience, self.register)
         ]
         texts = {kind: [w.text for one, w, _ in theirs if one.kind is kind] for kind in SecretKind}
+        hashed = []
+        for secret, wording, _ in theirs:
+            texts[secret.kind] += wording.earlier
+            if wording.hashes:
+                hashed += list_runs_to_verify(secret.kind, wording.hashes)
         return Secrets(
+            hashed=hashed,
             words=[*words, *texts[SecretKind.WORDS]],
             passages=texts[SecretKind.PASSAGE],
             files=texts[SecretKind.FILE],

@@ -66,6 +66,7 @@ class _Found:
     text: str
     places: Sequence[SecretPlace]
     keys: CaseSecrets | None
+    is_by_hashes: bool
 
 
 def list_unsearched(case: str, files: Iterable[Item], uow: UnitOfWork) -> dict[Item, list[Secret]]:
@@ -135,7 +136,9 @@ def search_files(
                 with units() as uow:
                     record = uow.get(CaseRegister, case)
                 keys = open_register(record, vault, SEARCHER)
-            found_by_file[item.id].append(_Found(secret, words, item, folded.text, places, keys))
+            is_by_hashes = wordings[secret.id].hashes is not None
+            found = _Found(secret, words, item, folded.text, places, keys, is_by_hashes)
+            found_by_file[item.id].append(found)
     return partial(_store, case, found_by_file)
 
 
@@ -217,6 +220,10 @@ def _add_hit(found: _Found, uow: UnitOfWork) -> bool:
     assert found.keys is not None
     hit_id = _derive_id("hit", secret.id, item.id)
     stored = uow.find(SecretHit, id=hit_id)
+    if stored and found.is_by_hashes:
+        # The source was destroyed since. Hashes would place the same copies a little differently,
+        # which would close approved copies for nothing.
+        return False
     if stored:
         hit = stored[0]
     else:
@@ -258,12 +265,15 @@ def _withhold_copies(found: _Found, copies: Sequence[SecretPlace], uow: UnitOfWo
     """Withhold each copy of a secret, unless a person has already withheld as much there."""
     secret, item = found.secret, found.item
     chosen = uow.find(Passage, document=item.document, version=item.version, repeat=False)
+    # A lost passage covers its document only until an officer has looked, so it spares no copy.
+    chosen = [passage for passage in chosen if not passage.lost]
     as_strict = [passage for passage in chosen if _is_as_strict(passage, secret)]
+    is_chosen_here = any(passage.secret_id == secret.id for passage in chosen)
     for copy in copies:
         if any(_covers(passage, item, copy) for passage in as_strict):
             continue
         implied = (
-            secret.document == item.document
+            is_chosen_here
             and copy.end != WHOLE_FILE.end
             and is_repeated_exactly(found.words, found.text[copy.start : copy.end])
         )

@@ -6,6 +6,7 @@ from flask import Blueprint
 
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import (
+    _case_passages,
     board,
     papers,
     paragraphs,
@@ -36,6 +37,7 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     read.add(pages, desk)
     papers.add(pages, desk)
     paragraphs.add(pages, desk)
+    _case_passages.add(pages, desk)
     who.add(pages, desk)
     read_again.add(pages, desk)
     schedule.add(pages, desk)

@@ -161,23 +161,24 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
         items = {one.id: one for one in current_items(review, uow)}
         sources = describe_repeats(review.case, passages, uow)
         relatives = (list_relatives(review.case, uow) if passages else None) or ()
+        mine = {
+            passage.id
+            for passage in passages
+            if withholding.may_take_back(passage, identity().actor, uow)
+        }
     reading = cache(lambda item: desk.reading(items[item]))
     form = _form_for(review)
     shown = []
     for one in passages:
         words, where = "", "The whole document" if one.whole else name_file(items[one.item])
         if not one.takes_file:
-            words = " ".join(reading(one.item).text[one.start : one.end].split())
+            words = shorten_words(reading(one.item).text[one.start : one.end])
             page = views.page_of(reading(one.item), one.start)
             where += f", page {page}" if page else ""
         elif not one.whole:
             where += ", all of it"
-        if len(words) > 2 * _ENDS:
-            words = f"{words[:_ENDS]} … {words[-_ENDS:]}"
-        mine = one.at_approval and one.withheld_by == identity().actor
-        removable = (
-            bool(form) and not one.implied and (review.state is ReviewState.PROPOSED or mine)
-        )
+        may_stop = review.state is ReviewState.PROPOSED or one.id in mine
+        removable = bool(form) and not one.implied and may_stop
         whom, source = name_audiences(one.audiences), sources.get(one.id, "")
         later = [Audience.parse(text) for text in withholding.list_added_later(one, relatives)]
         shown.append(
@@ -187,6 +188,14 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
             )
         )  # fmt: skip
     return shown
+
+
+def shorten_words(text: str) -> str:
+    """Return a passage on one line, or only both ends of a long one."""
+    words = " ".join(text.split())
+    if len(words) > 2 * _ENDS:
+        return f"{words[:_ENDS]} … {words[-_ENDS:]}"
+    return words
 
 
 def name_file(item: Item) -> str:

@@ -322,7 +322,7 @@ const TYPES = {
     title: thing.whole || thing.lost ? "The whole document" : bench.textOf(thing) || `A passage on page ${bench.view.pages[thing.sheet].number}`,
     state: "Withheld",
     facts: [
-      thing.lost && "The new version no longer has this passage, so the whole document is withheld until you stop it.",
+      thing.lost && "The new version no longer has this passage, so the whole document is withheld until you stop it. The earlier words stay withheld in the case.",
       thing.source ? `${thing.source}, so here too.` : `From ${thing.audiences.map((one) => named(bench.view.recipients, "audience", one)).join(", ")}.`,
       `Reason: ${named(bench.view.withhold_reasons, "value", thing.reason)}.`,
     ],

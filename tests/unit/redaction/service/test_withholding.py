@@ -164,7 +164,8 @@ def test_it_holds_in_a_new_version_and_under_a_new_label(make_database, clock):
     assert found(*proved(site, "FAMILY:Father B"), WORDS | STAYS) == STAYS
 
     site.accept("doc-1", TEXT.replace(b"locked", b"bolted"), version=3)
-    (lost,) = site.do(withholding.passages_of, site.review("doc-1"))
+    lost, reworded = site.do(withholding.passages_of, site.review("doc-1"))
+    assert (reworded.repeat, reworded.secret) == (True, lost.secret)
     assert (lost.whole, lost.lost, lost.audiences) == (True, True, (FATHER,))
 
 
