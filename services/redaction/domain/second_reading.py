@@ -61,6 +61,8 @@ class Why(StrEnum):
     NEAR_COPY = "near-copy"
     CASE = "case"
     NAMESAKE = "namesake"
+    UNDO = "undo"
+    UNDO_WAITS = "undo-waits"
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,7 +70,8 @@ class Reopening:
     """Why a document is open again, until it is next sent on; ``id`` is the document's.
 
     ``reasons`` hold codes and offsets, never words. ``visited`` are the ids of those places that
-    an officer has looked at.
+    an officer has looked at. A document that stays sent on has one only after an Undo: it then
+    holds the places that the second reader is shown, until they approve.
     """
 
     id: str

@@ -17,6 +17,7 @@ from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, Clearance
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import SPOT_NAMES
+from services.redaction.web.undo_api import UndoNoteSchema, report_notes
 from services.redaction.web.views import previewed
 from shared.domain.audience import TYPED_LABEL, Audience
 from shared.domain.policy import Action
@@ -326,6 +327,7 @@ class ChangedSchema(Schema):
 
     changed = fields.Integer()
     conflicts = fields.List(fields.String())
+    notes = fields.List(fields.Nested(UndoNoteSchema))
 
 
 class ApprovedSchema(Schema):
@@ -410,8 +412,9 @@ def _stranger_routes(api: Any, desk: Desk) -> None:
         return {"version": desk.add_stranger(case, **body)}
 
 
-def _report(made: AppliedChange) -> dict[str, Any]:
-    return {"changed": made.changed, **({"conflicts": made.conflicts} if made.conflicts else {})}
+def _report(desk: Desk, made: AppliedChange) -> dict[str, Any]:
+    conflicts = {"conflicts": made.conflicts} if made.conflicts else {}
+    return {"changed": made.changed, **conflicts, **report_notes(desk, made)}
 
 
 def _deciding_routes(api: Any, desk: Desk) -> None:
@@ -421,7 +424,9 @@ def _deciding_routes(api: Any, desk: Desk) -> None:
     @api.response(200, ChangedSchema)
     def decide(body: dict[str, Any], document: str) -> dict[str, Any]:
         """Accept, reject or reopen proposals."""
-        return _report(desk.decide_marks(document, body["proposals"], body["state"], body["seen"]))
+        return _report(
+            desk, desk.decide_marks(document, body["proposals"], body["state"], body["seen"])
+        )
 
     @api.post("/documents/<document>/decisions/value")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
@@ -430,7 +435,9 @@ def _deciding_routes(api: Any, desk: Desk) -> None:
     def decide_value(body: dict[str, Any], document: str) -> dict[str, Any]:
         """Decide a value everywhere in the case."""
         chosen, state = [body["proposal"]], body["state"]
-        return _report(desk.decide_marks(document, chosen, state, body["seen"], everywhere=True))
+        return _report(
+            desk, desk.decide_marks(document, chosen, state, body["seen"], everywhere=True)
+        )
 
     @api.post("/documents/<document>/decisions/label")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
@@ -439,7 +446,8 @@ def _deciding_routes(api: Any, desk: Desk) -> None:
     def decide_label(body: dict[str, Any], document: str) -> dict[str, Any]:
         """Decide everything under a label, everywhere in the case."""
         asked = {"under": body["label"], "state": body["state"], "seen": body["seen"]}
-        return _report(desk.apply_change(document, "decide-label", **asked))
+        made = desk.apply_change(document, "decide-label", **asked)
+        return _report(desk, made)
 
     @api.post("/documents/<document>/decisions/rest")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
@@ -471,7 +479,8 @@ def _clearing_routes(api: Any, desk: Desk) -> None:
     @api.response(200, ChangedSchema)
     def decide_spots(body: dict[str, Any], document: str) -> dict[str, Any]:
         """Cover, leave or reopen regions that were pointed out."""
-        return _report(desk.apply_change(document, "spots", **body))
+        made = desk.apply_change(document, "spots", **body)
+        return _report(desk, made)
 
     @api.get("/documents/<document>/risks")
     @guarded(Action.REDACTION_SEE, desk.find_target)

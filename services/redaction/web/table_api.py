@@ -7,6 +7,7 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding.table_changes import OFFICERS, SECOND_READERS
 from services.redaction.web.case_table import (
     WORDS_SHOWN,
@@ -18,6 +19,7 @@ from services.redaction.web.case_table import (
     show_places,
 )
 from services.redaction.web.desk import Desk
+from services.redaction.web.undo_api import UndoNoteSchema, report_notes
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
@@ -76,9 +78,10 @@ class TableConfirmationSchema(_RowChangeSchema):
 
 
 class TableChangedSchema(Schema):
-    """How many marks followed the change."""
+    """How many marks followed the change. An Undo may have ``notes``."""
 
     changed = fields.Integer()
+    notes = fields.List(fields.Nested(UndoNoteSchema))
 
 
 class TableFormSchema(Schema):
@@ -205,7 +208,7 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.response(200, TableChangedSchema)
     def decide_row(body: dict[str, Any], case: str) -> object:
         """Decide a row for every document of the case, earlier and later."""
-        return change_table(desk, case, body)
+        return _report(desk, change_table(desk, case, body))
 
     @api.post("/confirmations")
     @guarded(Action.REDACTION_APPROVE, get_case_target)
@@ -213,6 +216,10 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.response(200, TableChangedSchema)
     def confirm_row(body: dict[str, Any], case: str) -> object:
         """Agree or disagree with an officer's decision. A Keep spreads only once it is agreed."""
-        return change_table(desk, case, body)
+        return _report(desk, change_table(desk, case, body))
 
     return api
+
+
+def _report(desk: Desk, made: AppliedChange) -> dict[str, Any]:
+    return {"changed": made.changed, **report_notes(desk, made)}

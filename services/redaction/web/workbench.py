@@ -47,6 +47,7 @@ from services.redaction.handlers.deciding import case_places, changes, faults
 from services.redaction.handlers.deciding.marks import Marks
 from services.redaction.handlers.deciding.page_views import views_of
 from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.handlers.deciding.undo_notes import list_entries
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reopenings import find_reopening, note_visits
 from services.redaction.handlers.documents.reviews import current_spots, name_documents
@@ -66,6 +67,7 @@ from services.redaction.web.pages.named import (
     recipients_of,
 )
 from services.redaction.web.pages.queue import next_document
+from services.redaction.web.undo_api import report_notes
 from services.redaction.web.workbench_schemas import checked_change
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -318,7 +320,7 @@ class Workbench:
                 if step["op"] == "withhold":
                     compare_files(made.case, desk.units, desk.vault, desk.sandbox)
                 self._add_outcome(made, result)
-                if made.rows:
+                if list_entries(made):
                     result["undo"].insert(0, {"op": "undo", "change": step["key"], **elsewhere})
         except (Invalid, Conflict) as refusal:
             result["error"] = _some(refusal, ("code", "message"))
@@ -361,6 +363,7 @@ class Workbench:
     def _add_outcome(self, made: AppliedChange, result: Json) -> None:
         result["changed"] += made.changed
         result["conflicts"] += made.conflicts
+        result |= report_notes(self._desk, made)
         with self._desk.units() as uow:
             secrets = changes.find_new_secrets(made, uow)
             if secrets and (

@@ -13,6 +13,7 @@ from marshmallow import Schema, ValidationError, fields, validate
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.records import ProposalState, SpotState
 from services.redaction.domain.spans import Category
+from services.redaction.web.undo_api import UndoNoteSchema
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Invalid
 
@@ -297,5 +298,6 @@ class ResultsSchema(Schema):
         "Result", "", "changed",
         key=fields.Raw(allow_none=True), conflicts=_TEXTS, error=fields.Dict(allow_none=True),
         undo=fields.List(fields.Dict()), reach=fields.Dict(),
+        notes=fields.List(fields.Nested(UndoNoteSchema)),
     )  # fmt: skip
     workbench = fields.Nested(WorkbenchSchema, allow_none=True)

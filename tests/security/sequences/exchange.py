@@ -251,3 +251,8 @@ class Exchange:
         client.set_cookie("lockgate-access", self._make_token(person))
         headers = {"Origin": "http://localhost"}
         return client.post(path, data={"csrf_token": token, **form}, headers=headers)
+
+    def follow(self, person: str, answer: TestResponse) -> TestResponse:
+        """The page to which a person's form led, with any message that the form left for it."""
+        client, _token = self._browsers[person]
+        return client.get(answer.location)

@@ -216,6 +216,7 @@ def approve(
     answers = require_clear(clearance, audiences, uow)
     record_older_copies(review.case, uow, vault)
     _remember(review, audiences, uow, clock)
+    uow.remove(Reopening, document)  # The second reader has now seen what any Undo changed.
     _agree_to_lifting(review, clearance, audiences, person, uow)
     approved: list[Edition] = []
     for item in current_items(review, uow):

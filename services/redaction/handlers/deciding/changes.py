@@ -10,6 +10,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import Any, cast
 
 from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
@@ -29,6 +30,7 @@ from services.redaction.domain.passages import TO_THE_END, Passage
 from services.redaction.domain.person_labels import list_labelled
 from services.redaction.domain.pictures import make_mark
 from services.redaction.domain.records import (
+    UNDER_REVIEW,
     CaseRegister,
     Item,
     PageCheck,
@@ -52,7 +54,8 @@ from services.redaction.handlers.deciding import (
 from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.term_decisions import Deciding, find_deciders
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
-from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from services.redaction.handlers.deciding.undo_log import Image, UndoLog
+from services.redaction.handlers.deciding.undoing import Undoing, note_still_decided
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.spots import check_id
@@ -93,6 +96,8 @@ class _Work:
     by: Officer
     review: Review
     uow: UnitOfWork
+    start_undoing: Callable[[AppliedChange], Undoing]
+    undoing: Undoing | None = None
     conflicts: list[str] = field(default_factory=list)
     renamed: list[Image] = field(default_factory=list)
     for_case: list[Proposal] = field(default_factory=list)
@@ -140,27 +145,58 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     with units() as uow:
         for known in uow.find(AppliedChange, id=key):
             return known
-        review = uow.get(Review, document) if op == "seen" else proposals.open_review(document, uow)
+        review = _find_review(document, op, uow)
         if op != "seen" and has_older_decisions(review.case, uow):
             reconcile_case(review.case, (), uow, by.vault, by.clock.now())
         log, closings = UndoLog(uow), Closings(review.case, uow)
-        work = _Work(by, review, cast(UnitOfWork, log))
+        work = _Work(by, review, cast(UnitOfWork, log), partial(Undoing, log=log, uow=uow))
         changed = _OPERATIONS[op](work, change)
         _spread(work, change, log, uow)
         also = None if work.renamed else ()
         followed = finish_change(review.case, log, by.clock.now(), uow, by.vault, also)
         if change.get("ask_first"):
             closings.refuse_any()
+        closed = closings.list_ids()
+        notes = _finish_undo(work, change, log, closed, uow)
         applied = AppliedChange(
             key, document, review.case, by.person, by.clock.now(),
             changed + followed * _is_for_case(change), tuple(work.conflicts),
-            (*log.entries(), *work.renamed), closings.list_ids(),
+            (*log.entries(), *work.renamed, *notes), closed,
         )  # fmt: skip
         uow.add(applied)
         uow.commit()
     if log.list_written(Passage):  # a worker does it too, but the officer waits to see the places
         catch_up_passages(review.case, units, by.vault)
     return applied
+
+
+def _find_review(document: str, op: str, uow: UnitOfWork) -> Review:
+    """Return the document, if it takes this operation. Raises Conflict ``review-not-open``."""
+    if op not in {"seen", "undo"}:
+        return proposals.open_review(document, uow)
+    review = uow.get(Review, document)
+    if op == "undo" and review.state not in UNDER_REVIEW:
+        raise Conflict(
+            "review-not-open",
+            "Nothing was undone, because this document was corrected, withdrawn or is being read "
+            "again. Change it in the newest version, or in People, places and numbers.",
+        )
+    return review
+
+
+def _finish_undo(
+    work: _Work, change: Change, log: UndoLog, closed: Sequence[str], uow: UnitOfWork
+) -> list[Image]:
+    """Return the notes of a change that is either kind of Undo, and none for any other."""
+    if work.undoing:
+        return work.undoing.finish(closed, work.by.vault)
+    if change["op"] not in {"decide", "decide-label", "spots"} or change["state"] != "open":
+        return []
+    case = work.review.case
+    elsewhere = uow.find(Proposal, case=case, fingerprint={m.fingerprint for m in work.for_case})
+    if change["op"] == "decide-label":
+        elsewhere += uow.find(Proposal, case=case, label=change["under"])
+    return note_still_decided(case, log, elsewhere, uow)
 
 
 def _is_for_case(change: Change) -> bool:
@@ -225,7 +261,8 @@ def find_new_secrets(made: AppliedChange, uow: UnitOfWork) -> list[str]:
     """The ids of the secrets that a change gave its case: passages, and words hidden from all."""
     ids = defaultdict(list)
     for row in made.rows:
-        ids[row["kind"]].append(row["id"])
+        if not row.get("followed"):
+            ids[row["kind"]].append(row["id"])
     if passages := ids[Passage.__name__]:
         return [one.id for one in list_withheld(made.case, uow) if one.origin in passages]
     if not uow.find(TermDecision, id=ids[TermDecision.__name__], change=made.id, from_all=True):
@@ -582,21 +619,18 @@ def _undo(work: _Work, change: Change) -> int:
     found = work.uow.find(AppliedChange, id=key, person=work.by.person)
     if not found:
         raise Invalid("change-missing", "You made no such change to this document.")
-    for row in found[0].rows:
-        if row["kind"] == Passage.__name__ and row["before"]:  # it withdraws editions, too
-            return _withhold(work, {**row["before"], "key": row["id"]})
-        if row["kind"] == Passage.__name__ and work.uow.count(Passage, id=row["id"]):
-            return _unwithhold(work, {"passage": row["id"]})
-        if row["kind"] == renaming.UNDO_KIND:
-            work.renamed += work.start_renaming().undo(row)
-    if all(row["kind"] != PageCheck.__name__ for row in found[0].rows):
-        drawn = (
-            r["after"] for r in found[0].rows if r["kind"] == Region.__name__ and not r["before"]
-        )
-        for box in drawn:  # the page was confirmed with it
-            work.uow.remove(PageCheck, check_id(box["item"], box["page"]))
-    changed, left = undo((r for r in found[0].rows if r["kind"] != renaming.UNDO_KIND), work.uow)
-    work.conflicts += left
+    undoing = work.undoing = work.start_undoing(found[0])
+    for entry in undoing.entries:
+        # A passage has rules of its own for who may end it, so it goes through the usual steps.
+        if entry["kind"] == Passage.__name__ and entry["before"]:
+            passage = {**entry["before"], "key": entry["id"]}
+            return undoing.reverse_passage(partial(_withhold, work, passage))
+        if entry["kind"] == Passage.__name__ and work.uow.count(Passage, id=entry["id"]):
+            return undoing.reverse_passage(partial(_unwithhold, work, {"passage": entry["id"]}))
+        if entry["kind"] == renaming.UNDO_KIND:
+            work.renamed += work.start_renaming().undo(entry)
+    changed = undoing.put_back()
+    work.conflicts += undoing.left
     return changed
 
 

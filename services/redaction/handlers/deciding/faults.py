@@ -53,6 +53,8 @@ REOPENED_BECAUSE = {
     Why.REPEATED_PAGE: "It repeats a page of another document, and that page has changed.",
     Why.NEAR_COPY: "It was decided like a copy of the same text in another document.",
     Why.CASE: "A decision for the whole case changed it after it was sent on.",
+    Why.UNDO: "An Undo changed it after it was sent on.",
+    Why.UNDO_WAITS: "A decision for the whole case was undone after it was sent on.",
 }
 _ADVICE = {
     Why.SECOND_READER: "Change what they ask for.",
@@ -61,6 +63,8 @@ _ADVICE = {
     Why.REPEATED_PAGE: "Read this page, and hide what is hidden there.",
     Why.NEAR_COPY: "Check that this is right here too.",
     Why.CASE: "Check that this is right here too.",
+    Why.UNDO: "Check this place, and decide it if it is undecided.",
+    Why.UNDO_WAITS: "Check this place, and decide it if it is undecided.",
 }
 _WORDS_FOUND = (
     "The check could read these words in a recipient's copy, and they match the register.",

@@ -36,7 +36,8 @@ def finish_change(
         return 0
     elif decided:
         documents |= list_undecided(case, uow)
-    return len({one.id for one in reconcile_case(case, documents, uow, vault, at)})
+    followed = reconcile_case(case, documents, log.watch_rules(case), vault, at)
+    return len({mark.id for mark in followed})
 
 
 def _hides_more(before: TermDecision | None, after: TermDecision | None) -> bool:

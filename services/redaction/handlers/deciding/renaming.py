@@ -94,7 +94,10 @@ class Renaming:
         assigned = dict(before.assigned)
         for key, was, now in json.loads(self.vault.open_value(self.record.id, _UNDO, sealed)):
             if assigned.pop(key, "") != now:
-                raise Conflict("changed-since", "This cannot be undone: the label changed since.")
+                raise Conflict(
+                    "changed-since",
+                    "Nothing was undone, because the label was changed since. Look at it again.",
+                )
             if was:
                 assigned[key] = was
         return self._save(before, Labeller(assigned), ask=False)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import cast
 
 from services.redaction.domain import person_labels
@@ -32,7 +33,8 @@ from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.proposals import set_state
 from services.redaction.handlers.deciding.term_decisions import Deciding, is_news
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
-from services.redaction.handlers.deciding.undo_log import Image, UndoLog, undo
+from services.redaction.handlers.deciding.undo_log import Image, UndoLog
+from services.redaction.handlers.deciding.undoing import Undoing
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.reading.ambiguous_names import identify_marks
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
@@ -72,7 +74,9 @@ class _Work:
     register: Register
     case: CaseTerms
     deciding: Deciding
+    start_undoing: Callable[[AppliedChange], Undoing]
     renamed: list[Image] = field(default_factory=list)
+    undoing: Undoing | None = None
 
     def find_row(self, key: str) -> Row:
         for row in self.case.rows:
@@ -121,7 +125,8 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
             return known
         loaded = load_terms(case, uow, by.vault, entries=[one.label for one in register.entries])
         log, now, closings = UndoLog(uow), by.clock.now(), Closings(case, uow)
-        work = _Work(by, register, loaded, Deciding(key, by.person, now, cast(UnitOfWork, log)))
+        deciding = Deciding(key, by.person, now, cast(UnitOfWork, log))
+        work = _Work(by, register, loaded, deciding, partial(Undoing, log=log, uow=uow))
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
         marks = (
@@ -131,7 +136,9 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         changed = finish_change(case, log, now, uow, by.vault, documents)
         if change.get("ask_first"):
             closings.refuse_any()
-        rows, closed = (*log.entries(), *work.renamed), closings.list_ids()
+        closed = closings.list_ids()
+        notes = work.undoing.finish(closed, by.vault) if work.undoing else []
+        rows = (*log.entries(), *work.renamed, *notes)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows, closed))
         row = change["row"] if op != "undo" else ""
         facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row}
@@ -333,13 +340,14 @@ def _select_read(row: Row, case: CaseTerms, shown: Collection[str] | None) -> tu
 
 def _undo(work: _Work, change: Change) -> None:
     uow, key = work.deciding.uow, f"{work.case.record.id}.{change['change']}"
-    for made in uow.find(AppliedChange, id=key, person=work.by.person):
-        for row in made.rows:
-            if row["kind"] == renaming.UNDO_KIND:
-                work.renamed += work.start_renaming().undo(row)
-        undo((row for row in made.rows if row["kind"] != renaming.UNDO_KIND), uow)
-        return
-    raise Invalid("change-missing", "You made no such change to this table.")
+    found = uow.find(AppliedChange, id=key, person=work.by.person)
+    if not found:
+        raise Invalid("change-missing", "You made no such change to this table.")
+    work.undoing = work.start_undoing(found[0])
+    for entry in work.undoing.entries:
+        if entry["kind"] == renaming.UNDO_KIND:
+            work.renamed += work.start_renaming().undo(entry)
+    work.undoing.put_back()
 
 
 _OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {

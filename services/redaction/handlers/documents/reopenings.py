@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from services.redaction.domain.records import Review
+from services.redaction.domain.records import Review, ReviewState
 from services.redaction.domain.second_reading import NamedPlace, Reopening, Why
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -26,7 +26,7 @@ def note_visits(review: Review, places: Sequence[str], uow: UnitOfWork) -> None:
 def _extend(
     review: Review, uow: UnitOfWork, reasons: Sequence[str] = (), visited: Sequence[str] = ()
 ) -> None:
-    known = find_reopening(review, uow)
+    known = _find_stored(review, uow)
     before = known or Reopening(review.id, review.case, (), ())
     now = replace(
         before,
@@ -40,7 +40,20 @@ def _extend(
 
 
 def find_reopening(review: Review, uow: UnitOfWork) -> Reopening | None:
-    """What was noted since the document was last sent on, if anything."""
+    """What was noted since the document was last sent on, if it is open again."""
+    if review.state is ReviewState.SUBMITTED:
+        return None
+    return _find_stored(review, uow)
+
+
+def list_undone_places(review: Review, uow: UnitOfWork) -> list[tuple[Why, NamedPlace]]:
+    """Return the places that an Undo reached in a document that is still sent on."""
+    if review.state is not ReviewState.SUBMITTED:
+        return []
+    return list_reasons(_find_stored(review, uow))
+
+
+def _find_stored(review: Review, uow: UnitOfWork) -> Reopening | None:
     return next(iter(uow.find(Reopening, id=review.id)), None)
 
 

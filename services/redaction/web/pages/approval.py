@@ -30,6 +30,7 @@ from services.redaction.web.pages.named import (
     recipients_of,
 )
 from services.redaction.web.pages.queue import next_document, state_of
+from services.redaction.web.pages.undone import list_undone
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Target
@@ -201,6 +202,7 @@ def _page(
     ticked = [one for one in offered if one in wanted]
     looked = desk.look(document, [Audience.parse(one) for one in ticked])
     seen, changes = _look(desk, review, copies, approving=approving)
+    undone = [] if copies.approved else list_undone(desk, sight)
     form = Form(typed=_typed(saved=saved), errors=errors)
     called, shown = (
         documents_named(desk, review.case),
@@ -222,6 +224,8 @@ def _page(
         held_back=sum(1 for one in sight.items if one.state == "quarantined"),
         note=note,
         changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
+        undone=sides.changes_shown(undone, lambda item: desk.reading(desk.item(item))),
+        more_undone=max(0, len(undone) - sides.MOST_LINES),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),
         # Showing another part of the document does not make changes to the rest seen.
         seen=seen if errors or saved else request.form.get("seen", seen),

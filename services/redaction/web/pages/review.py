@@ -47,6 +47,7 @@ from services.redaction.handlers.deciding.proposals import (
     new_region_id,
     open_review,
 )
+from services.redaction.handlers.deciding.undo_notes import list_notes, summarise_notes
 from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
 from services.redaction.handlers.documents.reviews import current_items, name_documents
 from services.redaction.handlers.documents.stored_register import open_register
@@ -224,7 +225,7 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
         except Conflict as error:
             ask_if_withdrawing(error, _back(document).location)
             raise
-        _report(made, "decision", "saved")
+        _report_unless_left(desk, made, "decision", "saved")
         with desk.units() as uow:
             if secrets := find_new_secrets(made, uow):
                 flash(
@@ -293,6 +294,16 @@ def _report(made: AppliedChange, thing: str, done: str) -> None:
         flash(f"A colleague decided differently in {places}. Their decision stands. {saved}")
     else:
         flash(saved, "success")
+
+
+def _report_unless_left(desk: Desk, made: AppliedChange, thing: str, done: str) -> None:
+    """Report a change, or for an Undo that left something decided, say what and why."""
+    with desk.units() as uow:
+        notes = list_notes(made, uow)
+    if notes:
+        flash(" ".join([summarise_notes(notes), *(note.message for note in notes)]))
+    if made.conflicts or not notes:
+        _report(made, thing, done)
 
 
 def wanted_for() -> tuple[ProposalState, str]:
@@ -381,7 +392,7 @@ def _pointed_out(pages: Blueprint, desk: Desk) -> None:
             spots = desk.sight(document).spots
             chosen = [spot.id for spot in spots if spot.state is SpotState.OPEN]
         made = desk.apply_change(document, "spots", spots=chosen, state=state, seen=_read_seen())
-        _report(made, "place", "decided")
+        _report_unless_left(desk, made, "place", "decided")
         return _back(document, request.form.get("spot"))
 
 

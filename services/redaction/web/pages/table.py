@@ -29,6 +29,7 @@ from services.redaction.web.case_table import (
 )
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named
+from services.redaction.web.pages.undone import describe_undo
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema, TableConfirmationSchema
 from shared.domain.errors import Conflict, Invalid, Refused
@@ -56,7 +57,6 @@ _DONE = {
     "split": "They have a row each now.",
     "agree": "The last row is confirmed.",
     "disagree": "The last row is out, and goes back to the officer.",
-    "undo": "Undone.",
 }
 _STAYS = frozenset({"split", "undo"})
 _FIELDS = {
@@ -103,7 +103,10 @@ def _change(desk: Desk, case: str, schema: Schema) -> Answer:
         return show_table(desk, case, form, withdraws=code == "label-withdraws"), 422
     op, row = form.values["op"], form.values["row"]
     where: dict[str, Any] = {"did": op, "row": row if op in _STAYS else request.args.get("next")}
-    where |= {} if op == "undo" else {"change": form.values["key"], "was": row}
+    if op == "undo":
+        where["undone"] = form.values["key"]
+    else:
+        where |= {"change": form.values["key"], "was": row}
     return redirect(url_for("redaction.people_page", case=case, **where, **_keep_asked()), 303)
 
 
@@ -153,6 +156,7 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
         confirms=confirms and row and row.state is not RowState.OPEN and me not in row.authors,
         reasons=KEEP_REASONS,
         done=_DONE.get(request.args.get("did", ""), ""),
+        undone=describe_undo(desk, case),
         key=new_id("change"),
         form=form,
         errors=form.errors,

@@ -10,6 +10,7 @@ from services.redaction.domain.records import CaseRegister
 from services.redaction.web.case_table import WORDS_SHOWN, change_table, open_word_list, quote_words
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.table import SECTIONS, Answer
+from services.redaction.web.pages.undone import describe_undo
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema
 from shared.domain.errors import Conflict, Invalid
@@ -22,7 +23,6 @@ _DONE = {
     "take-out-word": "The last word is taken out in the whole case, and gets a row in the table. "
     "Where it may be an everyday word, another row asks.",
     "pass-words": "Passed, for later documents too.",
-    "undo": "Undone.",
 }
 
 
@@ -47,7 +47,9 @@ def add(pages: Blueprint, desk: Desk) -> None:
         if not form.ok:
             return _show(desk, case, form.errors), 422
         where: dict[str, Any] = {"did": form.values["op"], "word": request.args.get("next")}
-        if form.values["words"]:
+        if form.values["op"] == "undo":
+            where["undone"] = form.values["key"]
+        elif form.values["words"]:
             where |= {"change": form.values["key"], "was": form.values["words"][0]}
         return redirect(url_for("redaction.words_page", case=case, **where, **_keep_asked()), 303)
 
@@ -84,6 +86,7 @@ def _show(desk: Desk, case: str, errors: object) -> str:
         },
         decides=may(Action.REDACTION_DECIDE, Target(case=case)),
         done=_DONE.get(request.args.get("did", ""), ""),
+        undone=describe_undo(desk, case),
         key=new_id("change"),
         errors=errors,
     )

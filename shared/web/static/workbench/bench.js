@@ -49,6 +49,11 @@ export class Bench {
     changes.addEventListener("change", () => this.#update());
     changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
     changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
+    changes.addEventListener("notes", ({ detail }) => {
+      this.say(""); // "Undone." was said before Lockgate answered
+      this.warn(detail.join(" "));
+    });
+    changes.addEventListener("not-undone", () => this.say("Nothing was undone."));
     changes.addEventListener("withdraws", ({ detail }) => this.#confirmWithdrawal(detail));
     changes.addEventListener("reach", ({ detail }) => this.places.tellReach(detail));
     changes.addEventListener("decided", () => this.differences.refresh());
@@ -208,6 +213,9 @@ export class Bench {
 
   /** Undoes or redoes, and shows where. */
   reverse(which) {
+    if (!this.view.may_decide && this.changes.done.length + this.changes.undone.length) {
+      return this.say("This document is not open, so nothing is undone. If it was sent on, ask the second reader to send it back.");
+    }
     const step = this.deciding && this.changes[which]();
     this.say(step ? { undo: "Undone.", redo: "Done again." }[which] : `There is nothing to ${which}.`);
     if (!step) return;

@@ -18,6 +18,7 @@ const opposite = (change) => (change.op === "undone" ? change.change : { op: "un
 
 /** Events: "change" (`saved`, `overlay` or `trouble` is new), "conflict" (detail: mark ids), "refused" (detail: why),
  * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, message}),
+ * "notes" (detail: what an Undo left, and who must act), "not-undone" (an Undo was refused),
  * "decided" (Lockgate has answered a decision). */
 export class Changes extends EventTarget {
   saved = null; // the workbench as Lockgate last gave it
@@ -138,12 +139,17 @@ export class Changes extends EventTarget {
       results = batch.map(() => ({ error, undo: [], conflicts: [] }));
     }
     batch.forEach((entry, at) => this.#settle(entry, results[at]));
-    const conflicts = results.flatMap((result) => result.conflicts);
+    // An Undo's notes say why its marks were left, which need not be a colleague.
+    const isUndo = (at) => batch[at].change.op === "undo";
+    const conflicts = results.flatMap((result, at) => (isUndo(at) ? [] : result.conflicts));
+    const notes = results.flatMap((result) => result.notes ?? []);
     const asks = ({ error }) => error?.code?.endsWith("-withdraws");
     results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, message: result.error.message }));
     const refusals = results.filter((result, at) => result.error && !asks(result) && !LOOKS.includes(batch[at].change.op));
     if (batch.some((entry) => !LOOKS.includes(entry.change.op))) this.#tell("decided");
     for (const { reach } of results) if (reach) this.#tell("reach", reach);
+    if (notes.length) this.#tell("notes", [...new Set(notes.map((note) => note.message))]);
+    if (results.some((result, at) => isUndo(at) && result.error)) this.#tell("not-undone");
     if (conflicts.length) this.#tell("conflict", conflicts);
     if (refusals.length) this.#tell("refused", refusals.map((result) => result.error.message));
   }
@@ -154,7 +160,7 @@ export class Changes extends EventTarget {
     const { data } = await call("/changes", { body: { changes, workbench: !known }, base: this.#base });
     this.#tag = undefined;
     if (data.workbench) [this.saved, this.#applied] = [data.workbench, []];
-    else if (data.results.some((result) => result.error || result.conflicts.length)) await this.load();
+    else if (data.results.some((result) => result.error || result.conflicts.length || result.notes)) await this.load();
     else this.#applied.push(...changes);
     return data.results;
   }
