@@ -7,15 +7,24 @@ action, write its function and give it a row in ``ACTIONS``.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import timedelta
+from functools import partial
 from itertools import product
 from typing import Any
 
 from shared.contracts.events import specs
 from shared.ports.vault import Actor, ObjectContext
-from tests.security.sequences import papers, table_actions
-from tests.security.sequences.case import AUDIENCES, LATER_RELATIVES, Case, read_answer, require
+from tests.security.sequences import papers, table_actions, undo_actions
+from tests.security.sequences.case import (
+    AUDIENCES,
+    LATER_RELATIVES,
+    Case,
+    Refusal,
+    read_answer,
+    require,
+)
 from tests.security.sequences.exchange import BUILD, READ, RELEASE
 from tests.security.sequences.model import (
     CHILD,
@@ -596,3 +605,38 @@ _FOR_LETTERS = {
     "approve-if-chosen": Action(approve_if_chosen, 2, _offer_approvals),
 }
 ACTIONS |= {name: replace(one, for_letters=True) for name, one in _FOR_LETTERS.items()}
+
+
+def _share_with_father(case: Case, name: str) -> None:
+    """Send a document on, approve it and build it, leaving out the steps that do not apply."""
+    for step, arguments in ((submit, ()), (approve, ("father",)), (finish_building, ("father",))):
+        case.exchange.deliver()
+        case.exchange.clock.move(seconds=1)
+        with suppress(Refusal):
+            step(case, name, *arguments)
+    case.exchange.deliver()
+
+
+ACTIONS |= {
+    "slip-keep": Action(
+        partial(undo_actions.keep_and_share, _share_with_father), 0.2, undo_actions.offer_slips
+    ),
+    "undo-keep": Action(
+        undo_actions.undo_keep, 0.6, partial(undo_actions.offer_undos, "keep"), before="slip-keep"
+    ),
+    "slip-take-out": Action(
+        partial(undo_actions.take_out_and_share, _share_with_father), 0.2, undo_actions.offer_slips
+    ),
+    "undo-take-out": Action(
+        undo_actions.undo_take_out,
+        0.6,
+        partial(undo_actions.offer_undos, "take-out"),
+        before="slip-take-out",
+    ),
+    "mistake-for-father": Action(
+        partial(undo_actions.mistake_for_father, _share_with_father),
+        3,
+        undo_actions.offer_mistakes,
+        for_letters=True,
+    ),
+}

@@ -72,6 +72,7 @@ class Case:
         self.opened: set[tuple[str, str]] = set()
         self.reports: set[str] = set()
         self.undos: dict[str, Callable[[], None]] = {}
+        self.slips: dict[tuple[str, str], Any] = {}  # results to undo, by document and kind
         exchange.vault.create_case(self.id)
         self.announce("case.opened", reference="CSPR-1")
         for name in _ROLES:

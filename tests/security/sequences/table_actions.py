@@ -143,7 +143,7 @@ def decide_on_page(case: Case, name: str, mark: str, op: str, scope: str) -> Non
 
 
 def _undo_on_page(case: Case, name: str, key: str) -> None:
-    require(name in case.list_documents("proposed"))
+    require(name in case.list_documents("proposed", "submitted"))
     case.change(name, "undo", change=key)
 
 

@@ -136,6 +136,10 @@ KNOWN = {
     "a Keep that was agreed while the document was sent on": (
         f"{_KEPT}; agree edith; merge edith; keep-row harold; agree-to-keep harold; send-back A"
     ),
+    "Undo of This is, in a letter that was sent on": (
+        f"{_LETTER}; submit A; mistake-for-father A edith; approve A father; build A father"
+    ),
+    "Undo of a Keep after the copy left": "upload A note red; read A; slip-keep A; undo-keep A",
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "
         f"send-back A; {share('A')}"
@@ -158,8 +162,9 @@ EVERY_ACTION = (
     "agree-to-keep edith; submit F; choose F father; approve-if-chosen F father; build F father; "
     "approve F mother; begin-building F mother; take-off F mother; finish; disagree edith; "
     "undo approver; take-out-row harold; relabel harold; merge edith; keep-row edith; "
-    "unchoose F father; withhold B B1 mother; correct-without G B B1; finish; destroy; "
-    "write-report"
+    "unchoose F father; upload G letter green; read G; slip-keep G; undo-keep G; send-back G; "
+    "slip-take-out G; undo-take-out G; mistake-for-father G harold; withhold B B1 mother; "
+    "correct-without H B B1; finish; destroy; write-report"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),
