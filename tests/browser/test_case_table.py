@@ -88,3 +88,23 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     site.work()
     assert [str(one) for one in site.states("three")] == ["accepted"] * 2
     assert served.faults == []
+
+
+def test_an_undo_says_what_stays_and_the_second_reader_is_shown_it(served):
+    """A colleague sends the document on between the decision and its Undo."""
+    site = served.site
+    site.accept("one", b"The school wrote to Edith Crabtree about the fence.")
+    site.work()
+    officer = served.visit(OFFICER, f"/cases/{CASE}/people")
+    go_to(officer, "Edith Crabtree")
+    press(officer, "t")
+    site.submit("one")
+
+    card = press(officer, "u")
+
+    assert "Not all of it was undone" in card
+    assert "ask them to send it back" in officer.page.inner_text("p[role=status]")
+    officer.look("not all undone")
+    second = served.visit(APPROVER, "/documents/one/approval")
+    second.reads("Stays taken out unless you send it back")
+    second.look("undone since it was sent on")

@@ -263,3 +263,21 @@ def test_the_senders_formatting_is_shown(opened):
     assert find_style("ren", "color") == "rgb(192, 0, 0)"
     assert "rgb(0, 255, 0)" in find_style("bruising", "boxShadow")
     assert find_style("wrong", "textDecorationLine") == "line-through"
+
+
+def test_an_undo_says_what_became_of_a_document_that_was_sent_on(site, opened):
+    """The new label closed its copy, and the Undo does not open that again."""
+    site.accept("doc-0", b"Mrs Edith Crabtree rang.")
+    site.through("doc-0", "REVIEWER")
+    officer = opened(b"Edith Crabtree lives next door.")
+    page = officer.page
+    page.locator("[data-mark]", has_text="Edith").click()
+    keys(page, "l")
+    page.keyboard.type("Neighbour 1\n")
+    page.get_by_role("button", name="Withdraw and change the label").click()
+    saved(page)
+
+    keys(page, "u")
+
+    officer.reads("are closed until the second reader approves them again")
+    officer.look("notes of an Undo")
