@@ -194,6 +194,41 @@ def test_undo_of_taking_out_gives_back_an_agreed_keep_once_it_is_approved(case):
     assert "Edith Crabtree" in case.read("note", "reviewer")
 
 
+@pytest.mark.parametrize("sent_on_first", [True, False])
+def test_undo_of_hiding_from_everybody_waits_for_the_second_reader(case, sent_on_first):
+    """The reviewer would read a trait. If it was sent on hidden, it stays so until sent back."""
+    case.upload("note", "Owen Doyle works as a hairdresser in the town.")
+    if sent_on_first:
+        case.submit("note")
+    made = case.send_row("officer", "hide", "hairdresser")
+    if not sent_on_first:
+        case.submit("note")
+    case.approve("note", "reviewer")
+
+    assert undo_row(case, made) == ["second-reader" if sent_on_first else "stays-hidden"]
+
+    assert "in the town" in case.read("note", "reviewer")
+    assert "hairdresser" not in case.read("note", "reviewer")
+    assert "REVIEWER" in list_waiting(case, "note")
+    case.approve("note", "reviewer")
+    assert ("hairdresser" in case.read("note", "reviewer")) is sent_on_first
+
+
+def test_undo_gives_back_a_keep_that_the_decision_overruled(case):
+    """The Keep was an exception on its page, which taking out in the whole case ended."""
+    case.upload("note", NEIGHBOUR)
+    case.decide("note", "Edith Crabtree", "rejected", scope="here")
+    case.share("note", "reviewer")
+    case.upload("other", "A parcel came for Edith Crabtree on the first floor.")
+    made = case.decide("other", "Edith Crabtree", "accepted", scope="case")
+    assert set(case.find_marks("note", "Edith Crabtree").values()) == {"accepted"}
+
+    assert undo_on_page(case, "other", made) == ["second-reader", "copies-closed"]
+
+    assert set(case.find_marks("note", "Edith Crabtree").values()) == {"rejected"}
+    assert case.read("note", "reviewer") == ""
+
+
 def test_undo_of_disagree_gives_back_the_officers_keep(case):
     """The second reader's own Undo reaches a document that was sent on, too."""
     case.upload("note", NEIGHBOUR)

@@ -191,7 +191,7 @@ class Undoing:
                 self._uow.save(replace(findings, taken="outdated"))
 
     def _list_changed_places(self) -> dict[str, list[NamedPlace]]:
-        places = defaultdict(list)
+        places: dict[str, list[NamedPlace]] = defaultdict(list)
         for kind in (Proposal, Passage, Region, Spot, PageCheck):
             for before, after in self._log.list_written(kind):
                 row = after or before

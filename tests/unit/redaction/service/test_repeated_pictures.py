@@ -83,3 +83,16 @@ def test_a_cover_on_a_page_holds_for_the_case_until_it_is_undone(letters):
     assert _show(letters, "c", "a") == [("covered", 1), ("open", 0)]
     Bench(letters.site, "other").undo(made)
     assert _show(letters, "c") == [("open", 0)]
+
+
+def test_undo_uncovers_a_picture_in_a_document_that_was_sent_on(letters):
+    """It is left again, as it was when the document was sent on, and its box is gone."""
+    _decide(letters, "a", "left")
+    letters.second.do("agree", "Logo", reason="identifies-nobody")
+    letters.site.submit("b")
+    made = letters.do("take-out", "Logo")
+    assert _show(letters, "a", "b") == [("covered", 1)] * 2
+
+    letters.undo(made)
+
+    assert _show(letters, "a", "b") == [("left", 0)] * 2
