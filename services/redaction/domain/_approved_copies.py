@@ -84,6 +84,8 @@ class CopyContents:
     marks: list[HiddenMark]
     replaced: list[Replaced]
     covers: list[Cover]
+    chosen_labels: list[tuple[int, int]]
+    """The places of the names of which a person said who is meant."""
     spots: list[str]
     """The ids of the regions of its pages that were put to an officer."""
     held_back: list[str]
@@ -98,6 +100,7 @@ class CopyContents:
             "marks": self.marks,
             "replaced": self.replaced,
             "covers": self.covers,
+            "chosen_labels": self.chosen_labels,
             "spots": self.spots,
             "held_back": self.held_back,
             "questions": self.questions,
@@ -113,6 +116,7 @@ class CopyContents:
             marks=[HiddenMark(*values) for values in fields["marks"]],
             replaced=[Replaced(*values) for values in fields["replaced"]],
             covers=[Cover(*values) for values in fields["covers"]],
+            chosen_labels=[(start, end) for start, end in fields["chosen_labels"]],
             spots=fields["spots"],
             held_back=fields["held_back"],
             questions=fields["questions"],

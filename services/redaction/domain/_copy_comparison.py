@@ -10,7 +10,7 @@ Nothing here knows what was changed or by whom, and nothing here does I/O.
 from __future__ import annotations
 
 from bisect import bisect_right
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -62,6 +62,8 @@ class LiveCopy:
     """What it would leave out if it were made now. An undecided mark is a question, not a part."""
     questions: Sequence[Question] = ()
     """What would be asked if it were approved now. Empty if the file's text cannot be opened."""
+    undecided: Collection[tuple[int, int]] = ()
+    """The places of the marks on which no person's decision stands today."""
     registers: Registers | None = None
     """None for a caller without the vault. Then only new decisions are compared."""
     is_register_new: bool = False
@@ -100,7 +102,7 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
         return ClosingReason.REGISTER_CHANGED
     if _shows_hidden_words(copy) or _lacks_a_cover(copy):
         return _blame_register_or(ClosingReason.MORE_TAKEN_OUT, copy)
-    if _has_outdated_label(copy):
+    if _has_outdated_label(copy) or _has_retracted_label(copy):
         return _blame_register_or(ClosingReason.LABEL_CHANGED, copy)
     if copy.failed_check:
         return copy.failed_check
@@ -252,6 +254,18 @@ def _has_outdated_label(copy: LiveCopy) -> bool:
         if written and cover.label_hash and written != cover.label_hash:
             return True
     return False
+
+
+def _has_retracted_label(copy: LiveCopy) -> bool:
+    """Return whether the copy says who somebody is on a person's word, which was undone since.
+
+    It may say "[Father] has hepatitis" of the lodger. There is no new label to compare yet.
+    """
+    withheld = _Ranges(place for place in copy.approved.replaced if place.shows == Shows.NOTHING)
+    return any(
+        place in copy.undecided and not withheld.holds(*place)
+        for place in copy.approved.chosen_labels
+    )
 
 
 def _hides_lifted_passage(copy: LiveCopy) -> bool:

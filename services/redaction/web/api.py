@@ -15,9 +15,9 @@ from services.redaction.domain.spans import Category, Reason
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, Clearance
+from services.redaction.web._undo_api import UndoNoteSchema, report_notes
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.named import SPOT_NAMES
-from services.redaction.web.undo_api import UndoNoteSchema, report_notes
 from services.redaction.web.views import previewed
 from shared.domain.audience import TYPED_LABEL, Audience
 from shared.domain.policy import Action

@@ -9,6 +9,7 @@ from marshmallow import Schema, fields, validate
 
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding.table_changes import OFFICERS, SECOND_READERS
+from services.redaction.web._undo_api import UndoNoteSchema, report_notes
 from services.redaction.web.case_table import (
     WORDS_SHOWN,
     change_table,
@@ -19,7 +20,6 @@ from services.redaction.web.case_table import (
     show_places,
 )
 from services.redaction.web.desk import Desk
-from services.redaction.web.undo_api import UndoNoteSchema, report_notes
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action

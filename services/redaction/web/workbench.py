@@ -44,10 +44,10 @@ from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving import differences
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import case_places, changes, faults
+from services.redaction.handlers.deciding._undo_notes import list_entries
 from services.redaction.handlers.deciding.marks import Marks
 from services.redaction.handlers.deciding.page_views import views_of
 from services.redaction.handlers.deciding.proposals import open_review
-from services.redaction.handlers.deciding.undo_notes import list_entries
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reopenings import find_reopening, note_visits
 from services.redaction.handlers.documents.reviews import current_spots, name_documents
@@ -58,6 +58,7 @@ from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFi
 from services.redaction.handlers.rules.found_names import list_found_by_rules
 from services.redaction.handlers.rules.likenesses import Alike, compare_files
 from services.redaction.handlers.rules.secret_questions import describe_repeats
+from services.redaction.web._undo_api import report_notes
 from services.redaction.web.case_table import READERS
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import (
@@ -67,7 +68,6 @@ from services.redaction.web.pages.named import (
     recipients_of,
 )
 from services.redaction.web.pages.queue import next_document
-from services.redaction.web.undo_api import report_notes
 from services.redaction.web.workbench_schemas import checked_change
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target

@@ -13,7 +13,7 @@ from marshmallow import Schema, ValidationError, fields, validate
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.records import ProposalState, SpotState
 from services.redaction.domain.spans import Category
-from services.redaction.web.undo_api import UndoNoteSchema
+from services.redaction.web._undo_api import UndoNoteSchema
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Invalid
 

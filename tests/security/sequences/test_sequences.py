@@ -163,8 +163,8 @@ EVERY_ACTION = (
     "approve F mother; begin-building F mother; take-off F mother; finish; disagree edith; "
     "undo approver; take-out-row harold; relabel harold; merge edith; keep-row edith; "
     "unchoose F father; upload G letter green; read G; slip-keep G; undo-keep G; send-back G; "
-    "slip-take-out G; undo-take-out G; mistake-for-father G harold; withhold B B1 mother; "
-    "correct-without H B B1; finish; destroy; write-report"
+    "slip-take-out G; undo-take-out G; take-out-row harold; mistake-for-father G harold; "
+    "withhold B B1 mother; correct-without H B B1; finish; destroy; write-report"
 )
 _OPENED = [
     *(f"words by {way}" for way in ("download", "reader", "search", "bundle")),

@@ -80,7 +80,9 @@ def test_undo_of_this_is_gives_the_name_back_in_a_document_that_was_sent_on(case
 
 
 @pytest.mark.parametrize("sent_on_first", [True, False])
-def test_undo_of_this_is_closes_the_copy_that_shows_the_name(case, sent_on_first):
+def test_undo_of_this_is_closes_the_copies_that_show_the_name_or_blame_the_father(
+    case, sent_on_first
+):
     """If the name was undecided before, the question is back with the officer."""
     case.upload("note", LODGER)
     if sent_on_first:
@@ -89,11 +91,14 @@ def test_undo_of_this_is_closes_the_copy_that_shows_the_name(case, sent_on_first
     if not sent_on_first:
         case.submit("note")
     case.approve("note", "father")
+    case.approve("note", "reviewer")
     assert "Mr Hartley has hepatitis" in case.read("note", "father")
+    assert "[Father] has hepatitis" in case.read("note", "reviewer")
 
     codes = undo_row(case, made)
 
     assert case.read("note", "father") == ""
+    assert case.read("note", "reviewer") == ""
     assert codes == ["second-reader" if sent_on_first else "reopened", "copies-closed"]
     assert get_state(case, "note") == ("submitted" if sent_on_first else "proposed")
 

@@ -51,11 +51,11 @@ from services.redaction.handlers.deciding import (
     renaming,
     withholding,
 )
+from services.redaction.handlers.deciding._undoing import Undoing, note_still_decided
 from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.term_decisions import Deciding, find_deciders
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
-from services.redaction.handlers.deciding.undoing import Undoing, note_still_decided
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.spots import check_id
@@ -149,7 +149,8 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         if op != "seen" and has_older_decisions(review.case, uow):
             reconcile_case(review.case, (), uow, by.vault, by.clock.now())
         log, closings = UndoLog(uow), Closings(review.case, uow)
-        work = _Work(by, review, cast(UnitOfWork, log), partial(Undoing, log=log, uow=uow))
+        start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
+        work = _Work(by, review, cast(UnitOfWork, log), start_undoing)
         changed = _OPERATIONS[op](work, change)
         _spread(work, change, log, uow)
         also = None if work.renamed else ()
@@ -189,7 +190,7 @@ def _finish_undo(
 ) -> list[Image]:
     """Return the notes of a change that is either kind of Undo, and none for any other."""
     if work.undoing:
-        return work.undoing.finish(closed, work.by.vault)
+        return work.undoing.finish(closed)
     if change["op"] not in {"decide", "decide-label", "spots"} or change["state"] != "open":
         return []
     case = work.review.case

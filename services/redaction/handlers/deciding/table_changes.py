@@ -28,13 +28,13 @@ from services.redaction.domain.term_records import TermConfirmation
 from services.redaction.domain.terms import Owner, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import renaming, word_list
+from services.redaction.handlers.deciding._undoing import Undoing
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.proposals import set_state
 from services.redaction.handlers.deciding.term_decisions import Deciding, is_news
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
-from services.redaction.handlers.deciding.undoing import Undoing
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.reading.ambiguous_names import identify_marks
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
@@ -126,7 +126,8 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         loaded = load_terms(case, uow, by.vault, entries=[one.label for one in register.entries])
         log, now, closings = UndoLog(uow), by.clock.now(), Closings(case, uow)
         deciding = Deciding(key, by.person, now, cast(UnitOfWork, log))
-        work = _Work(by, register, loaded, deciding, partial(Undoing, log=log, uow=uow))
+        start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
+        work = _Work(by, register, loaded, deciding, start_undoing)
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
         marks = (
@@ -137,7 +138,7 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         if change.get("ask_first"):
             closings.refuse_any()
         closed = closings.list_ids()
-        notes = work.undoing.finish(closed, by.vault) if work.undoing else []
+        notes = work.undoing.finish(closed) if work.undoing else []
         rows = (*log.entries(), *work.renamed, *notes)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows, closed))
         row = change["row"] if op != "undo" else ""

@@ -27,6 +27,7 @@ from services.redaction.domain.decisions import (
     Covered,
     accepted_spans,
     in_doubt,
+    is_identified,
     matches_register,
     span_of,
 )
@@ -80,6 +81,7 @@ class CopyToday(NamedTuple):
 
     contents: CopyContents
     questions: list[Question]
+    undecided: set[tuple[int, int]]
     has_text: bool
 
 
@@ -118,6 +120,13 @@ class DocumentToday:
         spots = sorted(spot for (spot,) in self._uow.tally(Spot, ("id",), item=item.id))
         held_back = [file.id for file in self._items.values() if file.state == "quarantined"]
         spans = accepted_spans(marks)
+        chosen_labels = [(mark.start, mark.end) for mark in marks if _has_chosen_label(mark)]
+        # A name that is asked about again because of a namesake keeps the time of its decision.
+        undecided = {
+            (mark.start, mark.end)
+            for mark in marks
+            if mark.state is ProposalState.OPEN and mark.decided_at is None
+        }
 
         reading = self._open_readings_for(item)
         requesters = dict.fromkeys(readers, None) | self._plan_requesters(reading, marks, readers)
@@ -136,11 +145,12 @@ class DocumentToday:
                 marks=[self._describe_mark(span, audience) for span in spans],
                 replaced=sorted(replaced),
                 covers=[self._describe_box(box, audience) for box in boxes],
+                chosen_labels=chosen_labels,
                 spots=spots,
                 held_back=held_back,
                 questions=sorted({key for question in asked for key in question.keys.values()}),
             )
-            copies[audience] = CopyToday(contents, asked, has_text=reading is not None)
+            copies[audience] = CopyToday(contents, asked, undecided, has_text=reading is not None)
         return copies
 
     def list_lifted(self, audience: Audience) -> list[WithheldRange]:
@@ -326,6 +336,12 @@ class DocumentToday:
             is_answered=(risk.id, str(audience)) in self._answered,
             matches_register=risk.kind is RiskKind.REGISTERED_KEPT,
         )
+
+
+def _has_chosen_label(mark: Proposal) -> bool:
+    if mark.state is not ProposalState.ACCEPTED:
+        return False
+    return mark.detector == BY_HAND or is_identified(mark)
 
 
 def _describe_passage(passage: Passage) -> WithheldRange:

@@ -22,6 +22,7 @@ from services.redaction.handlers.deciding.page_views import list_checked_elsewhe
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import question_cards, release, sides
+from services.redaction.web.pages._undone import list_undone
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
     audience_named,
@@ -30,7 +31,6 @@ from services.redaction.web.pages.named import (
     recipients_of,
 )
 from services.redaction.web.pages.queue import next_document, state_of
-from services.redaction.web.pages.undone import list_undone
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action, Target

@@ -39,6 +39,7 @@ from services.redaction.handlers.approving._closed_copies import explain_closed_
 from services.redaction.handlers.approving.approvals import sent_back_note
 from services.redaction.handlers.approving.second_reading import take
 from services.redaction.handlers.deciding import faults, page_views
+from services.redaction.handlers.deciding._undo_notes import list_notes, summarise_notes
 from services.redaction.handlers.deciding.case_places import describe_reach, show_places
 from services.redaction.handlers.deciding.changes import find_new_secrets
 from services.redaction.handlers.deciding.proposals import (
@@ -47,7 +48,6 @@ from services.redaction.handlers.deciding.proposals import (
     new_region_id,
     open_review,
 )
-from services.redaction.handlers.deciding.undo_notes import list_notes, summarise_notes
 from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
 from services.redaction.handlers.documents.reviews import current_items, name_documents
 from services.redaction.handlers.documents.stored_register import open_register

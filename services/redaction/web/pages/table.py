@@ -28,8 +28,8 @@ from services.redaction.web.case_table import (
     show_places,
 )
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._undone import describe_undo
 from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named
-from services.redaction.web.pages.undone import describe_undo
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema, TableConfirmationSchema
 from shared.domain.errors import Conflict, Invalid, Refused

@@ -9,8 +9,8 @@ from flask import Blueprint, redirect, render_template, request, url_for
 from services.redaction.domain.records import CaseRegister
 from services.redaction.web.case_table import WORDS_SHOWN, change_table, open_word_list, quote_words
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._undone import describe_undo
 from services.redaction.web.pages.table import SECTIONS, Answer
-from services.redaction.web.pages.undone import describe_undo
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from services.redaction.web.table_api import TableChangeSchema
 from shared.domain.errors import Conflict, Invalid

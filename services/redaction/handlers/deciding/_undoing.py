@@ -34,18 +34,18 @@ from services.redaction.domain.second_reading import Approval, NamedPlace, Why
 from services.redaction.domain.term_records import TermConfirmation, TermDecision
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import renaming
+from services.redaction.handlers.deciding._undo_notes import NoteCode, list_entries, store_notes
+from services.redaction.handlers.deciding._undo_reach import (
+    find_still_following,
+    list_current_items,
+    list_inherited,
+)
 from services.redaction.handlers.deciding.undo_log import (
     Image,
     UndoLog,
     find_logged_row,
     is_as_logged,
     undo,
-)
-from services.redaction.handlers.deciding.undo_notes import NoteCode, list_entries, store_notes
-from services.redaction.handlers.deciding.undo_reach import (
-    find_still_following,
-    list_current_items,
-    list_inherited,
 )
 from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from services.redaction.handlers.documents.reopenings import note_reopening
@@ -71,10 +71,11 @@ class Undoing:
     Decisions are written through ``log``, so that the Undo can itself be undone.
     """
 
-    def __init__(self, made: AppliedChange, log: UndoLog, uow: UnitOfWork) -> None:
+    def __init__(self, made: AppliedChange, log: UndoLog, uow: UnitOfWork, vault: Vault) -> None:
         self._made = made
         self._log = log
         self._uow = uow
+        self._vault = vault
         self._notes: dict[NoteCode, set[str]] = defaultdict(set)
         self.entries = list_entries(made)
         self.left: list[str] = []
@@ -103,10 +104,10 @@ class Undoing:
         with self._opened([self._made.document]):
             return reverse()
 
-    def finish(self, closed: Collection[str], vault: Vault) -> list[Image]:
+    def finish(self, closed: Collection[str]) -> list[Image]:
         """Do step 3, and return the notes to store. This Undo has ``closed`` these editions."""
         self._show_changes()
-        self._show_what_stays(vault)
+        self._show_what_stays()
         self._note_withheld_passages()
         self._note_closed_copies([*closed, *(self._made.closed or ())])
         return store_notes(self._notes)
@@ -211,12 +212,13 @@ class Undoing:
             _ask_second_reader(review, uow)
             self._notes[NoteCode.SECOND_READER].add(review.id)
 
-    def _show_what_stays(self, vault: Vault) -> None:
+    def _show_what_stays(self) -> None:
         """Show the second reader the marks that only sending their document back would free."""
         kinds = {TermDecision.__name__, TermConfirmation.__name__}
         terms = {entry["id"] for entry in self.entries if entry["kind"] in kinds}
         uow = self._uow
-        for document, marks in find_still_following(self._made.case, terms, uow, vault).items():
+        following = find_still_following(self._made.case, terms, uow, self._vault)
+        for document, marks in following.items():
             review = uow.get(Review, document)
             note_reopening(review, Why.UNDO_WAITS, uow, map(_locate, marks[:_MOST_PLACES]))
             _ask_second_reader(review, uow)

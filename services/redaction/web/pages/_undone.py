@@ -11,7 +11,7 @@ from services.redaction.domain.records import ProposalState
 from services.redaction.domain.second_reading import NamedPlace, Why
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.approving.second_reading import Change
-from services.redaction.handlers.deciding.undo_notes import list_notes, summarise_notes
+from services.redaction.handlers.deciding._undo_notes import list_notes, summarise_notes
 from services.redaction.handlers.documents.reopenings import list_undone_places
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.web.desk import Desk, Sight

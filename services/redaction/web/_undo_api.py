@@ -8,7 +8,7 @@ from typing import Any
 from marshmallow import Schema, fields
 
 from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.deciding.undo_notes import NoteCode, list_notes
+from services.redaction.handlers.deciding._undo_notes import NoteCode, list_notes
 from services.redaction.web.desk import Desk
 
 
