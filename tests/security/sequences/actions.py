@@ -619,17 +619,21 @@ def _share_with_father(case: Case, name: str) -> None:
 
 ACTIONS |= {
     "slip-keep": Action(
-        partial(undo_actions.keep_and_share, _share_with_father), 0.2, undo_actions.offer_slips
+        partial(undo_actions.keep_and_share, _share_with_father),
+        0.3,
+        partial(undo_actions.offer_slips, "keep"),
     ),
     "undo-keep": Action(
-        undo_actions.undo_keep, 0.6, partial(undo_actions.offer_undos, "keep"), before="slip-keep"
+        undo_actions.undo_keep, 1, partial(undo_actions.offer_undos, "keep"), before="slip-keep"
     ),
     "slip-take-out": Action(
-        partial(undo_actions.take_out_and_share, _share_with_father), 0.2, undo_actions.offer_slips
+        partial(undo_actions.take_out_and_share, _share_with_father),
+        0.3,
+        partial(undo_actions.offer_slips, "take-out"),
     ),
     "undo-take-out": Action(
         undo_actions.undo_take_out,
-        0.6,
+        1,
         partial(undo_actions.offer_undos, "take-out"),
         before="slip-take-out",
     ),

@@ -162,7 +162,7 @@ EVERY_ACTION = (
     "agree-to-keep edith; submit F; choose F father; approve-if-chosen F father; build F father; "
     "approve F mother; begin-building F mother; take-off F mother; finish; disagree edith; "
     "undo approver; take-out-row harold; relabel harold; merge edith; keep-row edith; "
-    "unchoose F father; upload G letter green; read G; slip-keep G; undo-keep G; send-back G; "
+    "unchoose F father; upload G letter green; read G; slip-keep G; undo-keep G; "
     "slip-take-out G; undo-take-out G; take-out-row harold; mistake-for-father G harold; "
     "withhold B B1 mother; correct-without H B B1; finish; destroy; write-report"
 )

@@ -33,14 +33,20 @@ def _undo(case: Case, name: str, slip: str) -> set[str]:
     return {note["code"] for note in result.get("notes", ())}
 
 
+def _open_for_slip(case: Case, name: str, slip: str) -> None:
+    """Require that a slip can be made in a document, and have that sent back if it is sent on."""
+    require((name,) in offer_slips(slip, case))
+    if name in case.list_documents("submitted"):
+        case.ask_about(name, "approver", "DELETE", "/submission")
+
+
 def keep_and_share(share: Share, case: Case, name: str) -> None:
     """The officer keeps the child's name by mistake."""
-    require(name in case.list_documents("proposed"))
-    require(CHILD in case.model.documents[name].file.marks)
+    _open_for_slip(case, name, "keep")
     marks = case.find_marks(name, papers.CHILD_NAME)
     result = _send(case, name, "decide", marks=marks, state="rejected")
-    require(result["undo"])
-    case.slips[name, "keep"] = result
+    if result["undo"]:  # It may have been kept already.
+        case.slips[name, "keep"] = result
     share(case, name)
 
 
@@ -53,32 +59,23 @@ def undo_keep(case: Case, name: str) -> None:
         approvals[recipient] = replace(approval, reasons_for=approval.reasons_for - {CHILD})
 
 
-def _find_own_word(case: Case, name: str) -> str:
-    """Return the marked word that a document was the first to have."""
-    mark = f"{name}1"
-    require(mark in case.model.documents[name].file.marks)
-    return mark
-
-
 def take_out_and_share(share: Share, case: Case, name: str) -> None:
-    """The officer takes a word out by mistake."""
-    require(name in case.list_documents("proposed"))
-    document, mark = case.model.documents[name], _find_own_word(case, name)
-    require(mark not in document.taken_out)
+    """The officer takes a document's first marked word out by mistake."""
+    _open_for_slip(case, name, "take-out")
+    mark = f"{name}1"
     words = {"words": papers.spell(mark)}
-    hits = case.ask_about(name, "officer", "POST", "/search", json=words)["hits"]
-    require(len(hits) == 1)
-    result = _send(case, name, "select", **{key: hits[0][key] for key in ("item", "start", "end")})
-    require(result["undo"])
-    document.taken_out.add(mark)
-    case.slips[name, "take-out"] = result
+    [hit] = case.ask_about(name, "officer", "POST", "/search", json=words)["hits"]
+    result = _send(case, name, "select", **{key: hit[key] for key in ("item", "start", "end")})
+    case.model.documents[name].taken_out.add(mark)
+    if result["undo"]:  # It may have been taken out already, as in the whole case.
+        case.slips[name, "take-out"] = result
     share(case, name)
 
 
 def undo_take_out(case: Case, name: str) -> None:
     """The Undo shows more, so nobody reads the word until the document is approved again."""
     _undo(case, name, "take-out")
-    document, mark = case.model.documents[name], _find_own_word(case, name)
+    document, mark = case.model.documents[name], f"{name}1"
     document.taken_out.discard(mark)
     for approval in document.approvals.values():
         approval.lapsed[mark] = "undone and not approved since"
@@ -106,14 +103,20 @@ def mistake_for_father(share: Share, case: Case, name: str, mark: str) -> None:
     case.ask("officer", "POST", f"{path}/changes", json=undo)
 
 
-def offer_slips(case: Case) -> list[tuple[str, ...]]:
-    """Return the documents in which a slip can be made."""
-    return [(name,) for name in case.list_documents("proposed")]
+def offer_slips(slip: str, case: Case) -> list[tuple[str, ...]]:
+    """Return the documents that have the words for this slip, and no such slip to undo."""
+    offered: list[tuple[str, ...]] = []
+    for name in case.list_documents("proposed", "submitted"):
+        document = case.model.documents[name]
+        mark = CHILD if slip == "keep" else f"{name}1"
+        if mark in document.file.marks - document.taken_out and (name, slip) not in case.slips:
+            offered.append((name,))
+    return offered
 
 
 def offer_undos(slip: str, case: Case) -> list[tuple[str, ...]]:
     """Return the documents that have this slip, and those in which it can be made first."""
-    return [*offer_slips(case), *((name,) for name, made in case.slips if made == slip)]
+    return [*offer_slips(slip, case), *((name,) for name, made in case.slips if made == slip)]
 
 
 def offer_mistakes(case: Case) -> list[tuple[str, ...]]:
