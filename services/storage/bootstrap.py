@@ -211,6 +211,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "request-hold.changed": partial(on_request_hold_changed, log=log),
         "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,
+        "file.access-changed": facts.on_file_access_changed,
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),
         **dict.fromkeys(("roles.changed", "roles.listed"), on_roles_changed),

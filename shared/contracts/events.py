@@ -274,6 +274,15 @@ _event(
     reason=_code(),
     person=_id(),
 )
+# An agency's files with these bytes are closed as the wrong child's, or released by the manager.
+_event(
+    "wrong-file.decided",
+    "intake",
+    ("redaction.facts",),
+    sha256=_hash(),
+    agency=_id(),
+    access=_code(),
+)
 # An agency signed that it holds nothing.
 _event(
     "nil-return.signed",
@@ -456,6 +465,18 @@ _event(
     stage=_code(),
     done=_count(),
     total=_count(),
+)
+# A file was closed, held or released as the twin of a wrong child's file, which has this hash.
+_event(
+    "file.access-changed",
+    "redaction",
+    ("storage.facts", "intake.facts"),
+    item=_id(),
+    document=_id(),
+    version=_count(),
+    path=_id(),
+    sha256=_hash(),
+    access=_code(),
 )
 # A document cannot be read and is held back.
 _event(

@@ -11,6 +11,7 @@ from datetime import date, datetime
 from enum import StrEnum
 
 from services.storage.domain.corrections import Correction
+from shared.domain._wrong_child import FileAccess
 from shared.ports.records import Record
 
 LOG = "log"
@@ -225,6 +226,22 @@ class DocumentFact:
 
 
 @dataclass(frozen=True, slots=True)
+class TwinFact:
+    """What redaction last said of a file that has the bytes of a wrong child's, or is inside one.
+
+    ``id`` is redaction's for the file. ``path`` is "0" for the document, "0.2" for its second part.
+    """
+
+    id: str
+    case: str
+    document: str
+    version: int
+    path: str
+    access: FileAccess
+    sequence: int
+
+
+@dataclass(frozen=True, slots=True)
 class EditionFact:
     """An edition as heard of; a withdrawn one that was never proved has empty fields."""
 
@@ -399,6 +416,7 @@ RECORDS: tuple[Record, ...] = (
     Record(LogState, "log_state"),
     Record(CaseFact, "case_fact"),
     Record(DocumentFact, "document_fact"),
+    Record(TwinFact, "twin_fact", indexed=(("document",),)),
     Record(EditionFact, "edition_fact", indexed=(("case", "audience"), ("document",))),
     Record(
         Release,

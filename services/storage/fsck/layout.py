@@ -183,6 +183,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "edition.proved": ("storage.work", "notification.facts", "intake.facts"),
     "edition.questioned": ("intake.facts",),
     "edition.withdrawn": ("storage.facts", "notification.facts", "intake.facts"),
+    "file.access-changed": ("storage.facts", "intake.facts"),
+    "wrong-file.decided": ("redaction.facts",),
     "family-hold.changed": ("storage.facts",),
     "health-hold.changed": ("storage.facts",),
     "membership.granted": ("redaction.facts", "storage.facts", "notification.facts"),

@@ -14,6 +14,7 @@ from services.storage.domain.records import (
     EditionFact,
     EditionState,
     StoredObject,
+    TwinFact,
 )
 from services.storage.handlers import corrections
 from services.storage.handlers.edition_titles import CopiedEntry, copy_entry
@@ -21,11 +22,13 @@ from services.storage.handlers.releases import settle
 from services.storage.sealing import objects
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
+from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Corrupt
 from shared.domain.ids import new_id
+from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import LogEntry, ObjectContext, Vault
+from shared.ports.vault import WRONG_CHILD, LogEntry, ObjectContext, Vault
 from shared.web import projection
 
 
@@ -49,11 +52,30 @@ def on_membership_revoked(event: Event, uow: UnitOfWork, log: Log, clock: Clock)
 
 def on_document_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:
     """Take everything of a withdrawn or replaced document out of every release, for good."""
-    if uow.find(DocumentFact, id=event.body["document"]):
-        return
     reason = event.body.get("reason", "replaced")
+    known = uow.find(DocumentFact, id=event.body["document"])
+    if known:
+        if reason == WRONG_CHILD:
+            # This reason closes the source too, so it takes the place of any earlier one.
+            uow.save(replace(known[0], reason=reason))
+        return
     uow.add(DocumentFact(event.body["document"], event.case, reason, event.occurred_at))
     settle(event.case, uow=uow, log=log, clock=clock)
+
+
+def on_file_access_changed(event: Event, uow: UnitOfWork) -> None:
+    """Keep whether people may open a twin's source. Its copies have their own events."""
+    body = event.body
+    fact = TwinFact(
+        id=body["item"],
+        case=event.case,
+        document=body["document"],
+        version=body["version"],
+        path=body["path"],
+        access=FileAccess(body["access"]),
+        sequence=event.sequence,
+    )
+    keep_newest(fact, uow)
 
 
 def on_edition_withdrawn(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:

@@ -7,7 +7,14 @@ get a copy's bytes from the vault, which asks here at each opening.
 from __future__ import annotations
 
 from services.storage.domain.key_sets import SOURCE_KINDS
-from services.storage.domain.records import DocumentFact, EditionFact, EditionState, StoredObject
+from services.storage.domain.records import (
+    DocumentFact,
+    EditionFact,
+    EditionState,
+    StoredObject,
+    TwinFact,
+)
+from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Refused
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import COPY_WITHDRAWN, WRONG_CHILD, Actor
@@ -21,13 +28,16 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
     """Refused ``copy-withdrawn`` for a withdrawn copy, or one of a withdrawn or older version.
 
     An edition's certificate and chronology have ids that begin with the edition's, and go with it.
-    The source of a wrong child's file is Refused ``document-withdrawn`` to every person; redaction
-    itself still compares it with other files, so that what was withheld in it stays so.
+    The source of a wrong child's file or of its twin is Refused ``document-withdrawn`` to every
+    person. Redaction itself still compares it with other files.
     """
     if stored.kind in SOURCE_KINDS and actor.id != "redaction":
         document = stored.document.partition(".")[0]
         if uow.count(DocumentFact, id=document, reason=WRONG_CHILD):
             said = "This document was withdrawn. Nobody can open it."
+            return Refused("document-withdrawn", said, document=document)
+        if _is_closed_twin(stored, uow):
+            said = "This file is closed or held. Nobody can open it."
             return Refused("document-withdrawn", said, document=document)
     if stored.kind not in _COPIES or actor.purpose in _NOT_LEAVING:
         return None
@@ -40,6 +50,14 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
     if not gone:
         return None
     return Refused(COPY_WITHDRAWN, "This copy has been withdrawn.", document=stored.document)
+
+
+def _is_closed_twin(stored: StoredObject, uow: UnitOfWork) -> bool:
+    document, _, path = stored.document.partition(".")
+    for twin in uow.find(TwinFact, document=document, access=(FileAccess.CLOSED, FileAccess.HELD)):
+        if twin.path == "0" or (twin.path == path and twin.version == stored.version):
+            return True
+    return False
 
 
 def _belongs_to(stored: StoredObject, edition: EditionFact) -> bool:

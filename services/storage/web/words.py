@@ -10,6 +10,7 @@ from services.storage.domain.releases import (
 )
 from services.storage.transparency.witnessing import WitnessState
 from shared.domain._closing_reasons import IN_WORDS
+from shared.domain._wrong_child import TWIN_REASONS_IN_WORDS
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.restore_holds import ENDED_AFTER_RESTORE
@@ -22,7 +23,10 @@ REASONS = {
     ENDED_AFTER_RESTORE: "It was not reopened after a restore",
 }
 LOG_REASONS = {
-    **{code: words[0].upper() + words[1:] for code, words in IN_WORDS.items()},
+    **{
+        code: words[0].upper() + words[1:]
+        for code, words in (IN_WORDS | TWIN_REASONS_IN_WORDS).items()
+    },
     **REASONS,
 }
 
