@@ -288,6 +288,7 @@ NAMES = {
 
 # Among redaction's handlers. (module, the module that has them today): their names.
 _HANDLERS = {
+    ("building.editions", "documents.reviews"): "current_items",
     ("deciding.term_decisions", "released"): ("follow_decisions follow_if_undecided has_decisions"),
     ("deciding.term_decisions", "rules.case_rules"): "list_kept_marks",
     ("deciding.term_decisions", "rules.following"): "end_outdated_keeps",

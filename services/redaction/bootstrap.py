@@ -8,6 +8,7 @@ from typing import cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
+from services.redaction.domain._closed_items import RECORDS as CLOSED_ITEMS
 from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
@@ -43,6 +44,7 @@ from services.redaction.handlers.reading import (
     registers,
     rereading,
 )
+from services.redaction.handlers.reading._twins import on_wrong_file_decided
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.handlers.rules import likenesses, secret_origins
 from services.redaction.handlers.rules.case_secrets import get_version
@@ -90,6 +92,7 @@ RECORDS = (
     *RECIPIENTS,
     *CHRONOLOGY,
     *FILE_TITLES,
+    *CLOSED_ITEMS,
     *ROLES,
     *projection.RECORDS,
     *titles.RECORDS,
@@ -291,6 +294,9 @@ def _consumers(
         "reading.chosen": waiting_work.follow_recipients(case_reading.on_reading_chosen),
         "document.replaced": ended_versions.on_document_replaced,
         "document.withdrawn": ended_versions.on_document_withdrawn,
+        "wrong-file.decided": waiting_work.follow_recipients(
+            partial(on_wrong_file_decided, vault=vault)
+        ),
         "document.written": authorship.on_document_written,
         "register.changed": partial(
             registers.on_register_changed,

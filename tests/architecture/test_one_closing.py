@@ -25,6 +25,7 @@ EXPLICIT_ACTS = {
     "handlers/building/editions.py:_block": "its document ended before it was built",
     "handlers/documents/withdrawals.py:withdraw_edition": "it is the act itself",
     "handlers/documents/withdrawals.py:withdraw_editions": "it is the act, for a whole document",
+    "handlers/reading/_twins.py:_close_item": "the same file is withdrawn as the wrong child's",
     "handlers/reading/ended_versions.py:on_document_withdrawn": "the document is withdrawn",
     "handlers/reading/ended_versions.py:supersede": "the document is replaced",
     "handlers/reading/readings.py:_replace_earlier": "a new version of the document has arrived",

@@ -78,6 +78,8 @@ class LiveCopy:
     """What a worker found in its typed title or, once its source is destroyed, in its own text."""
     cannot_be_built: bool = False
     """Whether it is not built yet, and the decisions that it was approved with have changed."""
+    twins: frozenset[str] = frozenset()
+    """The ids of the document's files that are closed or held as a wrong child's."""
 
 
 # It is one flat list, so that every reason and its rank can be read in one place.
@@ -89,8 +91,9 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
     # 1. It was approved for another reading of the document, or for another person.
     if copy.is_read_again:
         return ClosingReason.READ_AGAIN
-    if copy.approved.held_back != copy.today.held_back:
-        # A copy tells its reader which files of the document could not be read.
+    if set(copy.approved.held_back) - copy.twins != set(copy.today.held_back) - copy.twins:
+        # A copy tells its reader which files of the document could not be read. A wrong child's
+        # file is left aside: it takes its own copies with it, not those of the email around it.
         return ClosingReason.FILES_CHANGED
     if _is_for_somebody_else(copy):
         return ClosingReason.RECIPIENT_CHANGED

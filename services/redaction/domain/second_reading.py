@@ -63,6 +63,7 @@ class Why(StrEnum):
     NAMESAKE = "namesake"
     UNDO = "undo"
     UNDO_WAITS = "undo-waits"
+    RELEASED = "released"
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,9 +6,13 @@ from collections import defaultdict
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.records import Edition, EditionState, Review
+from services.redaction.handlers.documents.wrong_child import list_twin_items
 from shared.domain._closing_reasons import IN_WORDS
+from shared.domain._wrong_child import TWIN_REASONS_IN_WORDS
 from shared.domain.audience import name_audiences
 from shared.ports.unit_of_work import UnitOfWork
+
+_BECAUSE = IN_WORDS | TWIN_REASONS_IN_WORDS
 
 
 def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
@@ -19,12 +23,16 @@ def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
     for edition in sorted(editions, key=lambda found: found.state is not EditionState.WITHDRAWN):
         newest[edition.item, edition.audience] = edition
 
+    # A twin that is still held back has a notice of its own, and its copy is not to be made again.
+    twins = list_twin_items(review.case, uow) if editions else set()
     audiences_by_reason = defaultdict(set)
     for edition in newest.values():
-        if edition.state is EditionState.WITHDRAWN and edition.reason in IN_WORDS:
+        if edition.item in twins:
+            continue
+        if edition.state is EditionState.WITHDRAWN and edition.reason in _BECAUSE:
             audiences_by_reason[edition.reason].add(edition.audience)
     sentences = [
-        f"The copy for {name_audiences(sorted(audiences))} was closed because {IN_WORDS[reason]}."
+        f"The copy for {name_audiences(sorted(audiences))} was closed because {_BECAUSE[reason]}."
         for reason, audiences in sorted(audiences_by_reason.items())
     ]
 

@@ -56,7 +56,9 @@ def follow_recipients(consumer: Consumer) -> Consumer:
     """The consumer of an event that may change who gets a case's documents, announcing that."""
 
     def consume(event: Event, uow: UnitOfWork) -> None:
-        is_sent_on = uow.count(Review, case=event.case, state=ReviewState.SUBMITTED)
+        # A document that is held back may have been sent on before, and be released now.
+        states = (ReviewState.SUBMITTED, ReviewState.QUARANTINED)
+        is_sent_on = uow.count(Review, case=event.case, state=states)
         before = list_case_work(event.case, uow) if is_sent_on else []
         consumer(event, uow)
         if before:

@@ -60,12 +60,12 @@ from services.redaction.handlers.building.edition_summaries import summarise_edi
 from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from services.redaction.handlers.deciding.file_titles import CheckTitle
+from services.redaction.handlers.documents._proved_documents import announce_if_proved
 from services.redaction.handlers.documents._sealed_stops import seal_stops
 from services.redaction.handlers.documents.decision_hashes import item_decisions
 from services.redaction.handlers.documents.labels import reserving
 from services.redaction.handlers.documents.own_papers import list_unchosen, reopen_unchosen
 from services.redaction.handlers.documents.reviews import (
-    current_items,
     edition_context,
     open_reading,
     source_context,
@@ -689,7 +689,7 @@ def _record_proved(
     for record in uow.find(ApprovedCopy, id=proved.id):
         if record.open_questions:
             announce_questioned(proved, uow, is_open=True)
-    _announce_document(proved, uow)
+    announce_if_proved(uow.get(Review, proved.document), proved.audience, uow)
     _request_chronology(proved, uow)
     _log(edition, "edition-proved", {"sha256": sealed.sha256}, workshop)
 
@@ -731,33 +731,6 @@ def _hold_picture(shown: Edition, uow: UnitOfWork) -> bool:
     if current.state is EditionState.PROVED and current.sha256 != shown.sha256:
         return False
     return not _stale_reason(current, uow)
-
-
-def _announce_document(proved: Edition, uow: UnitOfWork) -> None:
-    """Announce the document, if every readable file of it is now proved for this audience."""
-    review = uow.get(Review, proved.document)
-    readable = {item.id for item in current_items(review, uow) if item.state == "read"}
-    done = uow.find(
-        Edition,
-        document=proved.document,
-        version=proved.version,
-        audience=proved.audience,
-        state=EditionState.PROVED,
-        order_by="item",
-    )
-    if readable - {edition.item for edition in done}:
-        return
-    uow.emit(
-        "document.proved",
-        case=proved.case,
-        aggregate=proved.document,
-        body={
-            "document": proved.document,
-            "version": proved.version,
-            "audience": proved.audience,
-            "editions": [edition.id for edition in done],
-        },
-    )
 
 
 def _log(edition: Edition, kind: str, facts: dict[str, str | int], workshop: Workshop) -> None:

@@ -25,6 +25,7 @@ from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, 
 from services.redaction.handlers.building.editions import Workshop
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import SALT
+from services.redaction.handlers.documents.wrong_child import list_twin_items
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -84,8 +85,13 @@ def current_files(case: str, uow: UnitOfWork) -> list[ChronologyFile]:
     """Those of the documents in force, in the order in which the documents came."""
     reviews = {one.id: one for one in uow.find(Review, case=case, state=UNDER_REVIEW)}
     files = uow.find(ChronologyFile, document=tuple(reviews)) if reviews else []
-    current = [one for one in files if reviews[one.document].version == one.version]
-    return sorted(current, key=lambda one: reviews[one.document].number)
+    twins = list_twin_items(case, uow) if files else set()
+    current = [
+        file
+        for file in files
+        if reviews[file.document].version == file.version and file.id not in twins
+    ]
+    return sorted(current, key=lambda file: reviews[file.document].number)
 
 
 def readable_items(document: str, uow: UnitOfWork) -> list[Item]:

@@ -14,7 +14,10 @@ from services.redaction.domain.passages import LiftedPassage, Passage
 from services.redaction.domain.records import Item
 from services.redaction.domain.secret_records import LiftRequest, Secret
 from services.redaction.handlers.documents.case_files import is_source, list_files
-from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
+from services.redaction.handlers.documents.wrong_child import (
+    list_twin_items,
+    list_wrong_child_items,
+)
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.taken_words import find_index_key
@@ -38,6 +41,7 @@ class CasePassage:
     is_in_document: bool
     is_destroyed: bool
     is_wrong_childs: bool
+    is_held: bool
     asked_by: str
 
 
@@ -53,6 +57,7 @@ def list_case_passages(case: str, uow: UnitOfWork, vault: Vault) -> list[CasePas
     if not find_index_key(case, uow, vault):
         destroyed = {item.id for item in items.values() if is_source(item)}
     wrong_childs = list_wrong_child_items(case, uow)
+    held = list_twin_items(case, uow) - wrong_childs
     workable = {item.id for item in list_files(case, uow)} - destroyed - wrong_childs
     in_documents = {row.secret_id for row in standing if row.item in workable and not row.lost}
     askers = {request.id: request.asked_by for request in uow.find(LiftRequest, case=case)}
@@ -67,6 +72,7 @@ def list_case_passages(case: str, uow: UnitOfWork, vault: Vault) -> list[CasePas
             is_in_document=secret.id in in_documents,
             is_destroyed=origin.item in destroyed,
             is_wrong_childs=origin.item in wrong_childs,
+            is_held=origin.item in held,
             asked_by=askers.get(secret.id, ""),
         )
         passages.append(passage)

@@ -55,6 +55,7 @@ REOPENED_BECAUSE = {
     Why.CASE: "A decision for the whole case changed it after it was sent on.",
     Why.UNDO: "An Undo changed it after it was sent on.",
     Why.UNDO_WAITS: "A decision for the whole case was undone after it was sent on.",
+    Why.RELEASED: "A file in it was held, and the manager has released it.",
 }
 _ADVICE = {
     Why.SECOND_READER: "Change what they ask for.",
@@ -65,6 +66,7 @@ _ADVICE = {
     Why.CASE: "Check that this is right here too.",
     Why.UNDO: "Check this place, and decide it if it is undecided.",
     Why.UNDO_WAITS: "Check this place, and decide it if it is undecided.",
+    Why.RELEASED: "Decide what is marked in that file.",
 }
 _WORDS_FOUND = (
     "The check could read these words in a recipient's copy, and they match the register.",

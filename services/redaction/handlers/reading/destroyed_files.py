@@ -9,6 +9,7 @@ from functools import partial
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
+from services.redaction.domain._closed_items import ClosedItem
 from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
 from services.redaction.domain.file_titles import FileTitle
 from services.redaction.domain.found_names import FileFindings
@@ -21,6 +22,7 @@ from services.redaction.domain.records import (
     ItemPrint,
     Proposal,
     ProposalState,
+    Review,
     RiskAnswer,
 )
 from services.redaction.domain.second_reading import PassageAnswer, SendBack
@@ -47,6 +49,7 @@ from services.redaction.handlers.rules.taken_words import open_index_key, store_
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import Event
 from shared.domain._closing_reasons import ClosingReason
+from shared.domain._wrong_child import FileAccess
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt, Invalid
 from shared.ports.retry import commit_with_retry
@@ -110,7 +113,8 @@ def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
 def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
     """``document.deleted``: of a wrong child's file, keep only the words hidden for the case."""
     document = event.body["document"]
-    delete_passages(event.case, [item.id for item in uow.find(Item, document=document)], uow)
+    deleted_items = [item.id for item in uow.find(Item, document=document)]
+    delete_passages(event.case, [*deleted_items, *_list_closed_twins(document, uow)], uow)
     with ignore_destroyed_key():
         for item in uow.find(Item, document=document):
             rules = load_word_rules(event.case, uow, vault)
@@ -128,6 +132,17 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         if uow.count(CaseRegister, id=event.case):
             reconcile_case(event.case, None, uow, vault, event.occurred_at)
             _forget_names(event.case, uow, vault)
+
+
+def _list_closed_twins(document: str, uow: UnitOfWork) -> list[str]:
+    """Return the ids of the closed files in other documents that have this document's bytes."""
+    item_ids = []
+    for review in uow.find(Review, id=document):
+        twins = uow.find(
+            ClosedItem, case=review.case, sha256=review.sha256, access=FileAccess.CLOSED
+        )
+        item_ids += [twin.id for twin in twins]
+    return item_ids
 
 
 def _forget_names(case: str, uow: UnitOfWork, vault: Vault) -> None:

@@ -9,6 +9,7 @@ from services.redaction.handlers.documents.withdrawals import withdraw_editions
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import WRONG_CHILD
 
 
 def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
@@ -18,6 +19,8 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
     if not known:
         uow.add(_never_read(document, reason, event))
     for review in known:
+        if review.state is ReviewState.WITHDRAWN and review.reason == WRONG_CHILD:
+            continue  # An earlier withdrawal that is heard late must not open it again.
         uow.save(replace(review, state=ReviewState.WITHDRAWN, reason=reason))
     withdraw_editions(document, "withdrawn", uow)
     reconcile_case(event.case, [document], uow, announce=bool(known))

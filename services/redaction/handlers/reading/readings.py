@@ -62,6 +62,7 @@ from services.redaction.handlers.reading._proposing import (
     list_spots,
     propose,
 )
+from services.redaction.handlers.reading._twins import settle_twins
 from services.redaction.handlers.reading._version_before import (
     ByHand,
     carry_boxes,
@@ -379,6 +380,7 @@ def _store(
     document.store_secret_places(uow)
     if is_open:
         _join_case(document, event.occurred_at, uow, vault)
+    settle_twins(review.case, [review.id], event.occurred_at, uow, vault)
     reconcile_case(review.case, [review.id], uow, vault, event.occurred_at)
     if document.has_chronology_rows:
         body = {"document": review.id, "request": event.body.get("request", "")}

@@ -47,6 +47,7 @@ from services.redaction.handlers.documents.reviews import (
 )
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
+from services.redaction.handlers.documents.wrong_child import list_twin_items
 from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.verifier_readings import (
@@ -104,16 +105,21 @@ def read_again(
             if review.register_version < record.version
         ]
         items = {r.id: early.find(Item, document=r.id, version=r.version) for r in stale}
+        twin_items = list_twin_items(event.case, early)
     secrets = open_register(record, vault, READER)
     index_key = open_index_key(event.case, units, vault) if stale else b""
     failed = False
     stale = [one for one in stale if index_key or not any(map(is_source, items[one.id]))]
     for review in stale:
-        found = _search_again(items[review.id], secrets, vault, detect, verifier, index_key)
+        # A twin of a wrong child's file is searched when the manager releases it.
+        open_items = [item for item in items[review.id] if item.id not in twin_items]
+        found = _search_again(open_items, secrets, vault, detect, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version
         with units() as uow:
+            if _has_other_twins(review, twin_items, uow):
+                raise Unavailable("twins-changed", "A file was closed or released meanwhile.")
             record_older_copies(event.case, uow, vault)
             as_decided = _list_as_decided(review, uow)
             _propose_again(review, changed, found, version, uow, vault)
@@ -128,6 +134,12 @@ def read_again(
         raise Unavailable(
             _PASSING, "A recogniser failed. The files that it did not look at are held back."
         )
+
+
+def _has_other_twins(review: Review, twins_before: set[str], uow: UnitOfWork) -> bool:
+    """Return whether a file of the document was closed or released while it was being searched."""
+    changed = twins_before ^ list_twin_items(review.case, uow)
+    return bool(changed and uow.count(Item, id=sorted(changed), document=review.id))
 
 
 def _search_again(

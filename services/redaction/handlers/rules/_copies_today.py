@@ -59,6 +59,7 @@ from services.redaction.handlers.rules._document_questions import DocumentQuesti
 from services.redaction.handlers.rules.case_rules import list_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.name_search import pass_over
+from shared.domain._wrong_child import TWIN_REASONS
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -152,6 +153,11 @@ class DocumentToday:
             )
             copies[audience] = CopyToday(contents, asked, undecided, has_text=reading is not None)
         return copies
+
+    def list_twins(self) -> frozenset[str]:
+        """Return the ids of the files that are held back as twins of a wrong child's file."""
+        items = self._items.values()
+        return frozenset(item.id for item in items if item.reason in TWIN_REASONS.values())
 
     def list_lifted(self, audience: Audience) -> list[WithheldRange]:
         """Return the passages that an officer wants this relative to read after all."""

@@ -170,6 +170,7 @@ class _Loader:
                     if record.failed_check
                     else None,
                     cannot_be_built=self._cannot_be_built(edition, review),
+                    twins=document.list_twins(),
                 )
                 renewed = self._renew(record, review, copy, today, stamp)
                 yield DueCopy(edition, copy, renewed, bool(record.open_questions))

@@ -54,6 +54,7 @@ from services.redaction.handlers.documents.case_files import find_files, list_do
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.sealed_pieces import open_pieces, seal_pieces
 from services.redaction.handlers.documents.stored_register import SALT, open_salt
+from services.redaction.handlers.documents.wrong_child import list_twin_items
 from services.redaction.handlers.rules.taken_words import find_index_key
 from services.redaction.handlers.rules.word_rules import WordRules, load_decisions, load_word_rules
 from shared.domain.document_names import name_key_set
@@ -212,7 +213,7 @@ def _add_lasting_terms(terms: Terms, rules: WordRules, uow: UnitOfWork) -> None:
         shown_terms.add(term.id)
         if term.registered:
             registered_fingerprints.update(marks.key.fingerprint for marks in term.marks)
-    withdrawn_files = _list_withdrawn_files(rules.case, uow)
+    withdrawn_files = _list_withdrawn_files(rules.case, uow) | list_twin_items(rules.case, uow)
 
     for item_id, file_words in rules.stored.items():
         for words in file_words:

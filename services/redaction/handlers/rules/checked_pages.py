@@ -164,7 +164,8 @@ def _find_broken(case: str, uow: UnitOfWork, **where: Any) -> list[PageCopy]:
     if not reviews:
         return []
     first_approvals = _find_first_approvals(tuple(reviews), uow)
-    item_versions = uow.tally(Item, ("id", "version"), document=tuple(reviews))
+    # A file that is held back has no copy, so it is no reason to open its document again.
+    item_versions = uow.tally(Item, ("id", "version"), document=tuple(reviews), state="read")
 
     def has_left_its_officer(page: PageCopy) -> bool:
         review = reviews.get(page.document)

@@ -136,6 +136,8 @@ def _list_cards(desk: Desk, case: str) -> list[_Card]:
 def _explain_no_words(passage: CasePassage) -> str:
     if passage.is_wrong_childs:
         return "Not shown, because the file is about the wrong child"
+    if passage.is_held:
+        return "Not shown, because the file is held until the manager closes or releases it"
     if passage.origin.whole:
         return "The whole document"
     if passage.origin.takes_file:

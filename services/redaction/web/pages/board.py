@@ -24,12 +24,12 @@ from services.redaction.handlers.approving.board import (
 from services.redaction.handlers.approving.work_queue import STAGE_OF, Stage
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import queue
+from services.redaction.web.pages._held_back import explain_held_back
 from services.redaction.web.pages.named import audience_named, documents_named
 from shared.domain.audience import Audience, name_audiences
 from shared.domain.document_names import sender_of
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
-from shared.domain.refusals import refusal_message
 from shared.ports.queue_names import QueueNames
 from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, identity, may
@@ -182,7 +182,7 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
         stages=queue.STAGES,
         describe_state=queue.describe_state,
         audience_named=audience_named,
-        refusal=refusal_message,
+        refusal=explain_held_back,
         ticked=request.form.getlist("document"),
         form=Form(
             typed={**request.form.to_dict(), "audience": request.form.getlist("audience")},

@@ -11,9 +11,9 @@ from flask import Blueprint, Response, render_template, request, url_for
 from services.redaction.handlers.building import reader
 from services.redaction.handlers.building.reader import Offer, View
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._held_back import explain_held_back
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
-from shared.domain.refusals import refusal_message
 from shared.reader.screens import Screen, number_in
 from shared.sealed_text import ignore_destroyed_key
 from shared.web.guard import guarded, identity
@@ -51,7 +51,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             case=target({"document": document}).case,
             views={k: v for k, v in VIEWS.items() if offered.names_allowed or k is not View.NAMES},
             not_shown=NOT_SHOWN,
-            refusal=refusal_message,
+            refusal=explain_held_back,
             address=partial(_address, here),
             picture=lambda page: url_for("redaction.read_picture", page=page, **here),
         )

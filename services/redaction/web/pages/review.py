@@ -63,6 +63,7 @@ from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import approval, preview
+from services.redaction.web.pages._held_back import explain_held_back
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
     SPOT_NAMES,
@@ -76,7 +77,6 @@ from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
-from shared.domain.refusals import refusal_message
 from shared.ports.vault import Actor
 from shared.web.forms import Form, read_form
 from shared.web.guard import guarded, identity, may
@@ -469,7 +469,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         stopped=_explain_stops(stopped),
         closed=closed,
         reopened=[faults.REOPENED_BECAUSE[why] for why in sorted(reasons - {Why.SECOND_READER})],
-        refusal=refusal_message,
+        refusal=explain_held_back,
         named=audience_named,
         warning_words=_warning,
         form=form,

@@ -1,0 +1,33 @@
+"""Announces that a recipient's copies of a document are complete."""
+
+from __future__ import annotations
+
+from services.redaction.domain.records import Edition, EditionState, Review
+from services.redaction.handlers.documents.reviews import current_items
+from shared.ports.unit_of_work import UnitOfWork
+
+
+def announce_if_proved(review: Review, audience: str, uow: UnitOfWork) -> None:
+    """Announce the document, if every readable file of it is now proved for this audience."""
+    readable = {item.id for item in current_items(review, uow) if item.state == "read"}
+    proved = uow.find(
+        Edition,
+        document=review.id,
+        version=review.version,
+        audience=audience,
+        state=EditionState.PROVED,
+        order_by="item",
+    )
+    if readable - {edition.item for edition in proved}:
+        return
+    uow.emit(
+        "document.proved",
+        case=review.case,
+        aggregate=review.id,
+        body={
+            "document": review.id,
+            "version": review.version,
+            "audience": audience,
+            "editions": [edition.id for edition in proved],
+        },
+    )

@@ -1,0 +1,19 @@
+"""Says to the case's staff why a file is held back."""
+
+from __future__ import annotations
+
+from shared.domain._wrong_child import TWIN_REASONS, FileAccess
+from shared.domain.refusals import refusal_message
+
+_FOR_TWINS = {
+    TWIN_REASONS[FileAccess.CLOSED]: "It is about the wrong child, and is closed to everybody.",
+    TWIN_REASONS[
+        FileAccess.HELD
+    ]: "Another agency took the same file back as being about the wrong "
+    "child. The case's manager will close or release it.",
+}
+
+
+def explain_held_back(reason: str) -> str | None:
+    """Return why a file is held back, or None if the code is not known."""
+    return _FOR_TWINS.get(reason) or refusal_message(reason)
