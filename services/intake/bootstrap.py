@@ -12,6 +12,7 @@ from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
 from services.intake.handlers import case_records, checking, deadlines, naming, uploads, wrong_files
+from services.intake.handlers._twins import close_older_twins, on_file_access_changed
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.chronologies import on_chronology_read
 from services.intake.handlers.desk import Desk, Partnership, Viewers
@@ -186,6 +187,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
         **dict.fromkeys(("copies.closed", "papers.altered"), projections.tell_managers),
         "export.agreed": projections.tell_of_export,
+        "file.access-changed": partial(on_file_access_changed, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,
         "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),
         "document.proposed": projections.document_proposed,
@@ -252,6 +254,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
             SWEEP_SECONDS,
             partial(announce_requests, set(), units, desk),
         ),
+        Tick("intake.close-older-twins", CLOCK_SECONDS, partial(close_older_twins, units, desk)),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),
         Tick("intake.check-pool", CLOCK_SECONDS, lambda: check_pool(units, desk)),
         Tick(

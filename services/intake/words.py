@@ -14,6 +14,7 @@ from services.intake.domain.uploads import (
     REPEATED,
 )
 from services.intake.inspection.reasons import REASONS
+from shared.ports.vault import WRONG_CHILD
 
 _OWN = MappingProxyType(
     {
@@ -27,6 +28,8 @@ _OWN = MappingProxyType(
         LOCKED_INSIDE: "A file inside it is protected by a password. Enter the password to finish "
         "sending it.",
         REPEATED: "The case has the same file from this agency already.",
+        WRONG_CHILD: "This file is closed in this case, because it is about the wrong child. Send "
+        "the right file. If it was closed by mistake, tell the case's manager and save a new copy.",
         LEFT_OUT: "No agency was chosen for it.",
         "folder-empty": "The folder is empty. If it should not be, find its files and add them.",
         "system-file": "The computer made this file for itself. It is no record.",

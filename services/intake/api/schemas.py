@@ -13,6 +13,8 @@ from services.intake.domain.documents import WithdrawReason
 from services.intake.domain.requests import MOST_AGENCIES, MOST_SYSTEMS, ReturnType
 from services.intake.domain.uploads import MAX_NAME
 from services.intake.handlers.file_passwords import MAX_PASSWORD
+from shared.domain.policy import Action, Target
+from shared.web.guard import may
 
 PEOPLES_FACTS = (
     FactKind.AWARE,
@@ -326,6 +328,15 @@ class CompletedSchema(UploadSchema):
     next = fields.String()
 
 
+class _Duplicate(fields.String):
+    """The earlier document with the same bytes. An agency is told only of its own."""
+
+    def _serialize(self, value: Any, attr: str | None, obj: Any, **kwargs: Any) -> str | None:
+        if not may(Action.DECISION_SEE, Target(case=obj.document.case)):
+            value = obj.sent_before_as
+        return super()._serialize(value, attr, obj, **kwargs)
+
+
 class DocumentSchema(Schema):
     """An accepted document. Its file name is shown on pages only."""
 
@@ -340,7 +351,7 @@ class DocumentSchema(Schema):
     state = fields.String(attribute="document.state")
     accepted_at = fields.AwareDateTime(attribute="document.accepted_at")
     replaces = fields.String(attribute="document.replaces")
-    duplicate_of = fields.String(attribute="document.duplicate_of")
+    duplicate_of = _Duplicate(attribute="document.duplicate_of")
     findings = fields.List(fields.String(), attribute="document.findings")
     stage = fields.String()
     pages_done = fields.Integer(attribute="progress.done")

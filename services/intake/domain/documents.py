@@ -7,6 +7,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from services.intake.domain.uploads import Channel
+from shared.domain._wrong_child import FileAccess
 from shared.domain.document_names import title_of
 
 PARTNERSHIP = "partnership"
@@ -78,6 +79,22 @@ class Document:
     revision: int = 0
     channel: Channel | None = None
     deleted_at: datetime | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class TwinNote:
+    """What redaction last said of a file that has the bytes of a wrong child's, or is inside one.
+
+    ``id`` is redaction's for the file, and ``sha256`` is the hash of the wrong child's file.
+    """
+
+    id: str
+    case: str
+    document: str
+    path: str
+    sha256: str
+    access: FileAccess
+    sequence: int
 
 
 @dataclass(frozen=True, slots=True)

@@ -79,6 +79,8 @@ class CaseNow:
     """When each immediate safety action that is not done is due."""
     days_since_pack: int = 0
     """Working days since the rapid review was sent to the Panel."""
+    held_files: int = 0
+    """How many files wait for the manager, because they may be about the wrong child."""
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -160,6 +162,11 @@ def _breaches(now: CaseNow) -> Iterator[Task]:
     clocks = [one for one in now.clocks if one.code is ClockCode.C15]
     if first := next((one for one in clocks if one.is_open), None):
         words = f"Report the data breach to the ICO, or record why not. {headline(first)}"
+        if now.held_files:
+            words += f". Also close or release {_count(now.held_files, 'held file')}"
+        yield Task("breaches", Status.URGENT, words)
+    elif now.held_files:
+        words = f"Close or release {_count(now.held_files, 'held file')}"
         yield Task("breaches", Status.URGENT, words)
     elif clocks:
         yield Task("breaches", Status.DONE)

@@ -24,6 +24,7 @@ from services.intake.domain.documents import (
     Receipt,
     ReleaseNote,
     SkippedReferences,
+    TwinNote,
 )
 from services.intake.domain.drafts import Draft, SentDraft
 from services.intake.domain.messages import Message
@@ -43,6 +44,7 @@ from services.intake.domain.text_checks import SecretsNote, TextCheck
 from services.intake.domain.timings import Timing
 from services.intake.domain.uploads import Upload, UploadPart
 from shared import chronologies
+from shared.domain._wrong_child import WrongFile
 from shared.ports.records import Record
 
 RECORDS: tuple[Record, ...] = (
@@ -88,6 +90,8 @@ RECORDS: tuple[Record, ...] = (
     ),
     Record(Receipt, "receipt", indexed=(("case",), ("about",))),
     Record(DocumentProgress, "document_progress", indexed=(("case", "stage", "wanted"),)),
+    Record(WrongFile, "wrong_file", indexed=(("case",),)),
+    Record(TwinNote, "twin_note", indexed=(("case",), ("document",))),
     Record(EditionNote, "edition_note", indexed=(("case",), ("document",))),
     Record(EditionFile, "edition_file"),
     Record(ReleaseNote, "release_note", indexed=(("case",),)),

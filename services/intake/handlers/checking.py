@@ -34,6 +34,7 @@ from services.intake.domain.uploads import (
     UploadPart,
     UploadState,
 )
+from services.intake.handlers._twins import settle_twins
 from services.intake.handlers.agency_forms import form_context, is_form
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.handlers.naming import name_document
@@ -47,6 +48,7 @@ from services.intake.handlers.uploads import (
 )
 from services.intake.inspection.names import known_ending
 from services.intake.log_entries import log_made_again
+from shared.domain._wrong_child import FileAccess, WrongFile
 from shared.domain.errors import Corrupt, Invalid
 from shared.domain.ids import new_id
 from shared.domain.refusals import REFUSALS
@@ -54,7 +56,7 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.ports.source import BytesSource, Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Actor, LogReceipt, ObjectContext, SealedObject
+from shared.ports.vault import WRONG_CHILD, Actor, LogReceipt, ObjectContext, SealedObject
 from shared.unlocking.client import Copies, fingerprint_file, locate_copy
 
 RETRY_AFTER = timedelta(minutes=1)
@@ -149,8 +151,8 @@ def check_upload(
     if upload.state not in {UploadState.RECEIVED, UploadState.WAITING}:
         return
     source, known = open_upload(upload, parts, desk)
-    if upload.channel is Channel.FOLDER and _is_repeated(upload, _digest(source), units):
-        refuse(upload_id, REPEATED, uow=uow, desk=desk)
+    if reason := _find_known_bytes(upload, source, units):
+        refuse(upload_id, reason, uow=uow, desk=desk)
         return
     found = _examine(upload, source, desk, checkers)
     copies: Copies = {}
@@ -182,10 +184,26 @@ def check_upload(
         commit_with_retry(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
 
 
+def _find_known_bytes(upload: Upload, source: Source, units: UnitOfWorkFactory) -> str:
+    """Return why the case does not take these bytes from this agency again, or nothing."""
+    if upload.channel is Channel.FOLDER and _is_repeated(upload, _digest(source), units):
+        return REPEATED
+    return WRONG_CHILD if _is_closed(upload, source, units) else ""
+
+
 def _is_repeated(upload: Upload, digest: str, units: UnitOfWorkFactory) -> bool:
     """Also of a file that was taken back. That two agencies held the same file is evidence."""
     with units() as uow:
         return uow.count(Document, case=upload.case, sha256=digest, agency=upload.agency) > 0
+
+
+def _is_closed(upload: Upload, source: Source, units: UnitOfWorkFactory) -> bool:
+    """Return whether these bytes are closed as the wrong child's for the agency that sends them."""
+    with units() as uow:
+        closed = uow.find(
+            WrongFile, case=upload.case, agency=upload.agency, access=FileAccess.CLOSED
+        )
+    return bool(closed) and _digest(source) in {wrong_file.sha256 for wrong_file in closed}
 
 
 def _read(
@@ -398,6 +416,8 @@ def _accept(
     name_document(document, uow, desk.vault)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)
+    # It may be another agency's twin, or have been closed while it was being checked.
+    settle_twins(document.case, document.sha256, SERVICE, uow, desk)
 
 
 def _receipt_of(document: Document, upload: Upload, logged: LogReceipt, desk: Desk) -> Receipt:

@@ -2,23 +2,22 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 
-from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.documents import (
     Document,
     DocumentState,
     ReleaseNote,
     WithdrawReason,
 )
-from services.intake.domain.requests import AgencyRequest
-from services.intake.handlers.answering import officers_for
-from services.intake.handlers.breaches import wrong_child
+from services.intake.handlers._twins import (
+    decide_access,
+    describe_closing,
+    mark_withdrawn,
+    report_breach,
+)
 from services.intake.handlers.desk import Desk, Viewers, Viewing
-from services.intake.handlers.requests import settle_request
 from services.intake.handlers.uploads import FILE_NAME
-from services.intake.log_entries import log_made_again
-from services.intake.notices import send_notice
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import RELEASE_READ
@@ -27,54 +26,23 @@ from shared.ports.vault import RELEASE_READ
 def withdraw_document(
     document_id: str, reason: WithdrawReason, *, by: str, uow: UnitOfWork, desk: Desk
 ) -> Document:
-    """Quarantine a document at once; a second time changes nothing.
+    """Withdraw a document at once. A second time changes nothing, unless it is the wrong child's.
 
-    Redaction stops, editions and releases made from it are recalled by the rooms that hold them.
-    One about the wrong child starts a breach clock, and the agency's officers are told.
-    Raises Conflict ``document-replaced`` for a version that is no longer current.
+    Redaction stops, and the services that hold its editions and releases recall them.
+    "Wrong child" can be said of a document in any state. It closes the agency's other files with
+    the same bytes in this case, holds any other agency's, and starts a breach clock.
+    For any other reason, raises Conflict ``document-replaced`` for a version that is not current.
     """
     document = uow.get(Document, document_id)
-    if document.state is DocumentState.WITHDRAWN:
-        return document
-    if document.state is DocumentState.REPLACED:
-        raise Conflict("document-replaced", "A newer version has replaced this document.")
-    facts = {
-        "actor": by,
-        "document": document_id,
-        "agency": document.agency,
-        "reason": reason.value,
-    }
-    log_made_again(
-        f"withdrawn-{document_id}", "document-withdrawn", document.case, facts, desk.vault
-    )
-    uow.save(
-        replace(
-            document,
-            state=DocumentState.WITHDRAWN,
-            withdrawn_at=desk.clock.now(),
-            withdrawn_by=by,
-            withdraw_reason=reason.value,
-        )
-    )
-    uow.emit(
-        "document.withdrawn",
-        case=document.case,
-        aggregate=document_id,
-        body={"document": document_id, "reason": reason.value, "person": by},
-    )
-    settle_request(document.request, uow=uow, desk=desk)
     if reason is WithdrawReason.WRONG_CHILD:
-        _breach(document, by, uow, desk)
+        if document.withdraw_reason != WithdrawReason.WRONG_CHILD:
+            decide_access(describe_closing(document), by, uow, desk)
+            report_breach(document, by, uow, desk)
+    elif document.state is DocumentState.REPLACED:
+        raise Conflict("document-replaced", "A newer version has replaced this document.")
+    elif document.state is DocumentState.ACCEPTED:
+        mark_withdrawn(document, reason, by, uow, desk)
     return uow.get(Document, document_id)
-
-
-def _breach(document: Document, by: str, uow: UnitOfWork, desk: Desk) -> None:
-    if uow.get(Case, document.case).state is CaseState.DESTROYED:
-        return
-    wrong_child(document, by=by, uow=uow, desk=desk)
-    for request in uow.find(AgencyRequest, id=document.request):
-        officers = officers_for(request, uow, desk)
-        send_notice("wrong-child-withdrawn", document.case, document.id, uow, people=officers)
 
 
 def file_name(document: Document, desk: Desk) -> str:

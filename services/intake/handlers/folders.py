@@ -25,6 +25,7 @@ from services.intake.domain.uploads import (
     Upload,
     UploadState,
 )
+from services.intake.handlers._twins import list_twins
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.checking import refuse
 from services.intake.handlers.chronologies import tell_who_was_asked
@@ -49,6 +50,7 @@ class FileState(StrEnum):
     UNFINISHED = "Not sent to the end"
     REFUSED = "Not taken"
     HELD_BACK = "Kept, but cannot be read"
+    HELD = "Held until you close or release it"
     CHECKING = "Being checked"
     REPEATED = "Repeated"
     WITHDRAWN = "Taken back"
@@ -159,6 +161,8 @@ def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
     held = uow.find(DocumentProgress, case=case, stage=WorkStage.QUARANTINED)
     reasons = {one.id: one.reason for one in held}
     references = {key: one.reference for key, one in names_of(documents, uow).items()}
+    twins = list_twins(list(documents.values()), uow)
+    held_twins = {twin.document.id for twin in twins if not twin.part}
 
     def describe(upload: Upload) -> tuple[FileState, str]:
         document = documents.get(upload.document)
@@ -169,6 +173,8 @@ def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
         reference, twin = references[document.id], references.get(document.duplicate_of)
         if document.state is DocumentState.WITHDRAWN:
             return FileState.WITHDRAWN, reference
+        if document.id in held_twins:
+            return FileState.HELD, f"{reference}. It may be about the wrong child."
         if document.id in reasons:
             return FileState.HELD_BACK, f"{reference}. {refusal_help(reasons[document.id])}"
         return FileState.TAKEN, f"{reference}, the same file as {twin}" if twin else reference

@@ -15,14 +15,17 @@ from services.intake.domain.documents import (
     EditionNote,
     EditionState,
     ReleaseNote,
+    WithdrawReason,
     WorkStage,
     adjust_stage,
 )
 from services.intake.domain.uploads import Upload, UploadState
+from services.intake.handlers._twins import Twin, list_twins
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.naming import names_of
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.words import refusal_help
+from shared.domain._wrong_child import FileAccess
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -70,14 +73,27 @@ class ShownDocument:
     called: str = "Document"
     shared: tuple[str, ...] = ()
     """Who can read an edition of it now, by kind: no relative is told apart."""
+    twins: tuple[Twin, ...] = ()
+    """The document itself, or files inside it, that are held or closed as a wrong child's."""
+    sent_before_as: str = ""
+    """The id of an earlier document of the same agency that has the same bytes."""
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the whole document waits for the manager to close or release it."""
+        return any(twin.access is FileAccess.HELD and not twin.part for twin in self.twins)
 
     @property
     def stage_words(self) -> str:
         """The stage for people; a withdrawn or replaced document says so first."""
         if self.document.state is DocumentState.WITHDRAWN:
-            return "Taken back: closed to everybody"
+            if self.document.withdraw_reason == WithdrawReason.WRONG_CHILD:
+                return "Taken back: closed to everybody"
+            return "Taken back: no longer used"
         if self.document.state is DocumentState.REPLACED:
             return "Replaced by a newer version"
+        if self.is_held:
+            return "Held until the manager closes or releases it"
         if self.stage is WorkStage.READING and self.progress and self.progress.total:
             return f"Being read: {self.progress.done} of {self.progress.total}"
         return self._describe_work()
@@ -143,6 +159,8 @@ def shown_documents(
     proved = uow.find(EditionNote, document=ids, state=EditionState.PROVED, order_by="audience")
     called = {key: one.called for key, one in names_of(ids, uow).items()}
     released = _released(documents[0].case, uow, desk) if proved else set()
+    twins = list_twins(documents, uow)
+    sent_before_as = _find_sent_before(documents, uow)
     return tuple(
         ShownDocument(
             document=one,
@@ -153,9 +171,30 @@ def shown_documents(
             audiences=_audiences(note for note in proved if note.document == one.id),
             called=called.get(one.id, "Document"),
             shared=_kinds(n for n in proved if n.document == one.id and n.audience in released),
+            twins=tuple(twin for twin in twins if twin.document.id == one.id),
+            sent_before_as=sent_before_as.get(one.id, ""),
         )
         for one, name in zip(documents, names, strict=True)
     )
+
+
+def _find_sent_before(documents: Sequence[Document], uow: UnitOfWork) -> dict[str, str]:
+    """Return, by id, the first document in which a document's own agency sent the same bytes.
+
+    ``Document.duplicate_of`` may name another agency's, which no agency may learn of.
+    """
+    repeats = [document for document in documents if document.duplicate_of]
+    if not repeats:
+        return {}
+    hashes = sorted({document.sha256 for document in repeats})
+    first_ids: dict[tuple[str, str], str] = {}
+    for alike in uow.find(Document, case=repeats[0].case, sha256=hashes, order_by="accepted_at"):
+        first_ids.setdefault((alike.agency, alike.sha256), alike.id)
+    return {
+        document.id: first_ids[document.agency, document.sha256]
+        for document in repeats
+        if first_ids[document.agency, document.sha256] != document.id
+    }
 
 
 def _audiences(editions: Iterable[EditionNote]) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from services.intake.domain.case_records import CaseRecord, Field, FieldType, Va
 from services.intake.domain.documents import Document
 from services.intake.domain.messages import Message
 from services.intake.domain.uploads import Upload
+from services.intake.handlers._twins import DELETION_KIND, describe_closing, list_closed_documents
 from services.intake.handlers.breaches import breaches
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.desk import Desk
@@ -18,19 +19,23 @@ from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed_text import ignore_destroyed_key
 
-_NAME = "file-deletion"
-
 
 def find_deletion_state(document: str, at: Recording) -> str:
     """``kept``, ``proposed`` by one person, ``agreed`` by two, or ``deleted``."""
-    if at.uow.get(Document, document).deleted_at:
+    if not _list_undeleted(document, at.uow):
         return "deleted"
     return ("kept", "proposed", "agreed")[len(_list_agreeing(document, at))]
 
 
+def _list_undeleted(document: str, uow: UnitOfWork) -> list[str]:
+    """Return the ids of a wrong child's file and of its agency's twins, if still stored."""
+    closed = list_closed_documents(describe_closing(uow.get(Document, document)), uow)
+    return [twin.id for twin in closed if not twin.deleted_at]
+
+
 def _list_agreeing(document: str, at: Recording) -> list[str]:
     """Who gave the last answer and the one before it, as far back as they said to delete."""
-    last = [one for one in holding(_NAME, at.case, at.uow, about=document) if one.outcome == "yes"]
+    last = holding(DELETION_KIND, at.case, at.uow, about=document, outcome="yes")
     before = at.uow.find(CaseRecord, id=[one.replaces for one in last], outcome="yes")
     return [one.recorded_by for one in (*before, *last)]
 
@@ -58,8 +63,9 @@ def _check(values: Values, at: Recording) -> None:
 def _tell(record: CaseRecord, _values: Values, at: Recording) -> None:
     match _list_agreeing(record.about, at):
         case [first, second]:
-            body = {"document": record.about, "first": first, "second": second}
-            at.uow.emit("deletion.agreed", case=at.case, aggregate=record.about, body=body)
+            for document in _list_undeleted(record.about, at.uow):
+                body = {"document": document, "first": first, "second": second}
+                at.uow.emit("deletion.agreed", case=at.case, aggregate=document, body=body)
         case [_]:
             roles = (Role.MANAGER, Role.SIGNATORY)
             send_notice("deletion-proposed", at.case, record.id, at.uow, roles=roles)
@@ -67,7 +73,9 @@ def _tell(record: CaseRecord, _values: Values, at: Recording) -> None:
 
 def on_deletion_stopped(event: Event, uow: UnitOfWork) -> None:
     """``deletion.stopped``: the case is on hold, so two people must agree anew afterwards."""
-    for record in holding(_NAME, event.case, uow, about=event.body["document"]):
+    closing = describe_closing(uow.get(Document, event.body["document"]))
+    documents = [twin.id for twin in list_closed_documents(closing, uow)]
+    for record in holding(DELETION_KIND, event.case, uow, about=documents):
         uow.save(replace(record, holds=False))
         told = [record.recorded_by]
         send_notice(
@@ -88,11 +96,12 @@ def on_document_deleted(event: Event, uow: UnitOfWork, desk: Desk) -> None:
 
 
 DELETION = Kind(
-    _NAME,
+    DELETION_KIND,
     "Delete a wrong child\u2019s file",
     "When two managers or partners have said yes, the file and its redacted copies are deleted "
-    "from live storage. This cannot be undone. A legal hold stops it. Older backups still hold the "
-    "file, as do packs and downloads that were made with it.",
+    "from live storage, however often its agency sent it. This cannot be undone. A legal hold "
+    "stops it. Older backups still hold the file, as do packs and downloads that were made with "
+    "it, and any email or ZIP that has it inside.",
     (
         Field("document", "Which file?", FieldType.CHOICE, "Choose the file"),
         Field(

@@ -145,5 +145,8 @@ def _withdraw(front: Front, document: str) -> Any:
     with front.units() as uow:
         gone = documents.withdraw_document(document, reason, by=actor(), uow=uow, desk=front.desk)
         uow.commit()
-    flash("The file is taken back. Nobody can open it or anything made from it.", "success")
+    if gone.withdraw_reason == WithdrawReason.WRONG_CHILD:
+        flash("The file is taken back. Nobody can open it or anything made from it.", "success")
+    else:
+        flash("The file is taken back. Its redacted copies are closed.", "success")
     return redirect(_place(gone), 303)

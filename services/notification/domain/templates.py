@@ -707,6 +707,17 @@ _TEMPLATES: dict[str, Words] = {
         "data breach: tell your data protection officer today. Then send the right file.",
         "/requests",
     ),
+    "twin-held": Words(
+        "A file is held until you close or release it",
+        "One agency took a file back as being about the wrong child, and another sent the same "
+        "file. Nobody can open it meanwhile. Decide under Data breaches on the case.",
+        "/cases",
+    ),
+    "twin-closed": Words(
+        "A file inside an email or ZIP was about the wrong child",
+        "That file is closed, and nobody can open it now. The rest of the document stays in use. "
+        "This may be a data breach: tell your data protection officer today.",
+    ),
     "information-requested": Words(
         "Somebody has asked for information",
         "A request for information was recorded or changed on one of your cases, which may be "

@@ -75,11 +75,12 @@ def test_a_request_stays_answered_while_another_document_stands(room, document):
     assert request.answered_at == other.accepted_at
 
 
-def test_a_replaced_version_cannot_be_withdrawn(room, document):
-    """The current version is the one to withdraw."""
+def test_a_replaced_version_is_withdrawn_only_as_the_wrong_childs(room, document):
+    """For any other reason, the current version is the one to withdraw."""
     room.document(document.request, b"new", replaces=document.id)
     with pytest.raises(Conflict, match="document-replaced"):
-        withdraw(room, document)
+        withdraw(room, document, WithdrawReason.WRONG_DOCUMENT)
+    assert withdraw(room, document).withdraw_reason == "wrong-child"
 
 
 def test_a_withdrawn_document_can_be_replaced_by_the_right_one(room, document):

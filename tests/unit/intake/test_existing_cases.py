@@ -130,6 +130,24 @@ def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site
         assert manager.get(page).status_code == 200
 
 
+def test_a_brought_in_twin_of_a_wrong_childs_file_is_held(site, manager):
+    """The folder's account says so, and the file is not taken again for the first agency."""
+    case, (first, second) = _bring_in(manager, FINISHED).json["id"], site.agencies[:2]
+    wrong = _send(manager, case, "a/wrong.txt", b"Seen.", first)
+    manager.api("POST", f"/documents/{wrong['document']}/withdraw", json={"reason": "wrong-child"})
+    _send(manager, case, "a/again.txt", b"Seen.", first)
+    _send(manager, case, "b/theirs.txt", b"Seen.", second)
+
+    lines = manager.api("GET", f"/cases/{case}/folder").json
+    assert {line["path"]: line["state"] for line in lines} == {
+        "a/wrong.txt": "WITHDRAWN",
+        "a/again.txt": "REPEATED",
+        "b/theirs.txt": "HELD",
+    }
+    for page in ("folder", "breaches", "held-file"):
+        assert manager.get(f"/cases/{case}/{page}").status_code == 200
+
+
 def _refer(site, **more):
     made = site.officer().api("POST", "/referrals", json=REFERRAL | more).json
     return site.find(Case, reference=made["reference"])[0].id

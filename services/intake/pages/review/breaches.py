@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from flask import Blueprint, render_template
 
+from services.intake.domain.documents import Document
 from services.intake.front import Front, actor
+from services.intake.handlers._held_files import list_named_twins
 from services.intake.handlers.breaches import BREACH, OUTCOME, breaches
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.wrong_files import find_deletion_state
@@ -24,6 +26,8 @@ def add(pages: Blueprint, front: Front) -> None:
             at = Recording(case, actor(), uow, front.desk)
             found, asked, reference = breaches(at), OUTCOME.fields_for(at), at.reference
             files = {x.id: find_deletion_state(x.document, at) for x in found if x.document}
+            twins = list_named_twins(at)
+            hashes = {x.id: uow.get(Document, x.document).sha256 for x in found if x.document}
         waiting = [one.id for one in found if not one.outcome]
         return render_template(
             "review/breaches.html",
@@ -34,6 +38,8 @@ def add(pages: Blueprint, front: Front) -> None:
             outcome=OUTCOME,
             asked=asked,
             files=files,
+            twins=twins,
+            hashes=hashes,
             waiting=waiting,
             form=Form(typed={"breach": waiting[0]} if len(waiting) == 1 else {}),
             back=f"/cases/{case}",

@@ -57,6 +57,7 @@ from services.intake.handlers.snapshot_cache import SnapshotCache
 from services.intake.review.handlers.annexes import waiting_for_people
 from services.intake.review.handlers.progress import Progress, by
 from services.intake.review.handlers.seats import open_body, seats_by_case
+from shared.domain._wrong_child import FileAccess, WrongFile
 from shared.domain.calendar import Calendar
 from shared.ports.mail import ACCOUNT_FAULTS
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -251,6 +252,7 @@ class _Gathered:
     seats: Mapping[str, Sequence[CaseSeat]]
     progress: Progress
     unapproved: Mapping[str, int]
+    held_files: Mapping[tuple[Any, ...], int]
 
     def in_stage(self, case: str, *stages: WorkStage) -> int:
         """How many standing documents of the case are at one of these stages."""
@@ -286,6 +288,7 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
         },
         progress=Progress.of(ids, set(aside), uow),
         unapproved=_unapproved(decisions, versions, facts, uow),
+        held_files=uow.tally(WrongFile, ("case",), case=ids, access=FileAccess.HELD),
     )
 
 
@@ -344,6 +347,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     sent_on = next((one.stopped_on for one in clocks if one.code is ClockCode.C5), None)
     now = CaseNow(
         days_since_pack=gathered.calendar.working_days(sent_on, gathered.today) if sent_on else 0,
+        held_files=gathered.held_files.get((case.id,), 0),
         panel=panel,
         decided_since=bool(signed and panel.answered_at and max(signed) > panel.answered_at),
         clocks=clocks,
