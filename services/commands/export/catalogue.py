@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
+from services.commands.export._twins import Twins
 from services.commands.export.formats import clean_name
 from services.commands.export.quarantine import QUARANTINED, Quarantine
 from services.commands.export.rows import DESTROYED, WITHDRAWN, CaseRows
@@ -61,6 +62,7 @@ class Catalogue:
             one.id: f"{one.reference} {title_of(one.purpose)}" for one in rows.find(DocumentName)
         }
         self._quarantine = Quarantine(rows)
+        self._twins = Twins(rows)
         self._editions = {one.id: one for one in rows.find(Edition)}
         self._destroyed = {one.id for one in rows.find(CaseKey) if one.state is not KeyState.ACTIVE}
         self._hides_registers = alone and bool(list(rows.find(LinkedRegister)))
@@ -96,7 +98,7 @@ class Catalogue:
             return f"{WITHDRAWN} ({self._documents[document].withdraw_reason})"
         if stored.kind == "register" and self._hides_registers:
             return "holds people of linked cases; register.json has this review's own"
-        return ""
+        return self._twins.find_reason(stored)
 
     def _describe_object(self, stored: StoredObject, document: str) -> Entry:
         title = f"{self._titles.get(document, stored.kind.capitalize())}, version {stored.version}"

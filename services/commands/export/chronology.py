@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
+from services.commands.export._twins import Twins
 from services.commands.export.rows import (
     DESTROYED,
     CaseRows,
@@ -79,7 +80,13 @@ def _find_current_files(rows: CaseRows) -> list[ChronologyFile]:
         for one in rows.find(Review)
         if one.state in UNDER_REVIEW and one.id not in rows.withdrawn
     }
-    files = [it for it in rows.find(ChronologyFile) if (it.document, it.version) in reviews]
+    twins = Twins(rows)
+    closed = {item.id for item in rows.find(Item) if twins.is_twin(item)}
+    files = [
+        file
+        for file in rows.find(ChronologyFile)
+        if (file.document, file.version) in reviews and file.id not in closed
+    ]
     return sorted((it for it in files if it.rows), key=lambda it: reviews[it.document, it.version])
 
 
