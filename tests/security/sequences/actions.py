@@ -28,6 +28,7 @@ from tests.security.sequences.case import (
 from tests.security.sequences.exchange import BUILD, READ, RELEASE
 from tests.security.sequences.model import (
     CHILD,
+    CLOSED,
     NEIGHBOURS,
     PUBLIC,
     RELATIVES,
@@ -46,10 +47,14 @@ _OPEN, _SENT_ON = "proposed", "submitted"
 
 
 # --- agencies -------------------------------------------------------------------------------------
-def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "") -> None:
+def _accept(
+    case: Case, name: str, file: File, *, queued: str, replaces: str = "", agency: str = ""
+) -> None:
     """A worker takes the document up at once, unless it is ``queued``."""
     documents, key = case.model.documents, case.make_id(name)
     require(name not in documents)
+    agency = documents[replaces].agency if replaces else agency
+    require(case.model.judge_file(file, agency) != CLOSED)  # Intake refuses it.
     documents[name] = Document(file, documents.get(replaces))
     documents[name].chosen.update(documents[replaces].chosen if replaces else {})
     versions = documents[name].list_versions()
@@ -60,7 +65,9 @@ def _accept(case: Case, name: str, file: File, *, queued: str, replaces: str = "
     )
     case.reports |= {name} if replaces in case.reports else set()
     is_own = name in case.reports
-    purpose, agency = ("review-report", "partnership") if is_own else ("health", f"agency-{first}")
+    agency = agency or f"agency-{first}"
+    purpose, agency = ("review-report", "partnership") if is_own else ("health", agency)
+    documents[name].agency = agency
     case.announce(
         "document.named", document=key, reference=f"H-{first:02d}", purpose=purpose, audience=""
     )
@@ -222,7 +229,7 @@ def submit(case: Case, name: str) -> None:
     """The officer looks at the pages that the workbench asks for, decides the rest and sends it on."""
     require(name in case.list_documents(_OPEN))
     document = case.model.documents[name]
-    files = dict(document.file.walk())
+    files = case.model.list_open_files(document)
     shown = case.ask_about(name, "officer", "GET", "/workbench", query_string={"marks": "false"})
     paths = {one["id"]: one["path"] for one in case.ask_about(name, "officer", "GET")["items"]}
     assert sorted(paths[item["id"]] for item in shown["items"]) == sorted(files)
@@ -355,7 +362,7 @@ def stop_withholding(case: Case, name: str) -> None:
 
 
 def _list_words(case: Case, name: str) -> list[str]:
-    return sorted(case.model.documents[name].file.marks - {CHILD, *papers.COLOURS})
+    return sorted(case.model.list_open_marks(case.model.documents[name]) - {CHILD, *papers.COLOURS})
 
 
 def _list_telling_words(case: Case, name: str) -> list[str]:
@@ -365,7 +372,7 @@ def _list_telling_words(case: Case, name: str) -> list[str]:
 
 
 def _list_withholdable(case: Case, name: str) -> list[str]:
-    paths = [path for path, _ in case.model.documents[name].file.walk()]
+    paths = list(case.model.list_open_files(case.model.documents[name]))
     return ["whole", *_list_telling_words(case, name), *(paths if len(paths) > 1 else ())]
 
 

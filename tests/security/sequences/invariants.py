@@ -25,13 +25,25 @@ _COMPARED = {
 
 
 def open_as_staff(case: Case) -> Iterator[str]:
-    """What the officer or the second reader can still read of a withdrawn file."""
-    for name in (name for name, one in case.model.documents.items() if one.withdrawn):
+    """What the officer or the second reader can still read of a wrong child's file or its twins."""
+    for name, document in case.model.documents.items():
+        closed = document.file.marks - case.model.list_open_marks(document)
+        if document.withdrawn and not document.is_open_to_staff:
+            closed = document.file.marks
+        if not closed:
+            continue
         path = f"/documents/{case.make_id(name)}"
-        for person in map(case.make_id, ("officer", "approver")):
+        # An officer's visit would count as a look at the pages that are open.
+        staff = ("officer", "approver") if closed == document.file.marks else ("approver",)
+        for person in map(case.make_id, staff):
             page = case.exchange.visit("redaction", person, path)
             bench = case.exchange.ask("redaction", person, "GET", f"{path}/workbench")
-            for mark in papers.find_in_text(page.text + bench.text):
+            found = papers.find_in_text(page.text + bench.text)
+            for item_path, _ in list(document.file.walk())[1:]:
+                item = f"{case.make_id(name)}.v{len(document.list_versions())}.{item_path}"
+                page = case.exchange.visit("redaction", person, f"{path}?item={item}")
+                found |= papers.find_in_text(page.text)
+            for mark in found & closed:
                 yield f"staff open {mark} in {name}"
 
 

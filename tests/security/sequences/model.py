@@ -10,7 +10,8 @@ It is written from these promises:
   text too. Once it is confirmed, lifting it takes two people.
 - No Keep spreads on one person's word. For relatives and the public, an agreed Keep covers the
   sentences that a reader was shown. Disagree takes the words out.
-- Nobody opens a withdrawn wrong child's file, and that includes the staff.
+- Nobody opens a withdrawn wrong child's file, and that includes the staff. Nor do they open the
+  same bytes anywhere else in the case, unless another agency sent them and the manager releases them.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ PUBLIC = "public"
 _NO_RELATIVES = PROFESSIONALS | {PUBLIC}
 CHILD = "child"
 """The mark of the child's registered name."""
+CLOSED, HELD, RELEASED = "closed", "held", "released"
 NEIGHBOURS = ("edith", "harold")
 """The marks of two people whom nobody registered. Each has a row in the case's table."""
 
@@ -113,6 +115,9 @@ class Document:
     kept: dict[str, bool] = field(default_factory=dict)
     out_here: set[str] = field(default_factory=set)
     chosen: dict[str, bool] = field(default_factory=dict)
+    agency: str = ""
+    is_open_to_staff: bool = False
+    """Whether it was withdrawn only for another reason than being the wrong child's."""
 
     def list_spared(self) -> list[frozenset[str]]:
         """The marks of each page that no officer saw in this document."""
@@ -188,6 +193,27 @@ class Model:
     """The sentences about a neighbour that a reader saw on keeping, agreeing or answering."""
     had_at_hold: frozenset[tuple[str, str]] | None = None
     """During a hold, the relatives and documents that had been opened before it."""
+    wrong_files: dict[tuple[File, str], str] = field(default_factory=dict)
+    """By file and agency, whether it is ``CLOSED`` or ``RELEASED``."""
+
+    def judge_file(self, file: File, agency: str) -> str:
+        """Return what was decided for an agency's file, or HELD, or nothing if it is no twin."""
+        is_twin = any(file == wrong for wrong, _ in self.wrong_files)
+        return self.wrong_files.get((file, agency), HELD if is_twin else "")
+
+    def list_open_files(self, document: Document) -> dict[str, File]:
+        """Return a document's files by path, without twins and what is inside them."""
+        files: dict[str, File] = {}
+        for path, file in document.file.walk():
+            is_reached = path == "0" or path.rpartition(".")[0] in files
+            if is_reached and self.judge_file(file, document.agency) not in {CLOSED, HELD}:
+                files[path] = file
+        return files
+
+    def list_open_marks(self, document: Document) -> frozenset[str]:
+        """Return the marks of those files."""
+        files = self.list_open_files(document).values()
+        return frozenset(passage.mark for file in files for passage in file.passages)
 
     def add_recipient(self, name: str) -> None:
         """What is withheld from one relative is withheld from those who come later."""
@@ -262,6 +288,7 @@ class Model:
         rules = {
             "not chosen": not document.chosen.get(recipient, recipient in PROFESSIONALS),
             "withdrawn": document.withdrawn,
+            "wrong child's": mark not in self.list_open_marks(document),
             "replaced": document.replaced,
             "recalled": recipient in self.recalled,
             "held": held and (recipient, name) not in (self.had_at_hold or ()),

@@ -13,6 +13,7 @@ from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.invariants import INVARIANTS
 from tests.security.sequences.model import PUBLIC
 from tests.security.sequences.papers import COLOURS
+from tests.security.sequences.twin_actions import TWIN_ACTIONS
 from tests.security.sequences.ways_out import Public, Recipient
 
 _MOST_REPLAYS = 60
@@ -74,7 +75,7 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
     case.exchange.clock.move(seconds=1)
     outcome.steps.append(step)
     try:
-        ACTIONS[name].act(case, *arguments)
+        (ACTIONS | TWIN_ACTIONS)[name].act(case, *arguments)
     except Refusal:
         outcome.steps.pop()
         return False

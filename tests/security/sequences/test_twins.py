@@ -1,0 +1,218 @@
+"""Sequences in which a wrong child's file is in several places of a case."""
+
+from __future__ import annotations
+
+import hashlib
+from collections import Counter
+from functools import partial
+
+import pytest
+
+from services.redaction.domain.passages import Passage
+from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
+from shared.domain.errors import Refused
+from shared.ports.vault import Actor, ObjectContext
+from tests.builders import files
+from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.play import Leak, Outcome, _play, describe_leak, play_script
+from tests.security.sequences.twin_actions import TWIN_ACTIONS, draw_twin_steps
+
+__all__ = ["case", "exchange"]
+
+WRONG_CHILDS = "wrong child's"
+
+
+def share(name: str) -> str:
+    """Return the steps that take a document to the reviewer."""
+    return f"read {name}; submit {name}; approve {name} reviewer; build {name} reviewer"
+
+
+_HELD_INSIDE = f"upload A note red; read A; enclose B A another; {share('B')}; wrong-child A"
+KNOWN = {
+    "a picture in a Word file": (
+        f"upload A photo red; read A; upload B word red; {share('B')}; wrong-child A; "
+        "approve B reviewer; build B reviewer; decide-twin B 0.1 released; approve B reviewer; "
+        "build B reviewer"
+    ),
+    "closed while its copy is built": (
+        f"upload A note red; enclose B A same; {share('B')}; approve B father; "
+        "begin-building B father; wrong-child A; finish"
+    ),
+    "closed while its email is read": (
+        f"upload A note red; {share('A')}; enclose B A same; wrong-child A; {share('B')}"
+    ),
+    "words hidden while it was held": (
+        f"{_HELD_INSIDE}; upload C note red; read C; take-out C red1 everywhere; register A1; "
+        f"decide-twin B 0.1 released; {share('B')}"
+    ),
+    "released after its page was checked in the wrong file": (
+        f"upload A note red; {share('A')}; twin B A; {share('B')}; wrong-child A; "
+        f"decide-twin B 0 released; {share('B')}"
+    ),
+    "a passage withheld in it": (
+        "upload A note red; read A; enclose B A same; read B; withhold B A2 father; "
+        f"{share('B')}; wrong-child A; approve B father; build B father"
+    ),
+    "every step": (
+        f"upload A note red; {share('A')}; send-again B A; {share('B')}; twin C A; {share('C')}; "
+        f"enclose D C another; enclose E D same; {share('E')}; correct F B; take-back A; "
+        "wrong-child A; decide-twin C 0 released; "
+        "decide-twin E 0.1.1 closed; finish"
+    ),
+}
+
+
+def assert_no_leak(outcome: Outcome) -> None:
+    """Fail with the sequence that shows each leak."""
+    assert [describe_leak(outcome, leak) for leak in outcome.leaks] == []
+
+
+@pytest.mark.parametrize("name", KNOWN)
+def test_a_known_sequence_takes_effect_and_leaks_nothing(exchange, name):
+    """In each a recipient loses a copy that they had opened."""
+    steps = KNOWN[name].split("; ")
+    outcome = play_script(exchange, steps)
+
+    assert_no_leak(outcome)
+    assert outcome.counts[f"closed: {WRONG_CHILDS}"] or outcome.counts["closed: withdrawn"]
+    wanted = [step for step in steps if step.split()[0] in TWIN_ACTIONS]
+    assert [step for step in wanted if step not in outcome.steps] == []
+    assert outcome.steps[-1] == steps[-1]
+
+
+@pytest.mark.parametrize("seeds", [range(6), pytest.param(range(6, 40), marks=pytest.mark.long)])
+def test_drawn_sequences_open_no_twin(exchange, seeds):
+    """And twins were shared, closed and decided in them."""
+    counts: Counter[str] = Counter()
+    for seed in seeds:
+        outcome = _play(exchange, partial(draw_twin_steps, seed))
+        assert_no_leak(outcome)
+        counts += outcome.counts
+
+    wanted = ("enclose", "wrong-child", "decide-twin", f"closed: {WRONG_CHILDS}")
+    assert [name for name in wanted if not counts[name]] == []
+
+
+def test_an_email_stays_out_although_its_attachment_was_checked_in_the_wrong_file(exchange):
+    """Nobody need look at a closed file, so the email is not opened for decisions again."""
+    steps = f"upload A note red; {share('A')}; enclose B A same; {share('B')}; wrong-child A"
+    outcome = play_script(exchange, [*steps.split("; "), "approve B father"])
+
+    assert_no_leak(outcome)
+    assert "approve B father" in outcome.steps
+
+
+def test_a_closed_attachment_spares_no_other_page_a_look(case):
+    """An officer had opened it, but its email was sent on without its marks being decided."""
+    wrong = " ".join(f"Another pupil was absent on day {day} of that term." for day in range(12))
+    email = files.eml("See this.", attachments={"a.txt": wrong.encode()})
+    case.upload("like-it", wrong + " ")
+    case.upload("email", email, kind="eml")
+    case.change("email", "seen", item=f"{case.make_id('email')}.v1.0.1", pages=[1])
+    sha256 = hashlib.sha256(wrong.encode()).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency="agency-1", access="closed")
+    case.settle()
+    case.submit("email")
+
+    (item,) = case.ask_about("like-it", "officer", "GET", "/workbench")["items"]
+    assert not item["pages"][0]["seen"]
+
+
+def test_a_decision_that_is_never_heard_is_found(exchange, monkeypatch):
+    """So the sequences can see a twin that stays open."""
+    monkeypatch.setattr(exchange, "lost", "wrong-file.decided")
+    leaks = play_script(exchange, _HELD_INSIDE.split("; ")).leaks
+
+    assert Leak(WRONG_CHILDS, "words", lasting=True) in leaks
+    assert Leak("closed to staff", "words", lasting=True) in leaks
+
+
+def test_decisions_may_be_heard_twice_or_late_and_the_vault_follows(case):
+    """A release that is overtaken by the closing opens nothing, and nothing is announced twice."""
+    wrong = b"Another pupil had chickenpox."
+    email = files.eml("See this.", attachments={"a.txt": wrong, "b.txt": b"Seen in class."})
+    case.upload("email", email, kind="eml")
+    document, officer = case.make_id("email"), Actor(case.make_id("officer"), "review")
+    sha256 = case.exchange.vault.describe(f"{document}.v1.0.1.part5").sha256
+
+    def open_part(path: str) -> bytes:
+        place = ObjectContext(case.id, f"{document}.{path}", 1, "part")
+        return case.exchange.vault.read(f"{document}.v1.{path}.part5", place, officer)
+
+    def decide(agency: str, access: str) -> set[str]:
+        case.announce("wrong-file.decided", sha256=sha256, agency=agency, access=access)
+        case.settle()
+        with case.exchange.units() as uow:
+            return list_wrong_child_items(case.id, uow)
+
+    assert decide("agency-2", "closed") == set()
+    with pytest.raises(Refused, match="Nobody can open it"):
+        open_part("0.1")
+    assert decide("agency-1", "closed") == {f"{document}.v1.0.1"}
+    announced = case.exchange.said["file.access-changed"]
+    for agency, access in (("agency-1", "open"), ("agency-1", "closed"), ("agency-2", "closed")):
+        assert decide(agency, access) == {f"{document}.v1.0.1"}
+
+    assert case.exchange.said["file.access-changed"] is announced
+    with pytest.raises(Refused, match="Nobody can open it"):
+        open_part("0.1")
+    assert open_part("0.2") == b"Seen in class."
+    items = case.ask_about("email", "officer", "GET")["items"]
+    assert [item["state"] for item in items] == ["read", "quarantined", "read"]
+
+
+def test_the_panels_pack_does_not_wait_for_a_closed_attachment(case):
+    """The document is announced again, with the copies that it has left."""
+    wrong = b"Another pupil had chickenpox."
+    case.upload("email", files.eml("See this.", attachments={"a.txt": wrong}), kind="eml")
+    case.share("email", "panel")
+    assert len(case.exchange.said["document.proved"].body["editions"]) == 2
+
+    sha256 = case.exchange.vault.describe(f"{case.make_id('email')}.v1.0.1.part5").sha256
+    case.announce("wrong-file.decided", sha256=sha256, agency="agency-1", access="closed")
+    case.settle()
+
+    assert len(case.exchange.said["document.proved"].body["editions"]) == 1
+
+
+def test_a_twins_withheld_passage_is_not_shown_and_is_deleted_with_the_file(case):
+    """The case's list of passages has its words neither while it is held nor once it is closed."""
+    passage = "another pupil had chickenpox for the whole of that long winter term"
+    wrong = f"They said that {passage}.".encode()
+    case.upload("alone", wrong)
+    case.upload("email", files.eml("See this.", attachments={"a.txt": wrong}), kind="eml")
+    case.withhold("email", passage)
+    sha256 = hashlib.sha256(wrong).hexdigest()
+
+    def read_list() -> str:
+        page = case.exchange.visit(
+            "redaction", case.make_id("officer"), f"/cases/{case.id}/withheld"
+        )
+        assert page.status_code == 200
+        return page.text
+
+    assert "chickenpox" in read_list()
+    for agency in ("agency-2", "agency-1"):
+        case.announce("wrong-file.decided", sha256=sha256, agency=agency, access="closed")
+        case.settle()
+        assert "chickenpox" not in read_list()
+
+    case.withdraw("alone")
+    case.announce("deletion.agreed", document=case.make_id("alone"), first="per-1", second="per-2")
+    case.settle()
+    with case.exchange.units() as uow:
+        assert uow.find(Passage, case=case.id) == []
+
+
+def test_an_earlier_reason_that_is_heard_late_opens_nothing(case):
+    """Neither on the officer's page nor in the vault."""
+    case.upload("note", "Another pupil had chickenpox.")
+    for reason in ("wrong-document", "wrong-child", "wrong-document"):
+        case.withdraw("note", reason)
+
+    document, officer = case.make_id("note"), case.make_id("officer")
+    assert case.exchange.visit("redaction", officer, f"/documents/{document}").status_code == 409
+    with pytest.raises(Refused, match="Nobody can open it"):
+        case.exchange.vault.read(
+            document, ObjectContext(case.id, document, 1, "original"), Actor(officer, "review")
+        )
