@@ -16,6 +16,7 @@ from services.redaction.detectors.people.everybody import (
     Everybody,
     describe_stranger,
     list_strangers,
+    select_connected,
 )
 from services.redaction.detectors.people.mentions import Mention, read_mentions
 from services.redaction.detectors.people.resolver import Candidates, resolve_mentions
@@ -66,7 +67,9 @@ def identify_names(
     names = _doubt_posts(text, spans)
     mentions = read_mentions(text, [*names.values()], labeller)
     own = [one for one, _ in list_strangers(mentions)]
-    everybody = Everybody(register.entries, (*own, *others))
+    # Comparing all the people of a large case with one another would cost more than the rest.
+    strangers = select_connected([*own, *others], [mention.words for mention in mentions])
+    everybody = Everybody(register.entries, strangers)
     list_bearers = cache(partial(REGISTERED.list_bearers, register=register))
 
     def match(one: Mention) -> Collection[str]:

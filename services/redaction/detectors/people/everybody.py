@@ -49,6 +49,43 @@ def list_keys(words: tuple[str, ...]) -> set[str]:
     return {*words, " ".join(words), "".join(words)}
 
 
+def select_connected(strangers: Sequence[Person], names: Iterable[tuple[str, ...]]) -> list[Person]:
+    """Return, in their order, the strangers who can make a difference to what some names mean.
+
+    They are those who have a word of one of the names and, because ``Everybody`` may take two
+    descriptions for one person, those who share a word with somebody who is selected. For "Helen"
+    that is Helen Ashford, and so also Roger Ashford, but not Keith Langley.
+    """
+    by_word = defaultdict(list)
+    by_key = defaultdict(list)
+    for stranger in strangers:
+        for word in stranger.list_words():
+            by_word[word].append(stranger)
+        for key in _list_own_keys(stranger):
+            by_key[key].append(stranger)
+
+    waiting: list[Person] = []
+    for name in names:
+        for key in list_keys(name):
+            waiting += by_word.pop(key, ())
+    selected = set()
+    while waiting:
+        stranger = waiting.pop()
+        if stranger in selected:
+            continue
+        selected.add(stranger)
+        for key in _list_own_keys(stranger):
+            waiting += by_word.pop(key, ())
+        for word in stranger.list_words():
+            waiting += by_key.pop(word, ())
+    return [stranger for stranger in strangers if stranger in selected]
+
+
+def _list_own_keys(stranger: Person) -> set[str]:
+    """Return the keys by which ``Everybody`` looks for other descriptions of a stranger."""
+    return list_keys(max(stranger.names, key=len))
+
+
 class Everybody:
     """Of several descriptions of one unregistered person, the first gives the ``form``."""
 

@@ -73,9 +73,7 @@ class Person(NamedTuple):
 
     def list_words(self) -> set[str]:
         """Every single word by which they may be meant, and their initials."""
-        found = {part for name in self.names for word in name for part in (word, *parts(word))}
-        found.update(*(NICKNAMES.get(name[0], ()) for name in self.names))
-        return found | {name[0][0] + name[-1][0] for name in self.names if name[1:]}
+        return set(_list_words(self.names))
 
     def judge_name(self, words: tuple[str, ...], title: str) -> Fit:
         """How well some words fit their names."""
@@ -94,6 +92,18 @@ class Person(NamedTuple):
             one in cues.PLAIN_TITLES or one in heads.STAFF_TITLES for one in self.cues
         )
         return Fit.GENERATED if has_another and not self.is_household else Fit.TYPED
+
+
+@lru_cache(8192)
+def _list_words(names: tuple[tuple[str, ...], ...]) -> frozenset[str]:
+    found: set[str] = set()
+    for name in names:
+        for word in name:
+            found.update([word, *parts(word)])
+        found.update(NICKNAMES.get(name[0], ()))
+        if len(name) > 1:
+            found.add(name[0][0] + name[-1][0])
+    return frozenset(found)
 
 
 def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:
