@@ -20,6 +20,7 @@ from sqlalchemy import (
     delete,
     func,
     insert,
+    literal_column,
     select,
     update,
 )
@@ -175,6 +176,24 @@ def _tallying(table: Table, by: tuple[str, ...], shape: Shape, dialect: str) -> 
         select(*columns, func.count()).select_from(table).where(*_where(table, shape, dialect))
     )
     return counted.group_by(*columns)
+
+
+def concatenating(
+    table: RecordTable, field: str, by: tuple[str, ...], equals: Mapping[str, Any], *, dialect: str
+) -> tuple[Select[Any], dict[str, Any]]:
+    """Return ``tallying`` with the rows' values of one column, joined, in place of their number."""
+    shape, values = _shape(table, equals)
+    return _concatenating(table.table, field, by, shape, dialect), values
+
+
+@lru_cache(_SHAPES)
+def _concatenating(
+    table: Table, field: str, by: tuple[str, ...], shape: Shape, dialect: str
+) -> Select[Any]:
+    columns = [table.c[name] for name in by]
+    aggregate = func.group_concat if dialect == "sqlite" else func.string_agg
+    joined = func.coalesce(aggregate(table.c[field], literal_column("','")), literal_column("''"))
+    return select(*columns, joined).where(*_where(table, shape, dialect)).group_by(*columns)
 
 
 def _shape(table: RecordTable, equals: Mapping[str, Any]) -> tuple[Shape, dict[str, Any]]:

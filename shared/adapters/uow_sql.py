@@ -300,17 +300,35 @@ class SqlUnitOfWork:
             return {}
         table = self._table(kind)
         statement, values = statements.tallying(table, tuple(by), equals, dialect=self._dialect)
+        return self._select_groups(table, by, statement, values)
+
+    def concatenate(
+        self, kind: type[T], field: str, by: Sequence[str], **equals: Any
+    ) -> dict[tuple[Any, ...], str]:
+        """Return what ``tally`` does, with the records' text ``field`` in place of their number."""
+        if _nothing_equals(equals):
+            return {}
+        table = self._table(kind)
+        statement, values = statements.concatenating(
+            table, field, tuple(by), equals, dialect=self._dialect
+        )
+        return self._select_groups(table, by, statement, values)
+
+    def _select_groups(
+        self, table: RecordTable, by: Sequence[str], statement: Any, values: Mapping[str, Any]
+    ) -> dict[tuple[Any, ...], Any]:
+        """Run a query of the fields ``by`` and one aggregate, and return the aggregate by those."""
         with database_errors():
             rows = select_rows(self._begun(), statement, values)
         if not rows:
             return {}
-        *columns, counts = zip(*rows, strict=True)
+        *columns, aggregates = zip(*rows, strict=True)
         read = [
             column if codec.is_as_it_is else map(codec.from_sql, column)
             for codec, column in zip((table.codecs[name] for name in by), columns, strict=True)
         ]
         keys = zip(*read, strict=True) if by else [()]
-        return dict(zip(keys, map(int, counts), strict=True))
+        return dict(zip(keys, aggregates, strict=True))
 
     def add(self, record: object) -> None:
         """Insert; raises Conflict ``<table>-exists`` for a key or unique group that is there."""

@@ -68,6 +68,15 @@ class UnitOfWork(Protocol):
         """How many records match for each combination of the fields ``by`` that occurs."""
         ...
 
+    def concatenate(
+        self, kind: type[T], field: str, by: Sequence[str], **equals: Any
+    ) -> dict[tuple[Any, ...], str]:
+        """Return what ``tally`` does, with the records' text ``field`` in place of their number.
+
+        The texts are divided by commas, in any order. Many records then cost one row.
+        """
+        ...
+
     def add(self, record: object) -> None:
         """Insert; raises Conflict ``<table>-exists`` for a key that is there."""
         ...

@@ -263,6 +263,26 @@ def test_pages_and_tallies(units):
         assert uow.tally(Thing, ("name",), id=("nobody",)) == {}
 
 
+def test_texts_are_concatenated_for_each_group(units):
+    """Without a grouping there is always one text, which is empty if nothing matches."""
+    put(
+        units,
+        thing(id="a", name="x", shade=Shade.LIGHT, size=1),
+        thing(id="b", name="y", shade=Shade.DARK, size=2),
+        thing(id="c", name="x", shade=Shade.DARK, size=3),
+    )
+
+    with units() as uow:
+        by_shade = uow.concatenate(Thing, "id", ("shade",))
+        assert {shade: sorted(ids.split(",")) for (shade,), ids in by_shade.items()} == {
+            Shade.LIGHT: ["a"],
+            Shade.DARK: ["b", "c"],
+        }
+        assert uow.concatenate(Thing, "id", (), name="y") == {(): "b"}
+        assert uow.concatenate(Thing, "id", (), name="z") == {(): ""}
+        assert uow.concatenate(Thing, "id", ("shade",), name="z") == {}
+
+
 def test_a_unit_can_tell_whether_it_finds_what_another_found(units):
     """Its word is another one after every commit, and stays where there was none."""
 

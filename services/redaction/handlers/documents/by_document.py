@@ -19,7 +19,7 @@ from shared.ports.unit_of_work import UnitOfWork
 P = TypeVar("P")
 W = TypeVar("W")
 _LIFETIME = 2 * MINUTE
-_MOST_FACTS = 64  # of all cases together; a case at work has about eight
+_MOST_FACTS = 64  # of all cases together; a case at work has about ten
 _MOST_PROPOSALS = 30_000
 
 
@@ -32,6 +32,15 @@ class _Derived:
     whole: Any = None
 
 
+@dataclass(frozen=True, slots=True)
+class _Tokens:
+    """The tokens of a case, as one text and by document."""
+
+    joined: str = ""
+    by_document: Mapping[str, str] = field(default_factory=dict)
+
+
+_TOKENS: Cache[list[_Tokens]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
 _DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
 _PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
     None, _LIFETIME, _MOST_PROPOSALS, lambda found: 10 + len(found)
@@ -52,12 +61,10 @@ def derive_from_documents(
     token. ``key`` names the fact, and holds all else that ``load`` and ``join`` depend on. Their
     results are shared and must not be changed.
     """
-    tokens = {document: "" for (document,) in uow.tally(Review, ("id",), case=case)}
-    tokens.update(uow.tally(ChangeToken, ("id", "token"), case=case).keys())
-    tokens.pop(case, None)  # that of its decisions
+    tokens = _load_tokens(case, uow)
     latest = _DERIVED.get((case, key), lambda: [_Derived()])
     known = latest[0]
-    if known.tokens != tokens:
+    if known.tokens is not tokens and known.tokens != tokens:
         same = {document for document, _ in tokens.items() & (known.tokens or {}).items()}
         parts = {document: part for document, part in known.parts.items() if document in same}
         parts |= load(tuple(sorted(tokens.keys() - same)))
@@ -65,6 +72,26 @@ def derive_from_documents(
         whole = known.whole if unchanged else join(dict(sorted(parts.items())))
         known = latest[0] = _Derived(tokens, parts, whole)
     return cast(W, known.whole)
+
+
+def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
+    """Return the token of each document of a case, by id. While none changes, this reads one row.
+
+    No token is ever used twice, so two transactions that find the same list of them find the same
+    documents in the same state.
+    """
+    joined = uow.concatenate(ChangeToken, "token", by=(), case=case)[()]
+    latest = _TOKENS.get(case, lambda: [_Tokens()])
+    known = latest[0]
+    if joined and joined == known.joined:
+        return known.by_document
+
+    # A document has no token if it was not written since a release without tokens stored it.
+    by_document = {document: "" for (document,) in uow.tally(Review, ("id",), case=case)}
+    by_document.update(uow.tally(ChangeToken, ("id", "token"), case=case).keys())
+    by_document.pop(case, None)  # that of its decisions
+    latest[0] = _Tokens(joined, by_document)
+    return by_document
 
 
 def find_proposals(item: Item, uow: UnitOfWork) -> tuple[Proposal, ...]:

@@ -8,9 +8,10 @@ from __future__ import annotations
 
 import hmac
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
+from itertools import chain
 from typing import NamedTuple
 
 from services.redaction._cache import MINUTE, Cache
@@ -34,7 +35,7 @@ from services.redaction.domain.spans import Span
 from services.redaction.domain.terms import is_stranger
 from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.engine.identifying import identify_names, list_named
-from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.by_document import derive_from_documents, find_proposals
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import open_reading
@@ -111,10 +112,11 @@ def _list_people_elsewhere(
     case: str, items: Collection[str], uow: UnitOfWork, vault: Vault
 ) -> set[Person]:
     """Return the people who are named in full in the files of a case other than ``items``."""
+    files = load_files(case, None, uow, vault)
     people: set[Person] = set()
-    for file in load_files(case, None, uow, vault):
-        if file.item.id not in items:
-            people.update(_list_people(file))
+    for item_id, summary in _summarise_files(case, open_salt(case, uow, vault), files).items():
+        if item_id not in items:
+            people.update(summary.people)
     return people
 
 
@@ -144,7 +146,7 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
         return open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
 
     has_changed = False
-    for item_id, stored_digest in uow.tally(FileFindings, ("id", "namesakes"), case=case):
+    for item_id, stored_digest in _load_stored_digests(case, uow):
         summary = summaries.get(item_id)
         if summary is None:
             continue
@@ -156,6 +158,24 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
                 has_changed = True
             uow.save(replace(uow.get(FileFindings, item_id), namesakes=digest))
     return has_changed
+
+
+def _load_stored_digests(case: str, uow: UnitOfWork) -> list[tuple[str, str | None]]:
+    """Return each file's id and the hash of the namesakes with which it was resolved, by id."""
+
+    def load(documents: Sequence[str]) -> dict[str, list[tuple[str, str | None]]]:
+        rows = uow.tally(FileFindings, ("document", "id", "namesakes"), document=documents)
+        by_document = defaultdict(list)
+        for document, item_id, digest in rows:
+            by_document[document].append((item_id, digest))
+        return by_document
+
+    def join(
+        by_document: Mapping[str, list[tuple[str, str | None]]],
+    ) -> list[tuple[str, str | None]]:
+        return sorted(chain.from_iterable(by_document.values()))
+
+    return derive_from_documents(case, uow, "namesakes", load, join)
 
 
 class _Summary(NamedTuple):
