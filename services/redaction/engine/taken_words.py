@@ -18,7 +18,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cache, cached_property
-from itertools import pairwise
+from itertools import chain, pairwise
 from typing import NamedTuple
 
 import numpy as np
@@ -55,6 +55,14 @@ _EDGE = 8  # letters, from which on words are found however they are divided
 _INVISIBLE = "[\u00ad\u200b-\u200f\u2060\ufeff]"
 _BROKEN = re.compile(rf"{WORD.pattern}(?:{_INVISIBLE}+{WORD.pattern})*(?:-\n{WORD.pattern})?")
 """A word, even if invisible characters or a hyphen at the end of a line divide it."""
+
+
+class _PackedKeys(NamedTuple):
+    """The key sets of some words, in a form that is quick to join with those of a whole case."""
+
+    keys: bytes
+    set_sizes: bytes
+    set_count: int
 
 
 @dataclass(frozen=True)
@@ -107,11 +115,20 @@ class Taken:
 
         The index of a file that holds the words has all the keys of at least one set.
         """
-        if salt not in self._key_sets_by_salt:
-            self._key_sets_by_salt[salt] = [
-                _derive_keys(salt, pieces) for pieces in self._list_piece_sets()
-            ]
-        return self._key_sets_by_salt[salt]
+        return [_derive_keys(salt, pieces) for pieces in self._list_piece_sets()]
+
+    def _pack_keys(self, salt: bytes) -> _PackedKeys:
+        """Return the key sets that are not empty, as bytes. They are worked out once."""
+        packing = self._packed_by_salt.get(salt)
+        if packing is None:
+            key_sets = [key_set for key_set in self.list_key_sets(salt) if key_set]
+            packing = _PackedKeys(
+                keys=array("I", chain.from_iterable(key_sets)).tobytes(),
+                set_sizes=array("I", map(len, key_sets)).tobytes(),
+                set_count=len(key_sets),
+            )
+            self._packed_by_salt[salt] = packing
+        return packing
 
     def _list_piece_sets(self) -> list[list[str]]:
         piece_sets = [_list_pairs(self.parts)]
@@ -129,7 +146,7 @@ class Taken:
         return piece_sets
 
     @cached_property
-    def _key_sets_by_salt(self) -> dict[bytes, list[list[int]]]:
+    def _packed_by_salt(self) -> dict[bytes, _PackedKeys]:
         return {}
 
     @cached_property
@@ -289,18 +306,12 @@ class TakenWords:
         self._unindexed = [taken for taken in self.every if not (salt and taken.is_indexed)]
 
         # The keys of all sets lie end to end in one array, so that one search looks them all up.
-        self._taken_by_set: list[Taken] = []
-        set_starts = []
-        keys: list[int] = []
-        for taken in self.every:
-            key_sets = taken.list_key_sets(salt) if salt else []
-            for key_set in key_sets:
-                if key_set:
-                    self._taken_by_set.append(taken)
-                    set_starts.append(len(keys))
-                    keys += key_set
-        self._keys = np.array(keys, np.uint32)
-        self._set_starts = np.array(set_starts, np.intp)
+        packed = [taken._pack_keys(salt) for taken in self.every] if salt else []  # noqa: SLF001
+        self._keys = np.frombuffer(b"".join([packing.keys for packing in packed]), np.uint32)
+        set_sizes = np.frombuffer(b"".join([packing.set_sizes for packing in packed]), np.uint32)
+        self._set_starts = set_sizes.cumsum(dtype=np.intp) - set_sizes
+        set_counts = np.array([packing.set_count for packing in packed], np.intp)
+        self._position_by_set = np.arange(len(packed)).repeat(set_counts)
 
     def select_for(self, index: bytes, *, under_marks: bool = False) -> list[Taken]:
         """Return the words that a file with this index may hold unproposed, the longest first.
@@ -315,7 +326,7 @@ class TakenWords:
 
     def _select(self, index: bytes, *, under_marks: bool) -> Iterator[Taken]:
         yield from self._unindexed
-        if not self._taken_by_set:
+        if not self._keys.size:
             return
         file_keys = np.frombuffer(index, np.uint32)
         nearest = file_keys.take(file_keys.searchsorted(self._keys), mode="clip")
@@ -324,7 +335,7 @@ class TakenWords:
         has_all_keys = np.maximum.reduceat(differences, self._set_starts) <= _COVERED
         has_unproposed_key = np.minimum.reduceat(differences, self._set_starts) == 0
         for set_number in np.flatnonzero(has_all_keys).tolist():
-            taken = self._taken_by_set[set_number]
+            taken = self.every[self._position_by_set[set_number]]
             counts_under_marks = taken.binds_since and (under_marks or taken.from_all)
             if counts_under_marks or has_unproposed_key[set_number]:
                 yield taken

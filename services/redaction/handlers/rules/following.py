@@ -150,7 +150,7 @@ def _list_words_to_store(loaded: CaseTerms, rules: WordRules) -> Mapping[str, _W
     stored_in_file = {
         item_id: {words.id for words in rules.stored.get(item_id, ())} for item_id in loaded.files
     }
-    stored_in_case = {words.id for file_words in rules.stored.values() for words in file_words}
+    stored_in_case = set(rules.stored_ids)
 
     found: dict[str, _WordsById] = defaultdict(dict)
     for term in terms:

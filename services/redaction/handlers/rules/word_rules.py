@@ -7,17 +7,17 @@ a question. Other words that were taken out are only proposed elsewhere.
 from __future__ import annotations
 
 from collections.abc import Hashable, Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, fields, replace
 from functools import cached_property
 from itertools import chain
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.tables.cues import TITLES
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.found_names import shorten_fingerprint
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.hidden_words import HiddenWords, RowName, find_hiding_rows
+from services.redaction.domain.hidden_words import HiddenWords, RowName, WordsId, find_hiding_rows
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.overlap import DETAILS, PEOPLE
@@ -45,11 +45,17 @@ _MOST_CASES = 16
 _SHORTEST_PART = 3  # characters of a part of a name that is sought by itself
 
 
+_DecisionGroups = dict[tuple[tuple[Any, ...], str], dict[str, TermDecision]]
+"""Decisions by term id, under all that is stored of them: their other fields, and those ids."""
+_SHARED_FIELDS = tuple(field.name for field in fields(TermDecision) if field.name != "id")
+
+
 class _LoadedDecisions(NamedTuple):
     """A case's decisions, and the change token under which they were loaded."""
 
     token: object
     decisions: Decisions
+    groups: _DecisionGroups
 
 
 # Each value is a list of one, so that it can be replaced.
@@ -79,24 +85,43 @@ class WordRules:
         """The rows that take their new forms out, each with the decision by which it does."""
         term_rows = [
             (words.term, words.name_row(self.labeller))
-            for words in self._list_stored()
+            for words in self._distinct_words
             if words.owner in _ROWS_WITH_LABELS
         ]
         return find_hiding_rows(self.case, term_rows, self.decisions)
 
+    @cached_property
+    def stored_ids(self) -> frozenset[WordsId]:
+        """The ids of the words that are stored with any file."""
+        return frozenset([(words.term, words.fingerprint) for words in self._distinct_words])
+
     def find_binding(self, words: HiddenWords) -> TermDecision | None:
         """Return the decision by which these words bind: their term's, or else their row's."""
-        own_decision = self.decisions.find_binding(words.term)
-        if own_decision:
-            return own_decision
-        if not words.follows_row:
+        if words.term in self._binding_by_term:
+            return self._binding_by_term[words.term]
+        if not self._binding_by_row or not words.follows_row:
             return None
-        row_decision = self.rows.get(words.name_row(self.labeller))
-        if row_decision is None or not row_decision.binds_since:
-            return None
-        if self.decisions.is_lifted(words.term):
-            return None  # two people agreed to keep this form, although its row is out
-        return row_decision
+        if words.term in self._lifted_terms:
+            return None  # two people agreed to keep this form, even if its row is out
+        return self._binding_by_row.get(words.name_row(self.labeller))
+
+    @cached_property
+    def _binding_by_term(self) -> dict[str, TermDecision]:
+        return {
+            term: decision
+            for term, decision in self.decisions.made.items()
+            if decision.binds_since and self.decisions.find_binding(term)
+        }
+
+    @cached_property
+    def _binding_by_row(self) -> dict[RowName, TermDecision]:
+        if not self._binding_by_term:
+            return {}
+        return {row: decision for row, decision in self.rows.items() if decision.binds_since}
+
+    @cached_property
+    def _lifted_terms(self) -> set[str]:
+        return {term for term in self.decisions.said if self.decisions.is_lifted(term)}
 
     @cached_property
     def taken(self) -> TakenWords:
@@ -111,8 +136,7 @@ class WordRules:
     @cached_property
     def binding(self) -> list[Taken]:
         """The words that are hidden without a question."""
-        any_binds = any(decision.binds_since for decision in self.decisions.made.values())
-        if not any_binds and not self.linked:
+        if not self._binding_by_term and not self.linked:
             return []
         return [taken for taken in self.taken.every if taken.binds_since]
 
@@ -153,14 +177,16 @@ class WordRules:
                 found[taken.letters] = taken
         return found
 
-    def _list_stored(self) -> Iterator[HiddenWords]:
-        return chain.from_iterable(self.stored.values())
+    @cached_property
+    def _distinct_words(self) -> list[HiddenWords]:
+        """The stored words. Those that several files store alike are listed once."""
+        return list(dict.fromkeys(chain.from_iterable(self.stored.values())))
 
     def _list_own_taken(self) -> Iterator[Taken]:
         """Yield what is sought for the stored words that bind, or are taken out in their file."""
-        for words in self._list_stored():
+        for words in self._distinct_words:
             decision = self.find_binding(words)
-            if decision is None and (not words.taken or self.decisions.is_lifted(words.term)):
+            if decision is None and (not words.taken or words.term in self._lifted_terms):
                 continue
             key = (words, decision)
             if key not in self.prepared:
@@ -281,19 +307,36 @@ def _merge(first: Taken, second: Taken) -> Taken:
 def load_decisions(case: str, uow: UnitOfWork) -> Decisions:
     """Return what was decided and confirmed for the case: the same object until that changes."""
     token = tuple(uow.tally(ChangeToken, ("token",), id=case))
-    latest = _DECISIONS.get(case, lambda: [_LoadedDecisions(None, Decisions({}, {}))])
+    latest = _DECISIONS.get(case, lambda: [_LoadedDecisions(None, Decisions({}, {}), {})])
     cached = latest[0]
     if token and token == cached.token:
         return cached.decisions
 
-    decisions = Decisions(
-        made={decision.id: decision for decision in uow.find(TermDecision, case=case)},
-        said={answer.id: answer for answer in uow.find(TermConfirmation, case=case)},
-    )
+    groups = _load_decision_groups(case, uow, cached.groups)
+    made: dict[str, TermDecision] = {}
+    for group in groups.values():
+        made.update(group)
+    said = {answer.id: answer for answer in uow.find(TermConfirmation, case=case)}
+    decisions = Decisions(made, said)
     if decisions == cached.decisions:
         decisions = cached.decisions
-    latest[0] = _LoadedDecisions(token, decisions)
+    latest[0] = _LoadedDecisions(token, decisions, groups)
     return decisions
+
+
+def _load_decision_groups(case: str, uow: UnitOfWork, known: _DecisionGroups) -> _DecisionGroups:
+    """Load a case's decisions. Groups that are stored just as they are ``known`` are used again.
+
+    One change decides many terms alike, and those come from the database as one row.
+    """
+    groups = {}
+    for values, term_ids in uow.concatenate(TermDecision, "id", _SHARED_FIELDS, case=case).items():
+        group = known.get((values, term_ids))
+        if group is None:
+            shared = dict(zip(_SHARED_FIELDS, values, strict=True))
+            group = {term: TermDecision(id=term, **shared) for term in term_ids.split(",")}
+        groups[values, term_ids] = group
+    return groups
 
 
 def load_word_rules(case: str, uow: UnitOfWork, vault: Vault) -> WordRules:
