@@ -44,17 +44,43 @@ def _join_untitled(words: Iterable[str]) -> str:
     return _TITLE.sub("", joined).strip() or joined
 
 
+class _LabelIndex:
+    """What is needed to give a new label: the numbers in use, and the names by their last word."""
+
+    def __init__(self, assigned: Mapping[str, str]) -> None:
+        self.highest_numbers: dict[str, int] = {}
+        self.labels_by_last_word: dict[tuple[str, str], set[str]] = {}
+        self.ends_of_full_names: set[tuple[str, str]] = set()
+        for key, label in assigned.items():
+            self.add(key, label)
+
+    def add(self, key: str, label: str) -> None:
+        """Note one entry of ``Labeller.assigned``."""
+        number = _NUMBERED.search(label)
+        if number:
+            role = label[: number.start()]
+            self.highest_numbers[role] = max(self.highest_numbers.get(role, 0), int(number.group()))
+        base, _, value = key.partition("|")
+        if value:
+            last_word = value.split()[-1]
+            self.labels_by_last_word.setdefault((base, last_word), set()).add(label)
+            if " " in value:
+                self.ends_of_full_names.add((base, last_word))
+
+
 class Labeller:
     """Hands out labels and remembers them in ``assigned``."""
 
     def __init__(self, assigned: Mapping[str, str] | None = None) -> None:
         self.assigned: dict[str, str] = dict(assigned or {})
-        self._count: dict[str, int] = {}
         self._avoided: set[str] = set()
-        self._last: dict[tuple[str, str], set[str]] = {}
-        self._full: set[tuple[str, str]] = set()
-        for key, label in self.assigned.items():
-            self._note(key, label)
+        self._index: _LabelIndex | None = None
+
+    def _open_index(self) -> _LabelIndex:
+        """Return the index. It is made when a label is first given: most callers only read."""
+        if self._index is None:
+            self._index = _LabelIndex(self.assigned)
+        return self._index
 
     @cached_property
     def spellings(self) -> Spellings:
@@ -85,15 +111,15 @@ class Labeller:
 
     def unused(self, base: str) -> str:
         """The next label that begins with ``base``."""
-        number = self._count.get(base, 0) + 1
+        number = self._open_index().highest_numbers.get(base, 0) + 1
         while f"{base} {number}".casefold() in self._avoided:
             number += 1
         return f"{base} {number}"
 
     def keep(self, key: str, label: str) -> None:
         """Remember a label under a key."""
+        self._open_index().add(key, label)
         self.assigned[key] = label
-        self._note(key, label)
 
     def _find_site(self, base: str, name: str) -> str | None:
         """The label that the same words have as another kind of place or organisation."""
@@ -105,23 +131,13 @@ class Labeller:
         words = value.split()
         if not words:
             return None
-        labels = self._last.get((base, words[-1]), set())
+        index = self._open_index()
+        labels = index.labels_by_last_word.get((base, words[-1]), set())
         alone = len(words) == 1
         if alone:
             return next(iter(labels)) if len(labels) == 1 else None
         bare = self.assigned.get(f"{base}|{words[-1]}")
-        return bare if (base, words[-1]) not in self._full else None
-
-    def _note(self, key: str, label: str) -> None:
-        base, _, value = key.partition("|")
-        number = _NUMBERED.search(label)
-        if number:
-            role = without_number(label)
-            self._count[role] = max(self._count.get(role, 0), int(number.group()))
-        if " " in value:
-            self._full.add((base, value.split()[-1]))
-        if value:
-            self._last.setdefault((base, value.split()[-1]), set()).add(label)
+        return bare if (base, words[-1]) not in index.ends_of_full_names else None
 
 
 def without_number(label: str) -> str:
