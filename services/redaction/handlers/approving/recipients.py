@@ -6,6 +6,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property
+from typing import Any
 
 from services.redaction.domain.authorship import PARTNERSHIP, Authorship
 from services.redaction.domain.case_reading import CaseReading
@@ -53,22 +54,38 @@ def sort_audiences(audiences: Iterable[str]) -> tuple[str, ...]:
 
 
 class CaseRecipients:
-    """The recipients of every document of a case, loaded with a fixed number of queries."""
+    """The recipients of every document of a case, loaded with a fixed number of queries.
 
-    def __init__(self, case: str, uow: UnitOfWork) -> None:
+    With ``document``, only that one and the versions that it corrects are loaded, and no other may
+    be asked about.
+    """
+
+    def __init__(self, case: str, uow: UnitOfWork, *, document: str = "") -> None:
         self.case, self._uow = case, uow
-        self.replaces = dict(uow.tally(Review, ("id", "replaces"), case=case).keys())
-        self.titles = {one.id: one for one in uow.find(DocumentTitle, case=case)}
+        self._is_whole_case = not document
+        by_id: dict[str, Any]
+        by_document: dict[str, Any]
+        if document:
+            self.replaces = _load_corrections(document, uow)
+            versions = list(walk_versions(document, self.replaces))
+            # The choice for all documents is stored under the id of the case.
+            by_id, by_document = {"id": [case, *versions]}, {"document": versions}
+        else:
+            self.replaces = dict(uow.tally(Review, ("id", "replaces"), case=case).keys())
+            by_id = by_document = {"case": case}
+        self.titles = {one.id: one for one in uow.find(DocumentTitle, **by_id)}
         self.approvals = {
-            one.id: one for one in uow.find(Approval, case=case, order_by="approved_at")
+            one.id: one for one in uow.find(Approval, order_by="approved_at", **by_id)
         }
         self.members = uow.find(MembershipFact, case=case, revoked=False, order_by="id")
         self.relatives = list_relatives(case, uow)
-        self._choices = {one.id: one for one in uow.find(RecipientChoice, case=case)}
-        self._addressees = {one.id: one.audience for one in uow.find(Authorship, case=case)}
+        self._choices = {one.id: one for one in uow.find(RecipientChoice, **by_id)}
+        self._addressees = {one.id: one.audience for one in uow.find(Authorship, **by_id)}
         self._made: dict[str, set[str]] = defaultdict(set)
         self._holders: dict[str, set[str]] = defaultdict(set)
-        for key, whom, state in uow.tally(Edition, ("document", "audience", "state"), case=case):
+        for key, whom, state in uow.tally(
+            Edition, ("document", "audience", "state"), **by_document
+        ):
             self._made[key].add(whom)
             if state in LIVE:
                 self._holders[key].add(whom)
@@ -144,14 +161,48 @@ class CaseRecipients:
     @cached_property
     def _last_approved_for(self) -> set[str]:
         """The professionals of the last approved return; a choice for one document says nothing."""
-        last = {}
-        for approval in (one for one in self.approvals.values() if one.is_return):
-            if self.get_title(approval.id).audience:
+        answers = self._list_last_answers() if self._is_whole_case else self._load_last_answers()
+        return {whom for whom, approved in answers.items() if approved}
+
+    def _list_last_answers(self) -> dict[str, bool]:
+        """Return whether the last loaded return that says anything of a professional has them."""
+        answers = {}
+        for approval in self.approvals.values():
+            if not approval.is_return or self.get_title(approval.id).audience:
                 continue
             choice = self.find_choice(approval.id)
             for whom in {*PROFESSIONALS} - {*choice.given, *choice.not_given}:
-                last[whom] = whom in choice.approved
-        return {whom for whom, approved in last.items() if approved}
+                answers[whom] = whom in choice.approved
+        return answers
+
+    def _load_last_answers(self) -> dict[str, bool]:
+        """Return the same for the whole case. The newest return alone usually answers for all."""
+        newest = self._uow.find(
+            Approval,
+            case=self.case,
+            is_return=True,
+            order_by="approved_at",
+            descending=True,
+            limit=1,
+        )
+        if not newest:
+            return {}
+        of_newest = CaseRecipients(self.case, self._uow, document=newest[0].id)
+        answers = of_newest._list_last_answers()
+        # Versions that it corrects would answer out of their turn.
+        if len(of_newest.approvals) == 1 and len(answers) == len(PROFESSIONALS):
+            return answers
+        return CaseRecipients(self.case, self._uow)._list_last_answers()  # noqa: SLF001
+
+
+def _load_corrections(document: str, uow: UnitOfWork) -> dict[str, str]:
+    """Return, for a document and each earlier version of it, the id of the one that it corrects."""
+    replaces: dict[str, str] = {}
+    while document and document not in replaces:
+        found = uow.find(Review, id=document)
+        replaces[document] = found[0].replaces if found else ""
+        document = replaces[document]
+    return replaces
 
 
 def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
@@ -164,12 +215,13 @@ def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
     An answer to a question is for whoever asked.
     A relative gets an agency's document only by choice.
     """
-    return CaseRecipients(review.case, uow).list_chosen(review)
+    return CaseRecipients(review.case, uow, document=review.id).list_chosen(review)
 
 
 def note_approved(review: Review, audiences: Iterable[str], uow: UnitOfWork) -> None:
     """Count an approval as choosing its audiences. Call it before the approval is stored."""
-    recipients, whom = CaseRecipients(review.case, uow), set(audiences)
+    recipients = CaseRecipients(review.case, uow, document=review.id)
+    whom = set(audiences)
     choice = recipients.find_choice(review.id)
     recipients.save_choice(
         replace(

@@ -61,7 +61,8 @@ class Copies:
 
 def copies_of(review: Review, uow: UnitOfWork) -> Copies:
     """``find_copies`` of one document."""
-    return find_copies([review], CaseRecipients(review.case, uow), uow)[review.id]
+    recipients = CaseRecipients(review.case, uow, document=review.id)
+    return find_copies([review], recipients, uow)[review.id]
 
 
 def find_copies(

@@ -176,7 +176,7 @@ def list_case_work(case: str, uow: UnitOfWork) -> list[Work]:
 
 def work_on(review: Review, uow: UnitOfWork) -> Work:
     """Where one document stands."""
-    return list_work([review], CaseRecipients(review.case, uow), uow)[0]
+    return list_work([review], CaseRecipients(review.case, uow, document=review.id), uow)[0]
 
 
 def find_assignments(
