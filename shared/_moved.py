@@ -380,11 +380,18 @@ _IMPORTED_NAMES = {
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
         "services.redaction.handlers.documents.withdrawals:withdraw_outdated",
     ),
+    "services.redaction.handlers.rules.case_secrets": (
+        "services.redaction.handlers.rules._sealed_passages:json",
+    ),
     "services.redaction.handlers.rules.found_names": (
         "collections.abc:Iterator",
         "typing:Any",
     ),
     "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
+    "services.redaction.handlers.rules.secret_origins": (
+        "services.redaction.domain.records:Item",
+        "services.redaction.domain.records:ReviewState",
+    ),
     "services.redaction.handlers.rules.secret_search": (
         "services.redaction.domain.passages:concerns",
         "services.redaction.domain.records:Edition",
@@ -392,13 +399,6 @@ _IMPORTED_NAMES = {
         "services.redaction.handlers.documents.withdrawals:LIVE",
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
         "shared.domain.audience:Audience",
-    ),
-    "services.redaction.handlers.rules.case_secrets": (
-        "services.redaction.handlers.rules._sealed_passages:json",
-    ),
-    "services.redaction.handlers.rules.secret_origins": (
-        "services.redaction.domain.records:Item",
-        "services.redaction.domain.records:ReviewState",
     ),
 }
 for _old, _homes in _IMPORTED_NAMES.items():

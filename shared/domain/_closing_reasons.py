@@ -31,14 +31,14 @@ IN_WORDS: dict[str, str] = {
     ClosingReason.PASSAGE_WITHHELD: "a passage of the document is now withheld from this recipient",
     ClosingReason.PASSAGE_LIFTED: "an officer wants this recipient to read a withheld passage",
     ClosingReason.REGISTER_CHANGED: "the register changed",
-    ClosingReason.MORE_TAKEN_OUT: "it shows something that is now taken out",
-    ClosingReason.LABEL_CHANGED: "a label in it changed",
-    ClosingReason.NEW_QUESTION: "there is a new question about what it shows",
+    ClosingReason.MORE_TAKEN_OUT: "the copy shows something that is now taken out",
+    ClosingReason.LABEL_CHANGED: "a label in the copy changed",
+    ClosingReason.NEW_QUESTION: "there is a new question about what the copy shows",
     ClosingReason.TITLE_IDENTIFIES: "a title of the document holds something that is now hidden",
-    ClosingReason.COPY_UNREADABLE: "it could not be checked, and its source is destroyed",
-    ClosingReason.DECISIONS_CHANGED: "the decisions changed before it was made",
+    ClosingReason.COPY_UNREADABLE: "the copy could not be checked, and its source is destroyed",
+    ClosingReason.DECISIONS_CHANGED: "the decisions changed before the copy was made",
 }
-"""Each reason as staff read it, after "The copy was closed because"."""
+"""Each reason as staff read it, after "Closed for the reviewer:"."""
 
 TOLD_TO_READERS = frozenset(
     {

@@ -116,7 +116,7 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
     if copy.needs_page_check or has_new_spot:
         return ClosingReason.PAGE_NOT_CHECKED
     closing = [question for question in list_new_questions(copy) if _closes(question, copy)]
-    if any(question.matches_register for question in closing):
+    if any(question.matches_register and not question.is_unsure for question in closing):
         return _blame_register_or(ClosingReason.NEW_QUESTION, copy)
     if closing:
         return ClosingReason.NEW_QUESTION

@@ -90,7 +90,7 @@ def test_a_name_found_later_closes_a_relatives_copy_and_no_professionals(case):
     page = case.exchange.visit(
         "redaction", case.make_id("officer"), f"/documents/{case.make_id('note')}"
     )
-    assert "The copy for Father was closed because there is a new question" in said(page.text)
+    assert "Closed for Father: there is a new question" in said(page.text)
 
 
 def test_a_doubt_leaves_a_published_report_up_and_is_announced_until_it_is_answered(case):
@@ -112,6 +112,29 @@ def test_a_doubt_leaves_a_published_report_up_and_is_announced_until_it_is_answe
     assert _get_stage(case, "paper-report") == "finished"
     assert "edition.withdrawn" not in case.exchange.said
     assert len(case.exchange.proved) == proved
+
+
+def test_keeping_a_doubtful_match_leaves_a_published_report_up(case):
+    """Nor is it forecast to come down. Once it is approved again, intake hears that it is ready."""
+    _share(case, "paper-report", "The nursery was open every Friday in term.", "public")
+    case.exchange.said.pop("edition.withdrawn", None)
+    path = f"/cases/{case.id}/register"
+    known = case.ask("officer", "GET", path)
+    cook = {"label": "Cook", "kind": "person", "role": "other", "names": ["Ann Friday"]}
+    known["register"]["entries"].append(cook)
+    sent = {"base_version": known["version"], "register": known["register"]}
+    forecast = case.ask("officer", "POST", f"{path}/forecast", json=sent)
+
+    case.ask("officer", "PUT", path, json=sent)
+    case.settle()
+    assert not case.decide("paper-report", "Friday", "rejected", scope="here")["error"]
+    case.exchange.said.pop("document.proved")
+    case.share("paper-report", "public")
+
+    assert "edition.withdrawn" not in case.exchange.said
+    assert forecast["withdraws"] == []
+    assert not case.exchange.said["edition.questioned"].body["open"]
+    assert case.exchange.said["document.proved"].body["audience"] == "PUBLIC"
 
 
 def test_a_keep_in_a_reopened_document_closes_no_copy(case):
@@ -201,3 +224,13 @@ def test_the_reason_that_is_announced_and_logged_is_the_true_one(case, text, cha
     assert _get_reason(case) == reason
     [entry] = case.exchange.list_log_entries(case.id, "edition-withdrawn")
     assert entry["facts"]["reason"] == reason
+
+
+def test_a_programs_own_unit_of_work_needs_no_newer_method(case, monkeypatch):
+    """Release 0.5.0's port had no ``concatenate``."""
+    monkeypatch.delattr(type(case.exchange.units()), "concatenate")
+    _share(case, "note", NAMED, "reviewer")
+
+    _rename_the_neighbour(case)
+
+    assert _get_reason(case) == "label-changed"

@@ -8,6 +8,7 @@ from dataclasses import replace
 
 import pytest
 
+from services.redaction.domain.passages import Passage
 from services.redaction.domain.workbench_records import AppliedChange
 from shared.domain.ids import new_id
 from tests.security.sequences.exchange import BUILD
@@ -379,3 +380,19 @@ def test_the_forms_undo_in_the_whole_case_names_what_was_sent_on(case, decision)
     said = case.exchange.follow(officer, answer).text
     assert "Not all of it was undone. It stays decided in what was sent on: H-01" in said
     assert set(case.find_marks("second", "Edith Crabtree").values()) == {"open"}
+
+
+def test_undoing_the_stop_of_a_repeat_makes_no_second_passage(case):
+    """Else lifting the first would leave this one withheld."""
+    words = "the caller lives in the flat across the landing and hears everything"
+    for name in ("first", "second"):
+        case.upload(name, f"Note on the {name} visit. It seems that {words}.")
+    case.withhold("first", words)
+    with case.exchange.units() as uow:
+        [repeat] = uow.find(Passage, document=case.make_id("second"))
+    stopped = case.change("second", "unwithhold", passage=repeat.id)
+
+    case.change("second", "undo", change=stopped)
+
+    with case.exchange.units() as uow:
+        assert uow.find(Passage, document=case.make_id("second")) == [repeat]

@@ -32,7 +32,7 @@ def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
         if edition.state is EditionState.WITHDRAWN and edition.reason in _BECAUSE:
             audiences_by_reason[edition.reason].add(edition.audience)
     sentences = [
-        f"The copy for {name_audiences(sorted(audiences))} was closed because {_BECAUSE[reason]}."
+        f"Closed for {name_audiences(sorted(audiences))}: {_BECAUSE[reason]}."
         for reason, audiences in sorted(audiences_by_reason.items())
     ]
 
@@ -41,7 +41,7 @@ def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
     in_question = sorted({edition.audience for edition in editions if edition.id in questioned})
     if in_question:
         sentences.append(
-            f"There is a new question about the copy for {name_audiences(in_question)}. "
-            "That copy stays open while people answer it."
+            f"New question for {name_audiences(in_question)}. What they have stays open until "
+            "people have answered it. A second reader finds it under Read it and approve."
         )
     return sentences

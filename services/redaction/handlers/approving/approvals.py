@@ -34,6 +34,7 @@ from services.redaction.handlers.approving.second_reading import copies_of
 from services.redaction.handlers.approving.waiting_work import announce_sent_back
 from services.redaction.handlers.approving.work_queue import work_on
 from services.redaction.handlers.deciding._passage_lifting import end_stopped_passages
+from services.redaction.handlers.documents._proved_documents import announce_if_proved
 from services.redaction.handlers.documents.authorship import require_approvable
 from services.redaction.handlers.documents.decision_hashes import item_decisions
 from services.redaction.handlers.documents.reopenings import note_reopening
@@ -215,6 +216,7 @@ def approve(
     require_still_checked(review, uow)
     answers = require_clear(clearance, audiences, uow)
     record_older_copies(review.case, uow, vault)
+    was_sent_on_anew = bool(uow.count(Approval, id=document, stands=False))
     _remember(review, audiences, uow, clock)
     uow.remove(Reopening, document)  # The second reader has now seen what any Undo changed.
     _agree_to_lifting(review, clearance, audiences, person, uow)
@@ -234,6 +236,10 @@ def approve(
     reconcile_case(review.case, [document], uow, vault, announce=False)
     if made:
         _tell_stage(review, "approved", uow)
+    elif was_sent_on_anew:
+        # Its copies stand as they are, so no worker will tell intake that it is ready again.
+        for audience in audiences:
+            announce_if_proved(review, str(audience), uow)
     if (wanted := not copies_of(review, uow).approved) or not made:
         announce_wanted(review, uow, wanted=wanted)
     return made

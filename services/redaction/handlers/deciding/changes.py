@@ -622,6 +622,8 @@ def _undo(work: _Work, change: Change) -> int:
         raise Invalid("change-missing", "You made no such change to this document.")
     undoing = work.undoing = work.start_undoing(found[0])
     for entry in undoing.entries:
+        if entry["kind"] == Passage.__name__ and (entry["before"] or {}).get("repeat"):
+            continue  # It is put back as it was. Withholding it anew would make a second passage.
         # A passage has rules of its own for who may end it, so it goes through the usual steps.
         if entry["kind"] == Passage.__name__ and entry["before"]:
             passage = {**entry["before"], "key": entry["id"]}

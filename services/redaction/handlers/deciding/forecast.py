@@ -12,7 +12,8 @@ from functools import partial
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
-from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain._copy_comparison import MAY_HAVE_LEFT
+from services.redaction.domain.decisions import Covered, accepted_spans, is_unsure
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.person_labels import make_way, owned
 from services.redaction.domain.records import CaseRegister, Edition, EditionState
@@ -30,6 +31,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withdrawals import LIVE, showing_more
 from services.redaction.handlers.reading.registers import checked_register
 from services.redaction.handlers.reading.relatives_labels import list_labels_passed_on
+from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -63,9 +65,28 @@ def would_withdraw(
     if _sought(before) != _sought(after):
         for file in files:
             if text := open_text(file.item, vault, actor):
-                spans = _spans_after(file, text, before, after)
-                found += file.written_otherwise(text, after, moved, spans=spans)
+                found += _list_showing_new_matches(file, text, before, after, moved)
     return list({one.id: one for one in found}.values())
+
+
+def _list_showing_new_matches(
+    file: SharedFile, text: str, before: Register, after: Register, labels: Labeller
+) -> list[Edition]:
+    """Return the editions of a file that the new register's matches would close."""
+    spans = _spans_after(file, text, before, after)
+    # A doubtful match closes no copy for the Panel or the public.
+    decided = set(accepted_spans(file.proposals))
+    certain = [
+        span
+        for span in spans
+        if span in decided or span.detector != NAME or not is_unsure(NAME, span.confidence)
+    ]
+    by_certain = set(file.written_otherwise(text, after, labels, spans=certain))
+    return [
+        edition
+        for edition in file.written_otherwise(text, after, labels, spans=spans)
+        if edition in by_certain or Audience.parse(edition.audience).kind not in MAY_HAVE_LEFT
+    ]
 
 
 def _sought(register: Register) -> set[Entry]:

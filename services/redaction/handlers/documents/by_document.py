@@ -13,6 +13,7 @@ from typing import Any, TypeVar, cast
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
+from services.redaction.handlers.documents.transactions import _concatenate
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -80,7 +81,7 @@ def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
     No token is ever used twice, so two transactions that find the same list of them find the same
     documents in the same state.
     """
-    joined = uow.concatenate(ChangeToken, "token", by=(), case=case)[()]
+    joined = _concatenate(uow, ChangeToken, "token", by=(), case=case).get((), "")
     latest = _TOKENS.get(case, lambda: [_Tokens()])
     known = latest[0]
     if joined and joined == known.joined:

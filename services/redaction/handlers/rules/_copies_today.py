@@ -300,10 +300,13 @@ class DocumentToday:
         readers: Mapping[Audience, RequestersCopy | None],
     ) -> dict[Audience, list[Question]]:
         undecided = [mark for mark in marks if mark.state is ProposalState.OPEN]
+        unsure = {
+            (mark.start, mark.end) for mark in marks if matches_register(mark) and in_doubt(mark)
+        }
         questions = {}
         for recipient, risks in self._questions.ask_about_file(item, marks, readers):
             audience = recipient.audience
-            questions[audience] = [self._describe_risk(risk, audience) for risk in risks]
+            questions[audience] = [self._describe_risk(risk, audience, unsure) for risk in risks]
             for mark in undecided:
                 # A mark that this reader may read either way is no question about her copy.
                 if treatment(span_of(mark), audience, self._register) is not Treatment.KEEP:
@@ -335,12 +338,17 @@ class DocumentToday:
         )
         return {(risk, audience) for risk, audience in answers}
 
-    def _describe_risk(self, risk: Risk, audience: Audience) -> Question:
+    def _describe_risk(
+        self, risk: Risk, audience: Audience, unsure: set[tuple[int, int]]
+    ) -> Question:
+        """Describe a risk. ``unsure`` are the places of the doubtful matches of the register."""
         return Question(
             id=risk.id,
             keys={place: _derive_key(risk.kind, place, risk.about) for place in risk.places},
             is_answered=(risk.id, str(audience)) in self._answered,
             matches_register=risk.kind is RiskKind.REGISTERED_KEPT,
+            # Keeping "Friday", which only might be Ann Friday, makes the match no more certain.
+            is_unsure=unsure.issuperset(risk.places),
         )
 
 

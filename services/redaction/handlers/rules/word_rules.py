@@ -29,6 +29,7 @@ from services.redaction.domain.terms import MarkKey, Owner, Term, derive_id
 from services.redaction.engine.taken_words import TOKEN, Taken, TakenWords
 from services.redaction.handlers.documents.labels import REMOVED, open_successors
 from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.documents.transactions import _concatenate
 from services.redaction.handlers.rules.taken_words import (
     WordsByFile,
     find_index_key,
@@ -330,7 +331,9 @@ def _load_decision_groups(case: str, uow: UnitOfWork, known: _DecisionGroups) ->
     One change decides many terms alike, and those come from the database as one row.
     """
     groups = {}
-    for values, term_ids in uow.concatenate(TermDecision, "id", _SHARED_FIELDS, case=case).items():
+    for values, term_ids in _concatenate(
+        uow, TermDecision, "id", _SHARED_FIELDS, case=case
+    ).items():
         group = known.get((values, term_ids))
         if group is None:
             shared = dict(zip(_SHARED_FIELDS, values, strict=True))
