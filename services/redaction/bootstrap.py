@@ -44,7 +44,7 @@ from services.redaction.handlers.reading import (
     registers,
     rereading,
 )
-from services.redaction.handlers.reading._twins import on_wrong_file_decided
+from services.redaction.handlers.reading._twins import on_document_withdrawn, on_wrong_file_decided
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.handlers.rules import likenesses, secret_origins
 from services.redaction.handlers.rules.case_secrets import get_version
@@ -293,7 +293,7 @@ def _consumers(
         "services.asked": chronology_files.on_services_asked,
         "reading.chosen": waiting_work.follow_recipients(case_reading.on_reading_chosen),
         "document.replaced": ended_versions.on_document_replaced,
-        "document.withdrawn": ended_versions.on_document_withdrawn,
+        "document.withdrawn": partial(on_document_withdrawn, vault=vault),
         "wrong-file.decided": waiting_work.follow_recipients(
             partial(on_wrong_file_decided, vault=vault)
         ),

@@ -22,10 +22,12 @@ class FileAccess(StrEnum):
 TWIN_REASONS = {FileAccess.CLOSED: "wrong-child", FileAccess.HELD: "twin-held"}
 """The ``reason`` of a twin that is held back, and of the editions that were withdrawn with it."""
 TWIN_REASONS_IN_WORDS = {
-    TWIN_REASONS[FileAccess.CLOSED]: "it showed a file about the wrong child",
-    TWIN_REASONS[FileAccess.HELD]: "it showed a file that was held as perhaps the wrong child's",
+    TWIN_REASONS[FileAccess.CLOSED]: "the copy showed a file about the wrong child",
+    TWIN_REASONS[FileAccess.HELD]: "the copy showed a file that may be the wrong child's",
 }
-"""Each as staff read it, after "The copy was closed because"."""
+"""Each as staff read it, after "Closed for the reviewer:"."""
+NO_AGENCY = ""
+"""The ``agency`` of a file that lay inside a wrong child's email or ZIP. It may be harmless."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,7 +54,7 @@ def judge_file(sha256: str, agency: str, wrong_files: Iterable[WrongFile]) -> Fi
     """Return whether a file that an agency sent may be opened, given its case's ``wrong_files``.
 
     One agency's word closes its own files. It only holds another's, which may have sent the same
-    letter for a good reason.
+    letter for a good reason. A file that only lay inside a wrong child's is held for every agency.
     """
     access = FileAccess.OPEN
     for wrong_file in wrong_files:
@@ -60,7 +62,7 @@ def judge_file(sha256: str, agency: str, wrong_files: Iterable[WrongFile]) -> Fi
             continue
         if wrong_file.agency == agency:
             return wrong_file.access
-        if wrong_file.access is FileAccess.CLOSED:
+        if wrong_file.access is FileAccess.CLOSED or wrong_file.agency == NO_AGENCY:
             access = FileAccess.HELD
     return access
 

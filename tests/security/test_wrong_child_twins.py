@@ -247,3 +247,22 @@ def test_the_right_childs_case_is_not_touched(twins):
         assert WORD in twins.read_page("officer-2", f"/redaction/documents/{document}")
     editions = second.officer.call("GET", f"/redaction/api/v1/documents/{right}")["editions"]
     assert [edition["state"] for edition in editions] == ["proved"]
+
+
+def test_taking_back_an_email_holds_the_files_in_it_wherever_else_they_are(twins):
+    """Nobody has said which of them is the wrong child's, so the manager decides about each."""
+    email = twins.send("school", "mail.eml", EMAIL)
+    alone = twins.send("school", "events.csv", WRONG)
+    twins.share(alone)
+
+    twins.withdraw("school", email)
+
+    assert twins.find_ways(WORD, alone) == set()
+    twins.decide("closed")
+    assert twins.read_request("school").count("Taken back: closed to everybody") == 2
+
+    sent_again = twins.send("school", "note.txt", RIGHT)
+    assert twins.find_ways(OTHER, sent_again) == set()
+    twins.decide("released")
+    twins.share(sent_again)
+    assert "reviewer copy" in twins.find_ways(OTHER, sent_again)

@@ -50,10 +50,15 @@ def _list_options(recording: Recording) -> tuple[tuple[str, str], ...]:
     if not waiting:
         return ()
     twins = list_named_twins(recording)
+    senders = {wrong_file.agency for wrong_file in waiting}
+    agencies = recording.desk.staff.agency_names(senders, recording.uow)
     options = []
     for wrong_file in waiting:
         places = [named.called for named in twins if named.wrong_file == wrong_file.id]
-        options.append((wrong_file.id, "; ".join(places) or "A file that was taken back since"))
+        # A file inside a wrong child's document is not listed by itself.
+        agency = agencies[wrong_file.agency]
+        unlisted = f"A file inside a document from {agency}, which was about the wrong child too"
+        options.append((wrong_file.id, "; ".join(places) or unlisted))
     return tuple(sorted(options, key=lambda option: option[1]))
 
 
@@ -73,8 +78,8 @@ def _apply(record: CaseRecord, _values: Values, recording: Recording) -> None:
 HELD_FILE = Kind(
     "held-file",
     "Close or release a held file",
-    "One agency took a file back as being about the wrong child. Another sent the very same file, "
-    "so nobody can open it until you decide. Ask that agency whether it belongs in this case.",
+    "A held file is the same as one that was taken back as being about the wrong child, or as one "
+    "inside that. Nobody can open it until you decide. Ask its agency whether it belongs here.",
     (
         Field("file", "Which file?", FieldType.CHOICE, "Choose the file"),
         Field(

@@ -580,7 +580,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "document-withdrawn": Words(
         "A document was withdrawn",
-        "A document was withdrawn by its agency or by a manager. It is closed to everybody now.",
+        "Its agency or a manager has withdrawn a document. Its redacted copies are closed now.",
     ),
     "document-quarantined": Words(
         "A document needs your attention",
@@ -709,8 +709,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "twin-held": Words(
         "A file is held until you close or release it",
-        "One agency took a file back as being about the wrong child, and another sent the same "
-        "file. Nobody can open it meanwhile. Decide under Data breaches on the case.",
+        "A file is the same as one that was taken back as being about the wrong child, or as one "
+        "inside that. Nobody can open it meanwhile. Decide under Data breaches on the case.",
         "/cases",
     ),
     "twin-closed": Words(

@@ -33,18 +33,22 @@ from services.redaction.handlers.documents.reviews import (
     unreadable,
 )
 from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.reading import ended_versions
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
 from shared.domain._wrong_child import (
+    NO_AGENCY,
     TWIN_REASONS,
     FileAccess,
     judge_file,
     name_wrong_file,
     rank_access,
 )
+from shared.domain.filetypes import PICTURES
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD, Vault
+from shared.sealed_text import ignore_destroyed_key
 
 
 class _Verdict(NamedTuple):
@@ -67,7 +71,48 @@ def on_wrong_file_decided(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
         uow.add(fact)
     elif known[0].access is not FileAccess.CLOSED:  # A release that is heard late opens nothing.
         uow.save(fact)
+    _settle_case(event, uow, vault)
 
+
+def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """``document.withdrawn``. The files inside a wrong child's are held wherever else they are.
+
+    Its agency has not said which of them is the wrong child's, and may send the others again. So
+    none is closed for good, and the manager decides.
+    """
+    ended_versions.on_document_withdrawn(event, uow)
+    if event.body["reason"] != WRONG_CHILD:
+        return
+    review = uow.get(Review, event.body["document"])
+    hashes: set[str] = set()
+    with ignore_destroyed_key():
+        for item in _list_files_inside(review, uow):
+            hashes.update(_list_hashes(item, review, vault))
+    for sha256 in sorted(hashes):
+        key = name_wrong_file(event.case, sha256, NO_AGENCY)
+        if not uow.count(WrongFileFact, id=key):
+            uow.add(WrongFileFact(key, event.case, sha256, NO_AGENCY, FileAccess.HELD))
+    if hashes:
+        _settle_case(event, uow, vault)
+
+
+def _list_files_inside(review: Review, uow: UnitOfWork) -> list[Item]:
+    """Return a document's attachments and members, without the pictures that stand in a text.
+
+    Such a picture is most often a logo, which would be held in every letter of its agency.
+    """
+    items = current_items(review, uow)
+    with_pictures = {item.path for item in items if "pictures-apart" in item.warnings}
+    inside = []
+    for item in items:
+        holder = item.path.rpartition(".")[0]
+        stands_in_text = item.file_type in PICTURES and holder in with_pictures
+        if holder and item.object and not stands_in_text:
+            inside.append(item)
+    return inside
+
+
+def _settle_case(event: Event, uow: UnitOfWork, vault: Vault) -> None:
     documents = [document for (document,) in uow.tally(Review, ("id",), case=event.case)]
     changed = settle_twins(event.case, sorted(documents), event.occurred_at, uow, vault)
     if changed:
@@ -131,10 +176,23 @@ def _judge_items(
 ) -> dict[str, _Verdict]:
     """Return each file's verdict by id. A file inside a twin is as closed as that twin is."""
     by_place: dict[tuple[int, str], _Verdict] = {}
+    released = {
+        fact.sha256
+        for fact in facts
+        if fact.agency == review.agency and fact.access is FileAccess.OPEN
+    }
+    agencies_facts = [fact for fact in facts if fact.agency != NO_AGENCY]
+    released_places: set[tuple[int, str]] = set()
     for item in sorted(items, key=lambda item: item.path.count(".")):
-        candidates = [by_place.get((item.version, item.path.rpartition(".")[0]), _OPEN)]
-        for sha256 in _list_hashes(item, review, vault):
-            access = judge_file(sha256, review.agency, facts)
+        holder = (item.version, item.path.rpartition(".")[0])
+        hashes = _list_hashes(item, review, vault)
+        # Releasing an email or ZIP releases the files in it, unless an agency has closed one.
+        is_in_released = holder in released_places
+        if is_in_released or released.intersection(hashes):
+            released_places.add((item.version, item.path))
+        candidates = [by_place.get(holder, _OPEN)]
+        for sha256 in hashes:
+            access = judge_file(sha256, review.agency, agencies_facts if is_in_released else facts)
             if access is not FileAccess.OPEN:
                 candidates.append(_Verdict(access, sha256))
         strictest = max(candidates, key=lambda verdict: rank_access(verdict.access))

@@ -7,10 +7,10 @@ from shared.domain.refusals import refusal_message
 
 _FOR_TWINS = {
     TWIN_REASONS[FileAccess.CLOSED]: "It is about the wrong child, and is closed to everybody.",
-    TWIN_REASONS[
-        FileAccess.HELD
-    ]: "Another agency took the same file back as being about the wrong "
-    "child. The case's manager will close or release it.",
+    TWIN_REASONS[FileAccess.HELD]: (
+        "The same file was taken back as being about the wrong child, by itself or inside another. "
+        "The case's manager will close or release it."
+    ),
 }
 
 
