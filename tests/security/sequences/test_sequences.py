@@ -300,7 +300,7 @@ BROKEN = {
         "not kept",
     ),
     "a Keep that ends and withdraws nothing": (
-        (reconciling, "close_copies", lambda *_, **__: None),
+        (reconciling, "find_reason_to_close", lambda _copy: None),
         f"{_LETTER}; keep-row edith; agree edith; {share('A', 'reviewer')}; undo officer",
         "not kept",
     ),
