@@ -154,7 +154,7 @@ def list_new_questions(copy: LiveCopy) -> list[Question]:
     A question about words that only a later copy would show, as after a Keep, is not among them.
     """
     asked_before = set(copy.approved.questions)
-    replaced = _Ranges(copy.approved.replaced)
+    replaced = _join_ranges(copy.approved.replaced)
     new_questions = []
     for question in copy.questions:
         for (start, end), key in question.keys.items():
@@ -208,7 +208,7 @@ def _has_dates(copy: LiveCopy) -> bool:
 def _shows_hidden_words(copy: LiveCopy) -> bool:
     """Return whether the copy shows any of the words that are hidden today, even in part."""
     # Most often, today's copy replaces words that this one has as they are written.
-    replaced = Covered((place.start, place.end) for place in copy.approved.replaced)
+    replaced = _join_ranges(copy.approved.replaced)
     labelled_today = [place for place in copy.today.replaced if place.label_hash]
     if not all(replaced.touches(place.start, place.end) for place in labelled_today):
         return True
@@ -219,7 +219,7 @@ def _shows_hidden_words(copy: LiveCopy) -> bool:
     if copy.registers is None:
         # How a mark is treated depends on the register. Without it, only a new mark counts.
         unchanged = {mark._replace(treatment=how) for mark in unchanged for how in Treatment}
-    wholly_hidden = _Ranges(
+    wholly_hidden = _join_ranges(
         place for place in copy.approved.replaced if place.shows != Shows.BROADER
     )
     for mark in copy.today.marks:
@@ -264,7 +264,9 @@ def _has_retracted_label(copy: LiveCopy) -> bool:
 
     It may say "[Father] has hepatitis" of the lodger. There is no new label to compare yet.
     """
-    withheld = _Ranges(place for place in copy.approved.replaced if place.shows == Shows.NOTHING)
+    withheld = _join_ranges(
+        place for place in copy.approved.replaced if place.shows == Shows.NOTHING
+    )
     return any(
         place in copy.undecided and not withheld.holds(*place)
         for place in copy.approved.chosen_labels
@@ -285,27 +287,12 @@ def shows_less_than_allowed(copy: LiveCopy) -> bool:
         # Asked the other way round: would today's dates be too fine for the earlier register?
         if outdates_dates(now, before, copy.audience):
             return True
-    replaced_today = Covered((place.start, place.end) for place in copy.today.replaced)
+    replaced_today = _join_ranges(copy.today.replaced)
     if not all(replaced_today.touches(place.start, place.end) for place in copy.approved.replaced):
         return True
     covered_today = {cover.place for cover in copy.today.covers if cover.hides}
     return any(cover.hides and cover.place not in covered_today for cover in copy.approved.covers)
 
 
-class _Ranges:
-    """Ranges, to ask whether they hold all of another. ``Covered`` asks about any part."""
-
-    def __init__(self, places: Iterable[Replaced]) -> None:
-        self._starts: list[int] = []
-        self._ends: list[int] = []
-        for place in sorted(places):
-            if self._ends and place.start <= self._ends[-1]:
-                self._ends[-1] = max(self._ends[-1], place.end)
-            else:
-                self._starts.append(place.start)
-                self._ends.append(place.end)
-
-    def holds(self, start: int, end: int) -> bool:
-        """Return whether all of a range lies in them."""
-        index = bisect_right(self._starts, start) - 1
-        return index >= 0 and end <= self._ends[index]
+def _join_ranges(places: Iterable[Replaced]) -> Covered:
+    return Covered((place.start, place.end) for place in places)

@@ -11,7 +11,7 @@ from __future__ import annotations
 import hashlib
 import hmac
 import re
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
@@ -410,6 +410,11 @@ class Covered:
         """Whether any character from ``start`` to ``end`` lies in one of the ranges."""
         at = bisect_left(self._starts, end)
         return at > 0 and self._ends[at - 1] > start
+
+    def holds(self, start: int, end: int) -> bool:
+        """Return whether all of a range lies in the ranges. Those that meet count as one."""
+        index = bisect_right(self._starts, start) - 1
+        return index >= 0 and end <= self._ends[index]
 
 
 def decisions_hash(
