@@ -328,6 +328,7 @@ _UNUSED = {
     "redaction.domain.reader_notes": "find_notes strip_notes",
     "redaction.domain.terms": "make_named_term",
     "redaction.engine.page_cache": "share_page_cache",
+    "redaction.engine.paragraphs": "judge_paragraphs",
     "redaction.handlers.approving.second_reading": "remembered",
     "redaction.handlers.approving.work_queue": "progress_of",
     "redaction.handlers.building.editions": "case_labels",
@@ -342,6 +343,7 @@ _UNUSED = {
     "redaction.readers.recognition.scans": "read_scan",
     "redaction.readers.recognition.turned_words": "with_turned",
     "redaction.web.pages.named": "meant_for",
+    "redaction.web.pages.release": "list_by_paragraph",
     "storage.handlers.edition_titles": "copy_title",
     "storage.handlers.reading": "readable_item",
 }
@@ -387,7 +389,9 @@ _IMPORTED_NAMES = {
         "collections.abc:Iterator",
         "typing:Any",
     ),
-    "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
+    "services.redaction.handlers.rules.name_search": (
+        "operator:itemgetter",
+    ),
     "services.redaction.handlers.rules.secret_origins": (
         "services.redaction.domain.records:Item",
         "services.redaction.domain.records:ReviewState",

@@ -13,6 +13,7 @@ from PIL import Image
 from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
 from services.redaction.domain.labels import EARLIER, Labeller
 from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -23,12 +24,14 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.residual import BY_PARAGRAPH, RiskKind
 from services.redaction.domain.second_reading import Approval
 from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.terms import MarkKey, Term, Terms
 from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.engine.page_cache import PageCache, _in_use
+from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.approving.work_queue import Progress, measure_progress
 from services.redaction.handlers.deciding.case_decisions import _take_out
@@ -49,6 +52,7 @@ from services.redaction.handlers.documents.withdrawals import (
     showing_more,
     withdraw_edition,
 )
+from services.redaction.handlers.rules._passage_questions import PassageReader, ask_about_passages
 from services.redaction.handlers.rules.case_terms import CaseTerms
 from services.redaction.handlers.rules.older_decisions import WORDS
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -65,7 +69,7 @@ from services.redaction.readers.office.sheet_parts import find_merges
 from services.redaction.readers.recognition.ocr import GreyImage, recognise
 from services.redaction.readers.recognition.scans import read_ringed_scan
 from services.redaction.web.desk import Desk
-from shared.domain.audience import AudienceKind
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -339,3 +343,20 @@ def close_copies(
     every = {*documents, *(mark.document for mark in changed)}
     for (case,) in uow.tally(Review, ("case",), id=sorted(every)):
         reconcile_case(case, every, uow, announce=False)
+
+
+def judge_paragraphs(
+    reading: Reading, proposals: Sequence[Proposal], reader: Audience, register: Register
+) -> Iterator[tuple[Range, RiskKind]]:
+    """The passages that need a question before a relative reads them, which is all of them."""
+    copy = PassageReader("", reader, tuple(proposals), register, (), (), frozenset(), "")
+    for risk in ask_about_passages(reading, copy):
+        for place in risk.places:
+            yield place, risk.kind
+
+
+def list_by_paragraph(desk: Desk, looked: Clearance) -> dict[str, int]:  # noqa: ARG001
+    """The relatives whose copy of a record is decided by the passage, and how many wait."""
+    asked = [question for question in looked.risks if question.risk.kind in BY_PARAGRAPH]
+    relatives = map(str, looked.selections)
+    return {whom: sum(whom in question.open_for for question in asked) for whom in relatives}

@@ -15,7 +15,7 @@ _WORKING = """
     index_segment item_print last_look log_state membership_facts page_copy passage_answer
     person_access question_fact reading_place reopening search_index upload_part deferred_work
     change_token page_starts roles_fact roles_version likeness sealed_words sealed_passage
-    approved_copy closed_item twin_fact wrong_file_fact"""
+    approved_copy closed_item twin_fact wrong_file_fact left_out_sentences"""
 PRIVATE_NOTES = frozenset({"marked_passage", "reader_note", "row_note"})
 OMITTED_TABLES = frozenset(f"{_CREDENTIALS} {_KEYS} {_WORKING}".split())
 
@@ -48,6 +48,7 @@ SEALED_TEXT = {
     "request.sealed_asked": "request-asked",
     "request_details.sealed_contact": "request-contact",
     "risk_answer.sealed_note": "redaction-risk-note",
+    "selection.sealed_note": "redaction-sent-back-note",
     "send_back.sealed_note": "redaction-sent-back-note",
     "team_member.sealed_post": "signatory-post",
     "team_seat.sealed_body": "seat-body",

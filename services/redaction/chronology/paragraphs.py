@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect_right
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 
 from services.redaction.chronology.when import find_opening_date
+from services.redaction.domain._margins import find_margins
 from services.redaction.domain.crossed_out import list_other_notes
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reading import Block, BlockKind, Reading
@@ -20,9 +19,7 @@ PART, SHEET_ROW = 1, -1
 
 _LINE = re.compile(r"\S[^\n]*")
 _MAY_OPEN = re.compile(r"(?:[-*\u2022] )?(?:\d|\[|Mon|Tue|Wed|Thu|Fri|Sat|Sun)")
-_PAGE_NUMBER = re.compile(r"(?i)^page \d+\b|\bpage \d+(?: ?(?:of|/) ?\d+)?$|^\d{1,3}$")
 _MARGIN = re.compile(r"(?i)(?:sheet )?(?:header|footer)")
-_LONGEST_MARGIN = 150
 
 
 def find_paragraphs(reading: Reading, rows: Sequence[Block]) -> Iterator[Block]:
@@ -30,7 +27,7 @@ def find_paragraphs(reading: Reading, rows: Sequence[Block]) -> Iterator[Block]:
 
     Stored rows name these by their places, so their number must not depend on how dates are read.
     """
-    text, margins, in_margin = reading.text, _find_margins(reading), False
+    text, margins, in_margin = reading.text, find_margins(reading), False
     own = SendersWords(reading, list_other_notes(reading))
     typed = Covered((row.start, row.end) for row in rows if row.table < 0)
     for block in reading.blocks:
@@ -73,23 +70,3 @@ def _split_block(text: str, block: Block, typed: Covered) -> list[tuple[int, int
         pieces.append((start, line.end()))
         goes_on = True
     return pieces
-
-
-def _find_margins(reading: Reading) -> set[int]:
-    """The starts of short blocks at a page's edge that give its number or recur on most pages."""
-    starts = [page.start for page in reading.pages]
-    pages: dict[int, list[Block]] = defaultdict(list)
-    for block in reading.blocks if starts else ():
-        pages[bisect_right(starts, block.start)].append(block)
-    edges: dict[str, dict[int, int]] = defaultdict(dict)
-    for page, blocks in pages.items():
-        for block in (*blocks[:2], *blocks[-2:]):
-            if block.end - block.start <= _LONGEST_MARGIN:
-                edges[reading.text[block.start : block.end]][page] = block.start
-    return {
-        start
-        for words, places in edges.items()
-        if _PAGE_NUMBER.search(words)
-        or (len(places) >= max(2, len(starts) - 1) and not words.endswith("."))
-        for start in places.values()
-    }

@@ -42,6 +42,8 @@ class Question(NamedTuple):
     """Whether it is about words that match a name or a detail in the case's register."""
     is_unsure: bool = False
     """Whether that match is itself a guess, such as a misspelling or a name that fits two."""
+    is_hint: bool = False
+    """Whether it is only pointed out to those who choose a relative's passages."""
 
 
 class Registers(NamedTuple):
@@ -62,6 +64,8 @@ class LiveCopy:
     """What it would leave out if it were made now. An undecided mark is a question, not a part."""
     questions: Sequence[Question] = ()
     """What would be asked if it were approved now. Empty if the file's text cannot be opened."""
+    unchosen: Sequence[tuple[int, int]] = ()
+    """The words and pictures that today's copy would lack because no officer chose them."""
     undecided: Collection[tuple[int, int]] = ()
     """The places of the marks on which no person's decision stands today."""
     registers: Registers | None = None
@@ -101,6 +105,8 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
     # 2. It shows what is hidden today, or writes what is no longer true.
     if list_newly_withheld(copy):
         return ClosingReason.PASSAGE_WITHHELD
+    if _shows_unchosen(copy):
+        return ClosingReason.PASSAGE_LEFT_OUT
     if _has_outdated_dates(copy):
         return ClosingReason.REGISTER_CHANGED
     if _shows_hidden_words(copy) or _lacks_a_cover(copy):
@@ -171,6 +177,13 @@ def list_newly_withheld(copy: LiveCopy) -> list[WithheldRange]:
         for passage in copy.today.passages
         if not any(earlier.holds(passage) for earlier in copy.approved.passages)
     ]
+
+
+def _shows_unchosen(copy: LiveCopy) -> bool:
+    left_out = _join_ranges(
+        place for place in copy.approved.replaced if place.shows == Shows.NOTHING
+    )
+    return not all(left_out.holds(*place) for place in copy.unchosen)
 
 
 def _blame_register_or(reason: ClosingReason, copy: LiveCopy) -> ClosingReason:

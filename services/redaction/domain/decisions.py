@@ -416,6 +416,20 @@ class Covered:
         index = bisect_right(self._starts, start) - 1
         return index >= 0 and end <= self._ends[index]
 
+    def list_within(self, start: int, end: int) -> list[tuple[int, int]]:
+        """Return the pieces of a range that lie in the ranges, in order."""
+        touching = range(bisect_right(self._ends, start), bisect_left(self._starts, end))
+        return [(max(start, self._starts[i]), min(end, self._ends[i])) for i in touching]
+
+    def list_gaps(self, start: int, end: int) -> list[tuple[int, int]]:
+        """Return the pieces of a range that lie in none of the ranges, in order."""
+        gaps = []
+        for piece_start, piece_end in [*self.list_within(start, end), (end, end)]:
+            if start < piece_start:
+                gaps.append((start, piece_start))
+            start = piece_end
+        return gaps
+
 
 def decisions_hash(
     item: Item,

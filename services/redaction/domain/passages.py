@@ -30,6 +30,8 @@ REASONS = {
     "privilege": "Legal privilege",
     "proceedings": "Proceedings",
     "harm": "Serious harm",
+    "whereabouts": "Somebody's whereabouts",
+    "police": "A police matter",
     LEFT_OUT: "Not about them",
 }
 EVERY_RELATIVE = str(AudienceKind.FAMILY)
@@ -60,6 +62,8 @@ class Passage:
 
     A passage holds for the whole case, whichever version it is in, until it has ``ended``. One
     that has ended says only what the copies of its own version leave out.
+
+    ``for_request`` says that one of its audiences had made a subject access request by then.
     """
 
     id: str
@@ -82,6 +86,7 @@ class Passage:
     shown_to: tuple[str, ...] | None = None
     lifted: Mapping[str, str] | None = field(default=None, hash=False)
     ended: bool | None = None
+    for_request: bool | None = None
 
     @property
     def secret_id(self) -> str:
@@ -118,6 +123,14 @@ def concerns(
         and names_relative(passage.audiences)
     )
     return added_later or is_kept_from(passage.audiences, audience, register)
+
+
+def is_asked_afresh(passage: Passage | Secret) -> bool:
+    """Return whether it was merely left out for a relative, which binds no subject access request.
+
+    A requester has a right to her own data, so people decide such a passage anew for her.
+    """
+    return passage.reason == LEFT_OUT and not passage.for_request
 
 
 def names_relative(audiences: Iterable[str]) -> bool:
@@ -173,6 +186,18 @@ def withheld_in(
         if not passage.repeat and len(_WORD.findall(words)) >= _REPEATED_FROM:
             found += [Replacement(start, end, mark) for start, end in prepare()(words)]
     return _joined(text, [one for one in found if one.start < one.end])
+
+
+def add_unchosen(
+    text: str, withheld: Sequence[Replacement], unchosen: Sequence[tuple[int, int]]
+) -> list[Replacement]:
+    """Return what is withheld together with what nobody chose. No mark tells the two apart."""
+    if is_everything(withheld) or not unchosen:
+        return list(withheld)
+    if any(end == TO_THE_END for _, end in unchosen):
+        return [Replacement(0, TO_THE_END, WITHHELD)]
+    words = [Replacement(start, end, WITHHELD) for start, end in unchosen if end <= len(text)]
+    return _joined(text, [*withheld, *words])
 
 
 def is_everything(withheld: Sequence[Replacement]) -> bool:

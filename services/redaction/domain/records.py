@@ -14,6 +14,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from services.redaction.domain._approved_copies import APPROVED_COPY
+from services.redaction.domain._selection_records import SELECTION_RECORDS
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
@@ -383,6 +384,7 @@ RECORDS = (
     *SECRET_RECORDS,
     *FINDINGS_RECORDS,
     *TERM_RECORDS,
+    *SELECTION_RECORDS,
     APPROVED_COPY,
     Record(
         Edition,

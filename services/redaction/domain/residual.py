@@ -67,7 +67,7 @@ BY_PARAGRAPH = frozenset({
     RiskKind.REPORTED, RiskKind.OTHER_PERSON, RiskKind.GUARDED, RiskKind.SUBJECT_UNKNOWN,
     RiskKind.CHILD, RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH,
 })  # fmt: skip
-"""In an agency's record, the questions about a whole paragraph or table row."""
+"""In an agency's record, the questions whose answers choose a passage for a relative."""
 
 
 class Answer(StrEnum):
@@ -101,6 +101,10 @@ class Risk:
     page: int = 0
     shown_as: str = ""
     about: tuple[str, ...] = ()
+    chooses: tuple[tuple[int, int], ...] = ()
+    """For a passage of a record, the words and pictures that an answer shows to the relative."""
+    scopes: tuple[str, ...] = ()
+    """The settings that such a passage has. Its answer holds wherever it has one of them again."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -46,8 +46,8 @@ class SecretPlace(NamedTuple):
 class Secret:
     """What is known of a secret without its words. ``origin`` is the decision or passage.
 
-    Words are kept from everybody, and their ``reason`` is their category. ``shown_to`` is as in
-    a passage.
+    Words are kept from everybody, and their ``reason`` is their category. ``shown_to`` and
+    ``for_request`` are as in a passage.
     """
 
     id: str
@@ -60,6 +60,7 @@ class Secret:
     added_by: str
     added_at: datetime
     shown_to: tuple[str, ...] | None = None
+    for_request: bool | None = None
 
 
 class HashedBlock(NamedTuple):

@@ -11,6 +11,8 @@ from dataclasses import replace
 from itertools import groupby
 from operator import attrgetter
 
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import REMOVED, Region
@@ -28,20 +30,32 @@ def in_place_of_all(reading: Reading, mark: str) -> tuple[Reading, list[Replacem
 
 def without_blocks(reading: Reading, withheld: Sequence[Replacement]) -> Reading:
     """The reading without the blocks that lie inside a passage, after its first visible one."""
-
-    def is_gone(block: Block) -> bool:
-        return any(firsts[one] < block.start and block.end <= one.end for one in withheld)
-
     text = reading.text
-    firsts = {one: one.end - len(text[one.start : one.end].lstrip()) for one in withheld}
-    return replace(reading, blocks=tuple(one for one in reading.blocks if not is_gone(one)))
+    after_first_character = Covered(
+        (passage.end - len(text[passage.start : passage.end].lstrip()) + 1, passage.end)
+        for passage in withheld
+    )
+    blocks = [b for b in reading.blocks if not after_first_character.holds(b.start, b.end)]
+    return replace(reading, blocks=tuple(blocks))
 
 
 def with_covers(
-    reading: Reading, withheld: Sequence[Replacement], drawn: Sequence[Region]
+    reading: Reading,
+    withheld: Sequence[Replacement],
+    drawn: Sequence[Region],
+    chosen_pictures: Sequence[Region] | None = None,
 ) -> list[Region]:
-    """The boxes that people drew, and covers over the passages; a box under one loses its label."""
-    covers = [box for one in withheld for page in reading.pages for box in _covers(page, one)]
+    """The boxes that people drew, and covers over the passages; a box under one loses its label.
+
+    With ``chosen_pictures``, nobody chose the room around a withheld passage either. Its cover then
+    reaches up to the nearest word that stays, or to one of those pictures.
+    """
+    covers = [
+        box
+        for passage in withheld
+        for page in reading.pages
+        for box in _covers(page, passage, chosen_pictures)
+    ]
     boxes = [
         replace(box, label="")
         if any(c.page == box.page and c.meets(box) for c in covers)
@@ -51,12 +65,17 @@ def with_covers(
     return [*boxes, *covers]
 
 
-def _covers(page: Page, passage: Replacement) -> Iterator[Region]:
+def _covers(
+    page: Page, passage: Replacement, chosen_pictures: Sequence[Region] | None
+) -> Iterator[Region]:
     if page.end < passage.start or passage.end < page.start:
         return
     words = sorted(page.words, key=attrgetter("line"))
     inside = {word for word in words if passage.start <= word.start and word.end <= passage.end}
     staying = [word for word in words if word not in inside]
+    # A chosen picture stays as a word does.
+    pictures = [picture for picture in chosen_pictures or () if picture.page == page.number]
+    staying += [Word(-1, -1, box.x0, box.y0, box.x1, box.y1, -1) for box in pictures]
     if not staying and (inside or passage.start < page.start <= page.end < passage.end):
         yield Region(page.number, 0, 0, page.width, page.height, passage.text)
         return
@@ -69,6 +88,8 @@ def _covers(page: Page, passage: Replacement) -> Iterator[Region]:
             runs[-1] += line
         else:
             runs.append(line)
+    if chosen_pictures is not None:
+        passage = replace(passage, start=-TO_THE_END, end=TO_THE_END)  # It goes on at both ends.
     for run in runs:
         yield from _fitted(run, page, passage, staying)
 

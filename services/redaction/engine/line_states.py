@@ -32,7 +32,7 @@ def count_lines(reading: Reading, wanted: Wanted, labeller: Labeller) -> Lines:
     pages = [page for page in reading.pages if page.source is PageSource.OCR]
     if not pages or not is_paged(reading, wanted):
         return Lines()
-    covers = with_covers(reading, wanted.withheld, wanted.regions)
+    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
     hidden = merge_ranges((one.start, one.end) for one in written(reading, wanted, labeller))
     found = [line for page in pages for line in _judge_lines(page, reading, wanted, covers, hidden)]
     states = Counter(state for state, _ in found)

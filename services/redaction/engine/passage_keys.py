@@ -51,8 +51,12 @@ class FilePassages:
     def list_keys(self, risk: Risk, reader: str, made: Sequence[Replacement]) -> tuple[str, ...]:
         """A key for each place of a question, for a ``reader`` whose copy writes ``made``.
 
-        A question about a whole file, which may have no words, shares its key with no other.
+        A question about a whole file, which may have no words, shares its key with no other. A
+        passage of a record has a key for each of its ``scopes`` instead.
         """
+        if risk.chooses:
+            words = [" ".join(apply_within(self._text, made, *at).split()) for at in risk.places]
+            return tuple(_derive_key(self._salt, reader, risk.kind, words, s) for s in risk.scopes)
         if risk.kind is RiskKind.WITHHELD_ELSEWHERE:
             made = ()  # the recipient reads "[Withheld]"; the question is about what that hides
         read = [

@@ -94,6 +94,8 @@ class Wanted:
     passed: Sequence[Region] = ()
     paper: Paper | None = None
     is_figure: bool = False
+    chosen_pictures: Sequence[Region] | None = None
+    """Given for printed pages of which an officer chose the passages; see ``with_covers``."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -175,7 +177,7 @@ def build(
             _show_pages(reading, render, witness, cache or PageCache(0)),
             out,
             title=wanted.title,
-            regions=with_covers(reading, wanted.withheld, wanted.regions),
+            regions=with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures),
             reviewed=wanted.reviewed,
             notes=[*list_page_remarks(reading), *_notes(wanted)],
             on_page=witness.hear if witness else None,

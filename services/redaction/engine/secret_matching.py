@@ -25,9 +25,11 @@ from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
 from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.secret_records import (
     Match,
     PassageHashes,
+    Secret,
     SecretKind,
     SecretPlace,
     Wording,
@@ -157,10 +159,10 @@ class _Chain:
 
 
 class SecretMatcher:
-    """One secret, prepared for searching many texts."""
+    """One secret, prepared for searching many texts; with ``copies_only``, for no doubts."""
 
-    def __init__(self, kind: SecretKind, wording: Wording) -> None:
-        self._kind, self._wording = kind, wording
+    def __init__(self, kind: SecretKind, wording: Wording, *, copies_only: bool = False) -> None:
+        self._kind, self._wording, self._copies_only = kind, wording, copies_only
         self._earlier = [SecretMatcher(kind, Wording(text)) for text in wording.earlier]
         self._short = kind is SecretKind.WORDS or _is_short(wording.text)
         if self._short:
@@ -179,7 +181,8 @@ class SecretMatcher:
         for at in range(0, len(letters) - rule.seed + 1, rule.step):
             seeds.setdefault(letters[at : at + rule.seed], []).append(at)
         self._seeds = _build_automaton((seed, uses[:_SEED_USES]) for seed, uses in seeds.items())
-        self._topics = list(_list_topics(nameless)) if kind is SecretKind.PASSAGE else []
+        may_be_retold = kind is SecretKind.PASSAGE and not copies_only
+        self._topics = list(_list_topics(nameless)) if may_be_retold else []
 
     def find_places(self, within: FoldedText) -> list[SecretPlace]:
         """Every copy of the secret, and every doubt outside those copies, in order."""
@@ -190,6 +193,8 @@ class SecretMatcher:
         for earlier_version in self._earlier:
             found += earlier_version.find_places(within)
         same = _merge_places(one for one in found if one.certain)
+        if self._copies_only:
+            return same
         found += [] if self._short else self._find_retellings(_blank_places(within, same))
         found += [
             SecretPlace(start, end, Match.MENTION)
@@ -290,6 +295,11 @@ class SecretMatcher:
                     there = set(map(_stem_word, WORD.findall(within.text[start:stop])))
                     if len(stems & there) * 2 > len(stems):
                         yield SecretPlace(start, stop, Match.SIMILAR)
+
+
+def make_matcher(secret: Secret, wording: Wording) -> SecretMatcher:
+    """Return the matcher of a withheld passage. What was merely left out may be retold."""
+    return SecretMatcher(secret.kind, wording, copies_only=secret.reason == LEFT_OUT)
 
 
 def _is_short(text: str) -> bool:

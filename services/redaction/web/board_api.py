@@ -29,7 +29,9 @@ class BoardRowSchema(Schema):
     id = fields.String()
     title = fields.String()
     agency = fields.String()
-    stage = fields.String(validate=validate.OneOf([str(one) for one in Stage]))
+    stage = fields.String(
+        validate=validate.OneOf([str(one) for one in Stage if one is not Stage.PASSAGES])
+    )
     pages = fields.Integer()
     seen = fields.Integer()
     marks = fields.Integer()
@@ -37,6 +39,9 @@ class BoardRowSchema(Schema):
     chosen = fields.List(fields.String())
     released = fields.List(fields.String())
     waiting = fields.List(fields.String())
+    to_choose = fields.List(
+        fields.String(), metadata={"description": "Relatives whose passages nobody has chosen yet."}
+    )
     officer = fields.String()
     second_reader = fields.String()
     last_opened_by = fields.String()
@@ -132,11 +137,13 @@ def _describe(row: Row) -> dict[str, Any]:
         "id": row.id,
         "title": row.called,
         "agency": work.review.agency,
-        "stage": work.stage,
+        # A program can choose a relative's passages itself, as a second reader.
+        "stage": Stage.SECOND_READER if work.stage is Stage.PASSAGES else work.stage,
         **asdict(row.progress),
         "chosen": work.copies.wanted,
         "released": work.copies.released,
         "waiting": work.copies.missing,
+        "to_choose": work.to_choose,
         "officer": work.officer,
         "second_reader": work.second_reader,
         "last_opened_by": work.holder,

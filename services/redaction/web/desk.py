@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import asdict, dataclass
-from functools import partial
+from functools import cache, partial
 
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.papers import UNNAMED, Publisher
@@ -32,6 +32,9 @@ from services.redaction.domain.spans import Category, Reason, Replacement
 from services.redaction.domain.strangers import Stranger
 from services.redaction.domain.workbench_records import AppliedChange, PageCopy
 from services.redaction.handlers.approving import approvals, clearance, second_reading, second_views
+from services.redaction.handlers.approving._approved_selections import require_submitted
+from services.redaction.handlers.approving._checking import Checking, require_confirmed
+from services.redaction.handlers.approving._relatives_record import RelativesRecord
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
@@ -458,6 +461,10 @@ class Desk:
     def approve(self, document: str, audiences: Sequence[Audience]) -> list[str]:
         """Approve a document for audiences; their editions are built in the background."""
         looked = self.look(document, audiences)
+        for relative, selection in looked.selections.items():
+            require_submitted(relative, selection)
+            if selection.officers and identity().by_cookie:
+                require_confirmed(self.check_passages(self.open_record(document, relative)))
         with self._change() as uow:
             return approvals.approve(
                 document,
@@ -469,6 +476,19 @@ class Desk:
                 vault=self.vault,
                 clock=self.clock,
             )
+
+    def open_record(self, document: str, relative: Audience) -> RelativesRecord:
+        """A record with the passages that are chosen for a relative."""
+        with self.units() as uow:
+            stored = uow.get(CaseRegister, uow.get(Review, document).case)
+        register = self.open_register(stored)
+        return RelativesRecord(
+            document, relative, register, cache(self.reading), self.units, self.vault
+        )
+
+    def check_passages(self, record: RelativesRecord) -> Checking:
+        """The same as its second reader sees it."""
+        return Checking(record, partial(self.preview, audience=record.audience))
 
     @contextmanager
     def _change(self) -> Iterator[UnitOfWork]:

@@ -96,6 +96,8 @@ KINDS = {
     "review-sent-back": "Document sent back for more decisions",
     "passage-lift-asked": "Officer asked to stop withholding a passage",
     "passage-lift-refused": "Second reader kept a passage withheld",
+    "passages-chosen": "Officer chose the passages that a relative may read",
+    "passages-sent-back": "Second reader sent a relative's passages back",
     "passage-lifted": "Second reader agreed to stop withholding a passage",
     "recipient-chosen": "Documents chosen for a recipient",
     "recipient-removed": "Documents not to go to a recipient",

@@ -316,7 +316,7 @@ function findAction(event) {
   if (key === "Escape") return closeQuestion;
   if (key === "Enter" && target === part("pages")) return goOn;
   if (!keys.checked || (event.repeat && !REPEATING.includes(key))) return null;
-  return /^[1-9wae]$/.test(key) ? () => questions.press(key) : KEYS[key];
+  return /^[1-9wa]$/.test(key) ? () => questions.press(key) : KEYS[key];
 }
 
 document.addEventListener("submit", submit);
@@ -327,7 +327,7 @@ root.addEventListener("click", (event) => {
   const { id, dataset } = event.target.closest("button, a") ?? {};
   if (dataset?.end) bench.choose({ item: dataset.item, start: Number(dataset.start), end: Number(dataset.end) });
   if (Object.hasOwn(BUTTONS, id)) BUTTONS[id]();
-  if (dataset?.paragraphs) {
+  if (dataset?.passages) {
     event.preventDefault();
     inTurn(() => window.location.assign(event.target.href)); // once all that was answered is saved
   }

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator
 from contextlib import closing
 
-import lxml.html
 import pypdfium2
 import pytest
 
@@ -13,6 +12,7 @@ from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.case import AUDIENCES, Case, read_answer
 from tests.security.sequences.exchange import READ, Exchange
+from tests.security.sequences.screens import Choosing
 
 
 @pytest.fixture(scope="module")
@@ -107,15 +107,8 @@ class Notes(Case):
                 assert self.try_change(name, "unwithhold", passage=passage["id"])["error"] is None
 
     def mark_secret(self, name):
-        """On the father's page, withhold a document's first paragraph "from the report too"."""
-        approver = self.make_id("approver")
-        page = f"/documents/{self.make_id(name)}/paragraphs?audience=FAMILY:Father&page=1"
-        shown = lxml.html.fromstring(self.exchange.visit("redaction", approver, page).text)
-        form = dict(shown.get_element_by_id("paragraphs").form_values())
-        del form["csrf_token"]
-        form["why-0"] = "informant"
-        assert self.exchange.send_form(approver, page, page, **form).status_code == 303
-        self.settle()
+        """On the father's screen, mark a document's first passage as an informant's."""
+        assert Choosing(self, name).press("secret:informant").status == 303
 
     def find_row(self, words):
         """The first row of the table that has these words, with its sentences."""

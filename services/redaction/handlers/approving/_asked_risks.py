@@ -10,7 +10,6 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import Item, Review, RiskAnswer
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind
@@ -20,6 +19,7 @@ from services.redaction.handlers.approving.edition_plans import FilePlans, freez
 from services.redaction.handlers.approving.near_copies import CaseFile
 from services.redaction.handlers.approving.passage_answers import CaseAnswers
 from services.redaction.handlers.approving.subject_access import load_requesters_copy
+from services.redaction.handlers.documents._selections import DocumentOmissions
 from services.redaction.handlers.documents.labels import reserving
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.stored_register import CaseSecrets
@@ -52,6 +52,8 @@ class AskedRisk:
     @property
     def new_places(self) -> tuple[tuple[int, int], ...]:
         """The places whose passage is still to be answered for somebody."""
+        if self.risk.chooses:
+            return self.risk.places if self.open_for else ()
         places = []
         for index, place in enumerate(self.risk.places):
             if any(keys[index] in self.new for keys in self.keys.values()):
@@ -74,9 +76,7 @@ class WordQuestions:
     stored: CaseSecrets
     """The case's stored register, from which copies are planned, and its salt."""
     review: Review
-    items: Mapping[str, Item]
-    """Every file of the document, by id."""
-    passages: Sequence[Passage]
+    omissions: DocumentOmissions
     late_names: Sequence[Risk]
     agreed_keeps: Collection[str]
     """The ids of the marks that two people agreed to keep."""
@@ -115,11 +115,9 @@ class WordQuestions:
         document = DocumentQuestions(
             review=self.review,
             register=self.register,
-            items=self.items,
-            passages=self.passages,
+            omissions=self.omissions,
             late_names=self.late_names,
             agreed_keeps=self.agreed_keeps,
-            open_reading=self.readings.open,
             units=self.units,
             vault=vault,
         )
@@ -129,8 +127,12 @@ class WordQuestions:
             )
             for audience in self.audiences
         }
-        questions = document.ask_about_file(item, file.proposals, readers)
-        return [(recipient, risks) for recipient, risks in questions if risks]
+        questions = []
+        for recipient, risks in document.ask_about_file(item, file.proposals, readers):
+            passages = document.ask_about_passages(item, file.proposals, recipient)
+            if risks or passages:
+                questions.append((recipient, (*risks, *passages)))
+        return questions
 
     def _list_keys(
         self, file: CaseFile, questions: Sequence[tuple[Recipient, tuple[Risk, ...]]]

@@ -27,6 +27,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.residual import RiskKind
 from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
+from services.redaction.handlers.approving._approved_selections import approve_selections
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.approving.recipients import note_approved
@@ -196,9 +197,9 @@ def approve(
 
     Raises Refused ``own-work`` for whoever decided or submitted any of it, Conflict when the
     document is not submitted, when its main file is held back, when a residual risk of an audience
-    has no answer, while a near copy of the document shows what is taken out here, and for a letter
-    to another relative. Approving the same decisions twice changes nothing, except that an edition
-    that was stopped is tried again.
+    has no answer, while an officer is choosing a relative's passages, while a near copy of the
+    document shows what is taken out here, and for a letter to another relative. Approving the same
+    decisions twice changes nothing, except that an edition that was stopped is tried again.
     Editions by earlier decisions are withdrawn at once: they may show what was taken out since.
     """
     review = uow.get(Review, document)
@@ -214,6 +215,7 @@ def approve(
             "The register changed after this document was read. It is being read again.",
         )
     require_still_checked(review, uow)
+    approve_selections(review, audiences, clearance.selections, person, uow)
     answers = require_clear(clearance, audiences, uow)
     record_older_copies(review.case, uow, vault)
     was_sent_on_anew = bool(uow.count(Approval, id=document, stands=False))
@@ -240,8 +242,9 @@ def approve(
         # Its copies stand as they are, so no worker will tell intake that it is ready again.
         for audience in audiences:
             announce_if_proved(review, str(audience), uow)
-    if (wanted := not copies_of(review, uow).approved) or not made:
-        announce_wanted(review, uow, wanted=wanted)
+    work = work_on(uow.get(Review, document), uow)
+    if work.waits_for_approver or work.to_choose or not made:
+        announce_wanted(review, uow, wanted=work.waits_for_approver)
     return made
 
 

@@ -16,12 +16,12 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
+from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.decisions import require_other_person
-from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
@@ -32,6 +32,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import (
+    BY_PARAGRAPH,
     Answer,
     Risk,
     RiskKind,
@@ -39,6 +40,7 @@ from services.redaction.domain.residual import (
     asked,
     require_answered,
 )
+from services.redaction.handlers.approving._approved_selections import load_selections
 from services.redaction.handlers.approving._asked_risks import (
     AskedRisk,
     WordQuestions,
@@ -61,6 +63,7 @@ from services.redaction.handlers.approving.page_questions import (
 )
 from services.redaction.handlers.approving.passage_answers import keep_answers, name_answer
 from services.redaction.handlers.approving.second_views import list_unseen
+from services.redaction.handlers.documents._selections import DocumentOmissions
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
 from services.redaction.handlers.documents.requesters import list_requesters
@@ -118,6 +121,18 @@ class Clearance:
     requesters: frozenset[Audience] = frozenset()
     unseen: tuple[tuple[str, int], ...] = ()
     """The files and pages that a second reader is yet to be shown, if they were looked for."""
+    selections: Mapping[Audience, Selection] = field(default_factory=dict)
+    """For a record, the selection of each relative among the audiences."""
+
+    def list_awaiting_choice(self) -> list[Audience]:
+        """Return the relatives for whom there are passages that nobody has chosen or left out."""
+        open_for = {
+            audience
+            for question in self.risks
+            if question.risk.kind in BY_PARAGRAPH
+            for audience in question.open_for
+        }
+        return [relative for relative in self.selections if str(relative) in open_for]
 
     def risks_for(self, audience: str) -> list[str]:
         """Return the ids of the risks in one audience's copy."""
@@ -131,12 +146,11 @@ class _DocumentState:
     review: Review
     files: Sequence[CaseFile]
     """Its readable files, with their marks."""
-    items: Mapping[str, Item]
-    """All its files, by id."""
+    omissions: DocumentOmissions
+    selections: Mapping[Audience, Selection]
     near_copies: Sequence[tuple[CaseFile, CaseFile]]
     opposed: Mapping[Decision, CaseFile]
     register_record: CaseRegister
-    passages: Sequence[Passage]
     requesters: frozenset[Audience]
     late_names: Sequence[Risk]
     case_has_secrets: bool
@@ -162,15 +176,17 @@ def look(
     with units() as uow:
         case = uow.get(Review, document).case
     catch_up(case, units, vault, document=document)
-    with units() as uow:
-        state = _load_state(document, audiences, uow, vault)
-
     readings = OpenedReadings(vault, actor)
+    with units() as uow:
+        state = _load_state(document, audiences, readings, uow, vault)
+
     word_risks = _ask_about_words(state, audiences, register, readings, units)
     page_risks = _ask_about_pages(state, audiences, readings, units)
 
     readings_to_show = {}
-    if with_pages:
+    # Passages that an officer chose are confirmed one by one, and the rest is in nobody's copy.
+    chosen_for = [relative for relative, chosen in state.selections.items() if chosen.officers]
+    if with_pages and (not audiences or set(audiences) - set(chosen_for)):
         readings_to_show = {file.item: readings.open(file.item) for file in state.files}
     unseen: tuple[tuple[str, int], ...] = ()
     with units() as uow:
@@ -187,11 +203,16 @@ def look(
         two_ways=list_two_ways(state.files, state.opposed, readings),
         requesters=state.requesters,
         unseen=unseen,
+        selections=state.selections,
     )
 
 
 def _load_state(
-    document: str, audiences: Sequence[Audience], uow: UnitOfWork, vault: Vault
+    document: str,
+    audiences: Sequence[Audience],
+    readings: OpenedReadings,
+    uow: UnitOfWork,
+    vault: Vault,
 ) -> _DocumentState:
     review = uow.get(Review, document)
     case = review.case
@@ -211,14 +232,17 @@ def _load_state(
     if any(pages_to_confirm.values()):
         page_answers = uow.find(RiskAnswer, document=document, version=review.version)
 
+    items = {item.id: item for item in current_items(review, uow)}
     return _DocumentState(
         review=review,
         files=own_files,
-        items={item.id: item for item in current_items(review, uow)},
+        omissions=DocumentOmissions.load(
+            review, items, passages_of(review, uow), readings.open, uow
+        ),
+        selections=load_selections(review, audiences, uow),
         near_copies=near_copies,
         opposed=find_opposite_decisions(own_files, case_files, uow),
         register_record=uow.get(CaseRegister, case),
-        passages=passages_of(review, uow),
         requesters=frozenset(list_requesters(case, uow)),
         late_names=list_late_names(review, uow, partial(name_documents, case, uow)),
         case_has_secrets=_has_secrets(case, uow, vault),
@@ -264,8 +288,7 @@ def _ask_about_words(
         register=register or stored.register,
         stored=stored,
         review=state.review,
-        items=state.items,
-        passages=state.passages,
+        omissions=state.omissions,
         late_names=state.late_names,
         agreed_keeps=state.agreed_keeps,
         readings=readings,

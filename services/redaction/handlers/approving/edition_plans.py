@@ -7,10 +7,11 @@ from functools import partial
 from operator import attrgetter
 from typing import Any
 
+from services.redaction.domain._record_passages import Picture
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import accepted_spans, span_of
-from services.redaction.domain.passages import concerns
+from services.redaction.domain.passages import WITHHELD, concerns
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -29,12 +30,14 @@ from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.action_dates import drop_action_dates
 from services.redaction.handlers.approving.subject_access import open_to_requester
+from services.redaction.handlers.documents._selections import DocumentOmissions, Omissions
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.decision_hashes import is_for_requester
 from services.redaction.handlers.documents.labels import REMOVED, reserving
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
@@ -50,6 +53,7 @@ from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
 
 _TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
+_NOT_CHOSEN = WITHHELD.strip("[]")
 
 
 class FilePlans:
@@ -75,6 +79,9 @@ class FilePlans:
             record = uow.get(CaseRegister, item.case)
             self._passages = passages_of(review, uow)
             self._files = {one.id: one for one in current_items(review, uow)}
+            self._omissions = DocumentOmissions.load(
+                review, self._files, self._passages, self._open_reading, uow
+            )
             self._proposals = sorted(find_proposals(item, uow), key=attrgetter("id"))
             self._regions = uow.find(Region, item=item.id)
             self._pictures = {f"{item.id}.{part}": note for part, note in list_pictures(reading)}
@@ -88,16 +95,24 @@ class FilePlans:
             self._title = named.title
         self._register = register or open_register(record, vault, actor).register
         self._accepted = accepted_spans(self._proposals)
-        self._texts = {item.id: reading.text}
+        self._readings = {item.id: reading}
 
     def plan(
-        self, audience: Audience, *, open_too: bool = False, as_relative: bool = False
+        self,
+        audience: Audience,
+        *,
+        open_too: bool = False,
+        as_relative: bool = False,
+        for_request: bool | None = None,
     ) -> pipeline.Wanted:
         """All that decides one audience's edition; see ``wanted_for``."""
         item, reading, register = self._item, self._reading, self._register
         units, vault, proposals = self._units, self._vault, self._proposals
         undecided = [span_of(p) for p in proposals if open_too and p.state is ProposalState.OPEN]
-        withheld = withheld_from(audience, item.id, self._passages, register, self._open_text)
+        if for_request is None:
+            for_request = not as_relative and self._is_for_requester(audience)
+        omissions = self._omissions.describe(item, audience, register, for_request=for_request)
+        withheld = omissions.withheld
         secrets = (
             None
             if open_too
@@ -110,6 +125,8 @@ class FilePlans:
                 has_earlier_sentences=reading.has_earlier_sentences,
             )
         )
+        if secrets and for_request:
+            secrets = secrets.for_requester()
         spans = sorted([*self._accepted, *undecided, *self._list_notes_on_hidden(audience)])
         if (self._purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
             spans = drop_action_dates(spans, reading, self._review, register, units, vault)
@@ -130,12 +147,29 @@ class FilePlans:
             passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in self._decided],
         )
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
-        if not self._regions:
-            return wanted
+        if self._regions:
+            wanted = self._add_boxes(wanted)
+        if omissions.is_by_officer and pipeline.is_paged(reading, wanted):
+            wanted = _cover_unchosen_pictures(wanted, omissions)
+        return wanted
+
+    def _is_for_requester(self, audience: Audience) -> bool:
+        if not audience.label:
+            return False
+        with self._units() as uow:
+            return is_for_requester(self._item, str(audience), uow)
+
+    def _add_boxes(self, wanted: pipeline.Wanted) -> pipeline.Wanted:
         place = partial(
-            place_boxes, self._regions, proposals, reading, wanted.spans, audience, wanted.register
+            place_boxes,
+            self._regions,
+            self._proposals,
+            self._reading,
+            wanted.spans,
+            wanted.audience,
+            wanted.register,
         )
-        boxes, spans = reserving(item.case, place, units=units, vault=vault)
+        boxes, spans = reserving(self._item.case, place, units=self._units, vault=self._vault)
         drawn = [Box(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes]
         return replace(wanted, regions=drawn, spans=spans)
 
@@ -161,10 +195,21 @@ class FilePlans:
             for place in list_anchored(self._reading, hidden, wholly=True)
         ]
 
-    def _open_text(self, file: str) -> str:
-        if file not in self._texts:
-            self._texts[file] = open_reading(self._files[file], self._vault, self._actor).text
-        return self._texts[file]
+    def _open_reading(self, file: Item) -> Reading:
+        if file.id not in self._readings:
+            self._readings[file.id] = open_reading(file, self._vault, self._actor)
+        return self._readings[file.id]
+
+
+def _cover_unchosen_pictures(wanted: pipeline.Wanted, omissions: Omissions) -> pipeline.Wanted:
+    """Return the plan of a copy of printed pages that shows only the chosen pictures."""
+    covers = [_make_box(picture, _NOT_CHOSEN) for picture in omissions.hidden_pictures]
+    chosen = [_make_box(picture, "") for picture in omissions.shown_pictures]
+    return replace(wanted, regions=[*wanted.regions, *covers], chosen_pictures=chosen)
+
+
+def _make_box(picture: Picture, label: str) -> Box:
+    return Box(picture.page, picture.x0, picture.y0, picture.x1, picture.y1, label)
 
 
 def wanted_for(
@@ -177,13 +222,15 @@ def wanted_for(
     *,
     open_too: bool = False,
     as_relative: bool = False,
+    for_request: bool | None = None,
 ) -> pipeline.Wanted:
     """All that decides one edition; with ``open_too``, what is undecided counts as taken out.
 
     With ``as_relative``, a subject access requester reads no more than any relative.
+    ``for_request`` says whose passages she gets: those chosen for her request, or as a relative.
     """
     plans = FilePlans(item, reading, units, vault, actor)
-    return plans.plan(audience, open_too=open_too, as_relative=as_relative)
+    return plans.plan(audience, open_too=open_too, as_relative=as_relative, for_request=for_request)
 
 
 def freeze_plan(wanted: pipeline.Wanted) -> pipeline.Wanted:

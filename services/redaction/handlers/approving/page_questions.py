@@ -15,6 +15,7 @@ from services.redaction.domain.passages import is_everything
 from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import Item, RiskAnswer, Spot, SpotState
 from services.redaction.domain.residual import Risk, RiskKind
+from services.redaction.editions.withheld import with_covers
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.edition_plans import FilePlans, freeze_plan
 from services.redaction.handlers.documents.parsed_readings import compute_once
@@ -49,12 +50,14 @@ def ask_about_pages(
     given = [one for one in answers if one.kind in PAGE_KINDS]
     asked, confirmed = list(map(str, audiences)), {one.risk for one in given}
     copies, plans = {}, FilePlans(item, reading, units, vault, actor)
+    covered: dict[str, set[int]] = {}
     for whom in dict.fromkeys([*asked, *sorted(one.audience for one in given)]):
         wanted = freeze_plan(plans.plan(Audience.parse(whom), open_too=True))
+        covered[whom] = _list_unchosen_pages(reading, wanted)
         if not is_everything(wanted.withheld):
             copies[whom] = compute_once(_list_hidden, reading, wanted, frozenset(pages))
     for page, kind in pages.items():
-        hidden = {whom: copy[page] for whom, copy in copies.items()}
+        hidden = {whom: copy[page] for whom, copy in copies.items() if page not in covered[whom]}
         ids = {whom: _derive_id(item, page, one) for whom, one in hidden.items()}
         known = [whom for whom in hidden if whom in asked or ids[whom] in confirmed]
         known.sort(key=lambda whom: (ids[whom] not in confirmed, len(hidden[whom])))
@@ -64,6 +67,19 @@ def ask_about_pages(
             groups.setdefault(widest, []).append(whom)
         for widest, group in groups.items():
             yield Risk(ids[widest], item.id, kind, (), page=page, shown_as=widest), tuple(group)
+
+
+def _list_unchosen_pages(reading: Reading, wanted: pipeline.Wanted) -> set[int]:
+    """Return the pages of which an officer chose nothing. There is nothing to confirm on them."""
+    if wanted.chosen_pictures is None:
+        return set()
+    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    edges = {(box.page, box.x0, box.y0, box.x1, box.y1) for box in covers}
+    return {
+        page.number
+        for page in reading.pages
+        if (page.number, 0, 0, page.width, page.height) in edges
+    }
 
 
 def _list_hidden(

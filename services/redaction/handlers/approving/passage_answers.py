@@ -57,7 +57,8 @@ class CaseAnswers:
             return own
         if not keys or self.list_unanswered(risk, audience, keys):
             return None
-        source = max((self._latest[key] for key in keys), key=lambda one: one.answered_at)
+        given = [self._latest[key] for key in keys if key in self._latest]
+        source = max(given, key=lambda answer: answer.answered_at)
         return replace(
             source,
             id=name_answer(self._review, source.audience, risk.id),
@@ -76,6 +77,8 @@ class CaseAnswers:
         """
         if risk.kind is RiskKind.NAME_FOUND_LATER and (audience,) in self._shared:
             return set(keys)
+        if risk.chooses and not self._latest.keys().isdisjoint(keys):
+            return set()  # The keys of a record's passage are alternatives.
         return set(keys) - self._latest.keys()
 
 

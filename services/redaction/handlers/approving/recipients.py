@@ -14,6 +14,7 @@ from services.redaction.domain.recipients import RecipientChoice, walk_versions
 from services.redaction.domain.records import Edition, Review
 from services.redaction.domain.second_reading import Approval
 from services.redaction.handlers.approving.deadlines import FOI, is_running
+from services.redaction.handlers.documents._versions import load_corrections
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.contracts.envelope import Event
@@ -66,7 +67,7 @@ class CaseRecipients:
         by_id: dict[str, Any]
         by_document: dict[str, Any]
         if document:
-            self.replaces = _load_corrections(document, uow)
+            self.replaces = load_corrections(document, uow)
             versions = list(walk_versions(document, self.replaces))
             # The choice for all documents is stored under the id of the case.
             by_id, by_document = {"id": [case, *versions]}, {"document": versions}
@@ -193,16 +194,6 @@ class CaseRecipients:
         if len(of_newest.approvals) == 1 and len(answers) == len(PROFESSIONALS):
             return answers
         return CaseRecipients(self.case, self._uow)._list_last_answers()  # noqa: SLF001
-
-
-def _load_corrections(document: str, uow: UnitOfWork) -> dict[str, str]:
-    """Return, for a document and each earlier version of it, the id of the one that it corrects."""
-    replaces: dict[str, str] = {}
-    while document and document not in replaces:
-        found = uow.find(Review, id=document)
-        replaces[document] = found[0].replaces if found else ""
-        document = replaces[document]
-    return replaces
 
 
 def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:

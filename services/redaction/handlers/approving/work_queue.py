@@ -6,11 +6,12 @@ Any number of documents costs the same number of queries.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
 from services.redaction.domain._approved_copies import ApprovedCopy
+from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain.recipients import Assignment, walk_versions
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -24,7 +25,10 @@ from services.redaction.domain.second_reading import Holder, SendBack
 from services.redaction.domain.workbench_records import PageCopy, PageViews
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
+from services.redaction.handlers.documents.own_papers import is_paper_for
+from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.rules.found_names import find_shared_late_names
+from shared.domain.audience import AudienceKind
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -34,6 +38,7 @@ class Stage(StrEnum):
 
     OFFICER = "officer"
     SECOND_READER = "second-reader"
+    PASSAGES = "passages"
     LATE_NAME = "late-name"
     QUESTION = "question"
     HELD_BACK = "held-back"
@@ -77,20 +82,33 @@ class Work:
     is_for_nobody: bool = False
     has_open_question: bool = False
     """Whether a question arose about a copy that stays open, and no second reader has answered."""
+    to_choose: tuple[str, ...] = ()
+    """The relatives for whom an officer is yet to choose passages."""
+    to_check: tuple[str, ...] = ()
+    """The relatives whose chosen passages wait for a second reader."""
 
     @property
-    def stage(self) -> Stage:
+    def to_approve(self) -> tuple[str, ...]:
+        """The recipients who wait for a second reader."""
+        waiting = {*self.copies.missing, *self.to_check}.difference(self.to_choose)
+        return tuple(audience for audience in self.copies.wanted if audience in waiting)
+
+    @property
+    def stage(self) -> Stage:  # noqa: PLR0911 - one flat list, in the order of urgency
         """What it waits for."""
         if self.review.state is not ReviewState.SUBMITTED:
             return _UNSUBMITTED[self.review.state]
         if self.is_for_nobody:
             return Stage.FOR_NOBODY
-        if not self.copies.approved:
+        if self.to_approve or not self.copies.wanted:
             return Stage.SECOND_READER
+        # What an open copy may give away is more urgent than a copy that is yet to be made.
         if self.shows_late_name:
             return Stage.LATE_NAME
         if self.has_open_question:
             return Stage.QUESTION
+        if self.to_choose:
+            return Stage.PASSAGES
         return Stage.BUILDING if self.copies.being_made else Stage.FINISHED
 
     @property
@@ -111,11 +129,18 @@ class Work:
     @property
     def given_to(self) -> str:
         """To whom the step that it waits for was given, if to anybody."""
-        steps = {Stage.OFFICER: self.officer, Stage.SECOND_READER: self.second_reader}
+        steps = {
+            Stage.OFFICER: self.officer,
+            Stage.PASSAGES: self.officer,
+            Stage.SECOND_READER: self.second_reader,
+        }
         return steps.get(self.stage, "")
 
     def waits_for(self, person: str, role: str) -> bool:
         """Whether it waits for somebody with this role and was not given to a colleague."""
+        is_sent_on = self.review.state is ReviewState.SUBMITTED
+        if role == Role.REDACTION_OFFICER and self.to_choose and is_sent_on:
+            return self.officer in {"", person}  # Professionals' copies go ahead meanwhile.
         if self.stage is Stage.QUESTION:
             return role == Role.REDACTION_APPROVER and self.second_reader in {"", person}
         return self.stage is STAGE_OF.get(role) and self.given_to in {"", person}
@@ -141,6 +166,7 @@ def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOf
     late = find_shared_late_names(submitted, uow)
     questioned = _list_questioned(submitted, uow)
     given = find_assignments([one.id for one in reviews], recipients, uow)
+    to_choose, to_check = _sort_relatives(reviews, copies, recipients, uow)
     staff = {(one.person, one.role) for one in recipients.members}
 
     def keep_member(person: str, role: Role) -> str:
@@ -157,9 +183,38 @@ def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOf
             second_reader=keep_member(given[one.id].second_reader, Role.REDACTION_APPROVER),
             is_for_nobody=not copies[one.id].wanted and recipients.is_settled(one.id),
             has_open_question=one.id in questioned,
+            to_choose=tuple(to_choose[one.id]),
+            to_check=tuple(to_check[one.id]),
         )
         for one in reviews
     ]
+
+
+def _sort_relatives(
+    reviews: Sequence[Review],
+    copies: Mapping[str, Copies],
+    recipients: CaseRecipients,
+    uow: UnitOfWork,
+) -> tuple[dict[str, list[str]], dict[str, list[str]]]:
+    """Return, by record, the relatives whose passages are to be chosen, and to be checked."""
+    to_choose, to_check = defaultdict(list), defaultdict(list)
+    columns = ("document", "version", "audience", "for_request", "state")
+    stored = uow.tally(Selection, columns, document=[review.id for review in reviews])
+    states = {tuple(key): state for *key, state in stored}
+    requesters = set(map(str, list_requesters(recipients.case, uow)))
+    for review in reviews:
+        if is_paper_for(review, recipients.get_title(review.id).purpose):
+            continue
+        for audience in copies[review.id].wanted:
+            if not audience.startswith(AudienceKind.FAMILY):
+                continue
+            state = states.get((review.id, review.version, audience, audience in requesters))
+            is_not_begun = state is None and audience in copies[review.id].missing
+            if is_not_begun or state == SelectionState.CHOOSING:
+                to_choose[review.id].append(audience)
+            elif state == SelectionState.SUBMITTED:
+                to_check[review.id].append(audience)
+    return to_choose, to_check
 
 
 def _list_questioned(reviews: Sequence[Review], uow: UnitOfWork) -> set[str]:

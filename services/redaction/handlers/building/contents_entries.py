@@ -34,7 +34,9 @@ def make_entry(
     """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
     own, title, typed = write_edition_title(reading, wanted, labeller), "", None
     if not _is_mostly_withheld(reading, wanted):
-        title, typed = choose_title(edition, review, check, units, vault, own)
+        lacks_picture = wanted.chosen_pictures is not None and bool(wanted.regions)
+        is_whole = not (wanted.withheld or lacks_picture)
+        title, typed = choose_title(edition, review, check, units, vault, own, is_whole=is_whole)
     order = own.order
     if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
         order = find_order(day, Dating(wanted.audience, wanted.register))

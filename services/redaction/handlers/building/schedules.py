@@ -10,7 +10,8 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.redaction.domain.passages import concerns
+from services.redaction.domain._selections import SHOWN, parse_choices
+from services.redaction.domain.passages import concerns, is_asked_afresh
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
@@ -22,6 +23,7 @@ from services.redaction.domain.register import Register
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
+from services.redaction.handlers.documents._selections import find_selection
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.requesters import is_requester
@@ -78,7 +80,16 @@ def _make_row(
     review: Review, copies: Copies, audience: Audience, register: Register, uow: UnitOfWork
 ) -> ScheduleRow:
     marks = current_proposals(review, uow) if audience.label else []
-    passages = [one for one in passages_of(review, uow) if concerns(one, audience, register)]
+    for_request = is_requester(review.case, audience, uow)
+    passages = [
+        passage
+        for passage in passages_of(review, uow)
+        if concerns(passage, audience, register) and not (for_request and is_asked_afresh(passage))
+    ]
+    reasons = Counter(passage.reason for passage in passages)
+    if selection := find_selection(review, audience, uow, for_request=for_request):
+        verdicts = (choice.verdict for choice in parse_choices(selection.choices))
+        reasons.update(verdict for verdict in verdicts if verdict != SHOWN)
     files = current_items(review, uow)
     released = str(audience) in copies.released
     editions = uow.find(
@@ -100,11 +111,11 @@ def _make_row(
             audience.label in ((one.entry,) if one.entry else one.candidates) for one in marks
         ),
         unread=not files or any(one.state == "quarantined" for one in files),
-        reasons=Counter(one.reason for one in passages),
+        reasons=reasons,
         wholly_withheld=nothing_given or any(one.whole for one in passages),
         editions=tuple(one.id for one in editions),
         taken_out=() if nothing_given else tuple(str(way) for way in TakenOut if way in ways),
-        blurred=is_requester(review.case, audience, uow)
+        blurred=for_request
         and not addressee_of(review.id, uow)
         and not all(is_requesters_copy(one, uow) for one in editions),
         is_chosen=str(audience) in copies.wanted,

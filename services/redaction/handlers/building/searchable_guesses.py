@@ -81,7 +81,10 @@ def list_visible_guesses(
     """By page, the guessed words but those replaced, withheld, covered or ``left_out``."""
     written = pipeline.written(reading, wanted, Labeller())
     gone = Covered([*left_out, *((one.start, one.end) for one in written)])
-    guesses, boxes = list_guesses(reading), with_covers(reading, wanted.withheld, wanted.regions)
+    guesses, boxes = (
+        list_guesses(reading),
+        with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures),
+    )
     pages = {
         page.number: _join_words(reading.text, _list_visible(page, guesses, gone, boxes))
         for page in reading.pages

@@ -17,7 +17,7 @@ from services.redaction.handlers.chronology.chronology_files import (
     import_document,
     is_outdated,
 )
-from services.redaction.handlers.documents.decision_hashes import is_as_approved
+from services.redaction.handlers.documents.decision_hashes import is_as_approved, is_requesters_copy
 from services.redaction.handlers.documents.reviews import edition_context, open_reading
 from services.redaction.handlers.documents.stored_register import linked_part
 from shared.contracts.envelope import Event
@@ -54,10 +54,13 @@ def _copy(edition: Edition, workshop: Workshop) -> ChronologyCopy:
     units, vault, audience = workshop.units, workshop.vault, Audience.parse(edition.audience)
     with units() as uow:
         item, record = uow.get(Item, edition.item), uow.get(CaseRegister, edition.case)
+        for_request = is_requesters_copy(edition, uow)
     reading = open_reading(item, vault, MERGER)
     # Before and after, so that what is read in between is what was approved.
     approved = _is_as_approved(edition, workshop)
-    wanted = wanted_for(item, reading, audience, units, vault, MERGER, as_relative=True)
+    wanted = wanted_for(
+        item, reading, audience, units, vault, MERGER, as_relative=True, for_request=for_request
+    )
     if not approved or not _is_as_approved(edition, workshop):
         return ChronologyCopy(edition.id, edition.case, "", CHANGED)
     labeller = reserved_labels(edition.case, reading, wanted, units, vault)

@@ -76,12 +76,15 @@ def choose_title(
     units: UnitOfWorkFactory,
     vault: Vault,
     own: OwnTitle | None = None,
+    *,
+    is_whole: bool = True,
 ) -> tuple[str, bytes | None]:
     """What an edition's recipients see it called and, if that was typed, the sealed words.
 
     A typed title that fails the ``check`` gives way to the file's ``own``, and that to the standard
     one, which is empty until the document's reference is known. So does the typed title of a file
-    from which a passage is withheld: no check can tell whether it says the same in other words.
+    from which a passage is withheld, or whose copy is not ``is_whole``: no check can tell whether
+    it says the same in other words.
     """
     with units() as uow:
         name = titles_of([review.id], uow)[review.id]
@@ -92,7 +95,7 @@ def choose_title(
         )
         typed = (
             []
-            if any(concerns(one, reader) for one in passages)
+            if not is_whole or any(concerns(one, reader) for one in passages)
             else uow.find(FileTitle, id=edition.item)
         )
     passes = partial(check, edition.case, edition.audience)

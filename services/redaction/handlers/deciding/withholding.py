@@ -6,7 +6,7 @@ for them, and take back only that: so nobody alone shows a recipient what anothe
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, replace
 
 from services.redaction.domain.passages import (
@@ -17,6 +17,7 @@ from services.redaction.domain.passages import (
     LiftedPassage,
     Passage,
     concerns,
+    is_kept_from,
     list_unnamed,
 )
 from services.redaction.domain.records import (
@@ -28,6 +29,7 @@ from services.redaction.domain.second_reading import Approval
 from services.redaction.domain.secret_records import LiftRequest, SecretSearch
 from services.redaction.handlers.deciding._passage_lifting import end_earlier_versions, note_request
 from services.redaction.handlers.documents.relatives import list_relatives
+from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -90,11 +92,16 @@ def withhold(
         passage_id, item, document, review.case, review.version, start, end, whole,
         tuple(sorted(named)), reason, person, clock.now(), at_approval,
         shown_to=None if relatives is None else list_unnamed(named, relatives),
+        for_request=_names_requester(review.case, named, uow) or None,
     )  # fmt: skip
     passage = _resume_if_stopped(passage, uow)
     uow.add(passage)
     reconcile_case(review.case, [document], uow, announce=False)
     return 1
+
+
+def _names_requester(case: str, audiences: Collection[str], uow: UnitOfWork) -> bool:
+    return any(is_kept_from(audiences, requester) for requester in list_requesters(case, uow))
 
 
 def _resume_if_stopped(passage: Passage, uow: UnitOfWork) -> Passage:

@@ -15,6 +15,7 @@ from services.redaction.domain.records import (
     Review,
 )
 from services.redaction.domain.second_reading import Requester
+from services.redaction.handlers.documents._selections import hash_selections
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.requesters import is_requester
@@ -32,24 +33,32 @@ def item_decisions(
 
     A subject access requester's copy has another hash than the same person's as a relative.
     """
-    plain = hash_decisions(item, review, policy_version, uow, audience)
-    return mark_for_requester(plain) if is_for_requester(item, audience, uow) else plain
+    for_request = is_for_requester(item, audience, uow)
+    return hash_decisions(item, review, policy_version, uow, audience, for_request=for_request)
 
 
 def hash_decisions(
-    item: Item, review: Review, policy_version: str, uow: UnitOfWork, audience: str
+    item: Item,
+    review: Review,
+    policy_version: str,
+    uow: UnitOfWork,
+    audience: str,
+    *,
+    for_request: bool = False,
 ) -> str:
-    """The same hash for a recipient who is no requester."""
+    """The same hash for a recipient who is no requester or, ``for_request``, who is one."""
     withheld = withheld_hash(review, audience, uow) if audience else ()
+    withheld += hash_selections(review, audience, uow, for_request=for_request)
     # Of every file: a new title has them all made again, in order, so they keep their citations.
     titles = [f"title-{one.digest}" for one in find_typed_titles(review, uow)]
-    return decisions_hash(
+    decisions = decisions_hash(
         item,
         find_proposals(item, uow),
         uow.find(Region, item=item.id),
         uow.find(PageCheck, document=review.id, item=item.id),
         (f"register-{review.register_version}", f"policy-{policy_version}", *withheld, *titles),
     )
+    return mark_for_requester(decisions) if for_request else decisions
 
 
 def mark_for_requester(decisions: str) -> str:
@@ -74,7 +83,9 @@ def is_for_requester(item: Item, audience: str, uow: UnitOfWork) -> bool:
 
 def is_requesters_copy(edition: Edition, uow: UnitOfWork) -> bool:
     """Whether an edition was made for a subject access requester, by today's decisions."""
-    return edition.decisions == mark_for_requester(_hash_for(edition, uow))
+    if not edition.audience.startswith(AudienceKind.FAMILY):
+        return False
+    return edition.decisions == _hash_for(edition, uow, for_request=True)
 
 
 def is_as_approved(edition: Edition, uow: UnitOfWork) -> bool:
@@ -83,11 +94,14 @@ def is_as_approved(edition: Edition, uow: UnitOfWork) -> bool:
     A newer register alone makes no difference: it withdraws the editions that it concerns. Nor does
     a subject access request that was made or closed since.
     """
-    plain = _hash_for(edition, uow)
-    return edition.decisions in {plain, mark_for_requester(plain)}
+    if edition.decisions == _hash_for(edition, uow, for_request=False):
+        return True
+    return is_requesters_copy(edition, uow)
 
 
-def _hash_for(edition: Edition, uow: UnitOfWork) -> str:
+def _hash_for(edition: Edition, uow: UnitOfWork, *, for_request: bool) -> str:
     review = replace(uow.get(Review, edition.document), register_version=edition.register_version)
     item = uow.get(Item, edition.item)
-    return hash_decisions(item, review, POLICY_VERSION, uow, edition.audience)
+    return hash_decisions(
+        item, review, POLICY_VERSION, uow, edition.audience, for_request=for_request
+    )

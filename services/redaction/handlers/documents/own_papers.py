@@ -19,7 +19,12 @@ def is_paper(review: Review, uow: UnitOfWork) -> bool:
     """Whether the partnership wrote it. One whose purpose is not known yet counts."""
     if review.agency != PARTNERSHIP:
         return False
-    return titles_of([review.id], uow)[review.id].purpose in {"", *OPENINGS}
+    return is_paper_for(review, titles_of([review.id], uow)[review.id].purpose)
+
+
+def is_paper_for(review: Review, purpose: str) -> bool:
+    """The same, for a caller who knows the document's purpose."""
+    return review.agency == PARTNERSHIP and purpose in {"", *OPENINGS}
 
 
 def list_unchosen(review: Review, uow: UnitOfWork) -> list[Proposal]:

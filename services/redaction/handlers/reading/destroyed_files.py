@@ -10,6 +10,7 @@ from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain._closed_items import ClosedItem
+from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
 from services.redaction.domain.file_titles import FileTitle
 from services.redaction.domain.found_names import FileFindings
@@ -41,6 +42,7 @@ from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading._stored_passages import delete_passages
 from services.redaction.handlers.reading.readings import ReadFile
 from services.redaction.handlers.rules._copy_records import note_failed_checks
+from services.redaction.handlers.rules._left_out import forget_left_out
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import load_terms
 from services.redaction.handlers.rules.closing import Closings, announce_closed
@@ -89,6 +91,7 @@ def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
     uow.remove(FileFindings, item.id)
     uow.add(blank)
     uow.remove(ItemPrint, item.id)
+    forget_left_out(item, uow)
     rows: list[FileTerms | PageCopy | Likeness] = [
         *uow.find(FileTerms, item=item.id),
         *uow.find(PageCopy, document=item.document, item=item.id),
@@ -123,7 +126,7 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
                 item, [w for w in own if rules.decisions.find_binding(w.term)], uow, vault
             )
             forget_hashes(item, uow, vault)
-        for kind in (Proposal, FileTitle, RiskAnswer, AppliedChange):
+        for kind in (Proposal, FileTitle, RiskAnswer, AppliedChange, Selection):
             for (key,) in uow.tally(kind, ("id",), document=document):
                 uow.remove(kind, key)
         uow.remove(SendBack, document)

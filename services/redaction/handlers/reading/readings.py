@@ -18,6 +18,7 @@ from datetime import datetime
 from functools import partial
 
 from services.redaction.chronology.lines import row_blocks
+from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.action_dates import find_due_dates
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
@@ -44,6 +45,7 @@ from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import unreadable
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import withdraw_editions
+from services.redaction.handlers.reading._carried_selections import carry_selections
 from services.redaction.handlers.reading._file_tree import (
     MAX_DEPTH,
     MAX_ITEMS,
@@ -126,6 +128,7 @@ class _ReadDocument:
     prints: Mapping[str, ItemPrint]
     name_findings: Sequence[FileFindings]
     withheld: Sequence[Passage]
+    selections: list[Selection]
     comparison: Comparison
     store_secret_places: Callable[[UnitOfWork], None]
     is_own_paper: bool
@@ -348,6 +351,7 @@ def _compare_with_case(
         prints=detected.prints,
         name_findings=name_findings,
         withheld=withheld,
+        selections=carry_selections(review, detected.files, units, vault),
         comparison=comparison,
         store_secret_places=store_secret_places,
         is_own_paper=is_own_paper,
@@ -388,7 +392,7 @@ def _store(
 
 
 def _store_files(document: _ReadDocument, earlier: Sequence[Item], uow: UnitOfWork) -> None:
-    """Store each file with its spots and print, and the boxes and passages that are carried."""
+    """Store each file with its spots and print, and what is carried from the version before."""
     review = document.review
     for file in document.files:
         spots = list_spots(file)
@@ -402,7 +406,7 @@ def _store_files(document: _ReadDocument, earlier: Sequence[Item], uow: UnitOfWo
         if file.reading:
             pages = len(Pagination(file.reading).pages)
             uow.add(PageViews(file.item.id, review.id, review.case, pages, ()))
-    for record in (*document.prints.values(), *document.withheld):
+    for record in (*document.prints.values(), *document.withheld, *document.selections):
         uow.add(record)
 
 

@@ -9,6 +9,8 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from services.redaction.domain._same_person import is_same_person
+from services.redaction.domain._selection_records import Selection, SelectionState
+from services.redaction.domain._selections import SHOWN, parse_choices, write_choices
 from services.redaction.domain.passages import LiftedPassage, Passage
 from services.redaction.domain.records import RiskAnswer
 from services.redaction.domain.register import EntryKind, Register
@@ -41,11 +43,25 @@ def list_labels_passed_on(
 
 
 def end_labels(case: str, audiences: Collection[str], uow: UnitOfWork) -> None:
-    """Let whoever gets one of these labels inherit no answer, and no leave to read a passage."""
+    """Let whoever gets one of these labels inherit no answer, choice or leave to read a passage."""
     if not audiences:
         return
     for (key,) in uow.tally(RiskAnswer, ("id",), case=case, audience=audiences):
         uow.remove(RiskAnswer, key)
+    for selection in uow.find(Selection, case=case, audience=audiences):
+        # What was left out stays out of the public's copy.
+        left_out = [
+            choice for choice in parse_choices(selection.choices) if choice.verdict != SHOWN
+        ]
+        emptied = replace(
+            selection,
+            state=SelectionState.CHOOSING,
+            choices=write_choices(left_out),
+            was_submitted=False,
+            choices_before=None,
+            confirmed=(),
+        )
+        uow.save(emptied)
     for one in (*uow.find(Passage, case=case), *uow.find(LiftedPassage, case=case)):
         shown_to = one.shown_to and tuple(to for to in one.shown_to if to not in audiences)
         lifted = one.lifted and {to: by for to, by in one.lifted.items() if to not in audiences}

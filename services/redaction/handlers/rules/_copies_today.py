@@ -7,7 +7,7 @@ text. The decisions alone then say where something is hidden, but not which labe
 from __future__ import annotations
 
 import hmac
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -33,7 +33,7 @@ from services.redaction.domain.decisions import (
 )
 from services.redaction.domain.guesses import list_replacements
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.passages import TO_THE_END, Passage, concerns, is_asked_afresh
 from services.redaction.domain.policy import Treatment, is_own, treatment
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -49,18 +49,25 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from services.redaction.domain.terms import derive_id
+from services.redaction.engine._hints import Hint
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
+from services.redaction.handlers.documents._selections import (
+    DocumentOmissions,
+    Omissions,
+    list_passages,
+)
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.documents.withheld_passages import passages_of, withheld_from
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules._document_questions import DocumentQuestions
+from services.redaction.handlers.rules._passage_questions import find_hints
 from services.redaction.handlers.rules.case_rules import list_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._wrong_child import TWIN_REASONS
-from shared.domain.audience import Audience
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.sealed_text import ignore_destroyed_key
@@ -84,12 +91,15 @@ class CopyToday(NamedTuple):
     questions: list[Question]
     undecided: set[tuple[int, int]]
     has_text: bool
+    unchosen: Sequence[tuple[int, int]]
+    """What it lacks because an officer did not choose it."""
 
 
 class DocumentToday:
     """Today's decisions about one document, loaded once for all its copies.
 
-    With ``before``, what people decided at that time or later is left out.
+    With ``before``, what people decided at that time or later is left out. A copy that ``is_older``
+    was made by a release in which nobody chose passages.
     """
 
     def __init__(
@@ -98,6 +108,8 @@ class DocumentToday:
         case: OpenedCase | None,
         uow: UnitOfWork,
         before: datetime | None = None,
+        *,
+        is_older: bool = False,
     ) -> None:
         self._review = review
         self._case = case
@@ -109,6 +121,10 @@ class DocumentToday:
             passage for passage in passages_of(review, uow) if self._counts(passage.withheld_at)
         ]
         self._readings: dict[str, Reading] = {}
+        self._is_older = is_older
+        self.omissions = DocumentOmissions.load(
+            review, self._items, self._passages, self._open_reading, uow
+        )
 
     def describe(self, item: Item, readers: Mapping[Audience, bool]) -> dict[Audience, CopyToday]:
         """Return each reader's copy of a file. Each is given with whether she is a requester."""
@@ -134,10 +150,16 @@ class DocumentToday:
         questions = self._ask(item, marks, requesters) if reading else {}
 
         copies = {}
-        for audience in readers:
-            passages = self._list_withheld_from(audience)
+        for audience, for_request in readers.items():
+            passages = self._list_withheld_from(audience, for_request=for_request)
+            unchosen: Sequence[tuple[int, int]] = ()
             if reading:
-                replaced = self._replace_in_text(item, spans, audience, requesters[audience])
+                omissions = self._describe_omissions(item, audience, for_request=for_request)
+                replaced = self._replace_in_text(
+                    item, spans, audience, requesters[audience], omissions
+                )
+                # Without an officer's choices, only withholding leaves more out.
+                unchosen = omissions.unchosen if omissions.is_by_officer else ()
             else:
                 replaced = self._replace_without_text(item, spans, audience, passages)
             asked = questions.get(audience, [])
@@ -151,7 +173,9 @@ class DocumentToday:
                 held_back=held_back,
                 questions=sorted({key for question in asked for key in question.keys.values()}),
             )
-            copies[audience] = CopyToday(contents, asked, undecided, has_text=reading is not None)
+            copies[audience] = CopyToday(
+                contents, asked, undecided, has_text=reading is not None, unchosen=unchosen
+            )
         return copies
 
     def list_twins(self) -> frozenset[str]:
@@ -200,13 +224,24 @@ class DocumentToday:
         }
 
     # --- what is left out -----------------------------------------------------------------------
-    def _list_withheld_from(self, audience: Audience) -> list[WithheldRange]:
+    def _describe_omissions(
+        self, item: Item, audience: Audience, *, for_request: bool
+    ) -> Omissions:
+        if self._is_older:
+            withheld = self.omissions.list_withheld(
+                item, audience, self._register, for_request=False
+            )
+            return Omissions(withheld)
+        return self.omissions.describe(item, audience, self._register, for_request=for_request)
+
+    def _list_withheld_from(self, audience: Audience, *, for_request: bool) -> list[WithheldRange]:
         register = self._case.register if self._case else None
         return [
             _describe_passage(passage)
             for passage in self._passages
             # An implied passage only notes a repeat that its original takes anyway.
             if not passage.implied and concerns(passage, audience, register)
+            if not (for_request and is_asked_afresh(passage))
         ]
 
     def _describe_mark(self, span: Span, audience: Audience) -> HiddenMark:
@@ -232,18 +267,14 @@ class DocumentToday:
         spans: Sequence[Span],
         audience: Audience,
         requesters_copy: RequestersCopy | None,
+        omissions: Omissions,
     ) -> list[Replaced]:
         """Return the withheld ranges, and what the policy writes outside them."""
         assert self._case is not None
-        withheld = withheld_from(
-            audience,
-            item.id,
-            self._passages,
-            self._register,
-            lambda file: self._open_reading(self._items[file]).text,
-        )
-        replaced = [Replaced(place.start, place.end, Shows.NOTHING, "") for place in withheld]
-        gone = Covered((place.start, place.end) for place in withheld)
+        left_out = [(place.start, place.end) for place in omissions.withheld]
+        left_out += [picture.place for picture in omissions.hidden_pictures]
+        replaced = [Replaced(start, end, Shows.NOTHING, "") for start, end in left_out]
+        gone = Covered(left_out)
 
         register = self._register
         if requesters_copy:
@@ -307,11 +338,28 @@ class DocumentToday:
         for recipient, risks in self._questions.ask_about_file(item, marks, readers):
             audience = recipient.audience
             questions[audience] = [self._describe_risk(risk, audience, unsure) for risk in risks]
+            questions[audience] += self._list_other_people(item, marks, audience)
             for mark in undecided:
                 # A mark that this reader may read either way is no question about her copy.
                 if treatment(span_of(mark), audience, self._register) is not Treatment.KEEP:
                     questions[audience].append(_describe_undecided(mark))
         return questions
+
+    def _list_other_people(
+        self, item: Item, marks: Sequence[Proposal], audience: Audience
+    ) -> Iterator[Question]:
+        """Yield the passages of a relative's record that mention another private person.
+
+        If a corrected register makes "her" child somebody else's, people must choose again.
+        """
+        if not self.omissions.is_record or audience.kind is not AudienceKind.FAMILY:
+            return
+        reading = self._open_reading(item)
+        hints = find_hints(reading, marks, audience, self._register)
+        for passage, own_hints in zip(list_passages(reading), hints, strict=True):
+            if Hint.OTHER_PERSON in own_hints:
+                keys = {at: _derive_key(Hint.OTHER_PERSON, at, ()) for at in passage.text_ranges}
+                yield Question("", keys, is_answered=False, matches_register=False, is_hint=True)
 
     @cached_property
     def _questions(self) -> DocumentQuestions:
@@ -320,11 +368,9 @@ class DocumentToday:
         return DocumentQuestions(
             review=self._review,
             register=self._register,
-            items=self._items,
-            passages=self._passages,
+            omissions=self.omissions,
             late_names=list_late_names(self._review, self._uow),
             agreed_keeps=agreed_keeps,
-            open_reading=self._open_reading,
             units=join_transaction(self._uow),
             vault=self._case.vault,
         )

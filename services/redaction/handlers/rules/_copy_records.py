@@ -17,6 +17,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._copies_today import CopyToday, DocumentToday, OpenedCase
 from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
+from services.redaction.handlers.rules._older_selections import count_as_chosen
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
@@ -69,7 +70,8 @@ def record_approved_copies(
             audience = Audience.parse(edition.audience)
             copy = copies[audience]
             # A question may have arisen between the second reader's look and the approval.
-            unseen = {question.id for question in copy.questions} - set(asked[edition.audience])
+            to_answer = {question.id for question in copy.questions if not question.is_hint}
+            unseen = to_answer - set(asked[edition.audience])
             record = _make_record(
                 edition,
                 _forget_questions(copy, unseen),
@@ -111,6 +113,8 @@ def record_older_copies(
     for edition in editions:
         if document in {None, edition.document}:
             record = describe_older_copy(edition, case_record, opened, uow)
+            if not uow.count(ApprovedCopy, id=edition.id):
+                count_as_chosen(edition, record, opened, uow)
             uow.remove(ApprovedCopy, edition.id)
             uow.add(record)
 
@@ -128,7 +132,7 @@ def describe_older_copy(
     before = None if is_as_approved(edition, uow) else edition.approved_at
     if case:
         case = replace(case, labeller=Labeller(case.labeller.assigned))
-    document = DocumentToday(review, case, uow, before)
+    document = DocumentToday(review, case, uow, before, is_older=earlier is None)
     copy = document.describe(item, {audience: for_requester})[audience]
 
     still_open = set(earlier.open_questions) if earlier else set()

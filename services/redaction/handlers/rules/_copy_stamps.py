@@ -7,8 +7,10 @@ compares every copy afresh after each step, and fails if a stamp missed a change
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection
+from collections.abc import Collection, Iterator
 
+from services.redaction.domain._selection_records import LeftOutSentences, Selection
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import (
     CaseRegister,
@@ -16,6 +18,7 @@ from services.redaction.domain.records import (
     Proposal,
     ProposalState,
     Region,
+    Review,
     Spot,
 )
 from services.redaction.domain.secret_records import SecretHit
@@ -54,6 +57,9 @@ def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> d
     for document, spot in uow.tally(Spot, ("document", "id"), document=ids):
         facts[document].append(spot)
 
+    for document, fact in _list_selection_facts(case, ids, uow):
+        facts[document].append(fact)
+
     secrets = {secret.id: secret for secret in list_withheld(case, uow)}
     for hit in uow.find(SecretHit, item=items):
         facts[hit.document].append((hit.found, secrets.get(hit.secret)))
@@ -63,3 +69,17 @@ def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> d
     return {
         document: derive_id(sorted(map(repr, [*facts[document], *informants]))) for document in ids
     }
+
+
+def _list_selection_facts(
+    case: str, ids: list[str], uow: UnitOfWork
+) -> Iterator[tuple[str, object]]:
+    """Yield, with its document, each fact about the passages that were chosen for relatives."""
+    columns = ("document", "id", "officers", "revision")
+    for document, selection, officers, revision in uow.tally(Selection, columns, document=ids):
+        if officers:  # A selection without them shapes no copy.
+            yield document, (selection, revision)
+    # A paper is asked about wherever it repeats what was left out of a record.
+    if left_out := sorted(uow.tally(LeftOutSentences, ("id", "revision"), case=case)):
+        for (document,) in uow.tally(Review, ("id",), id=ids, agency=PARTNERSHIP):
+            yield document, left_out

@@ -5,23 +5,38 @@ The second reader gets these questions before approval. Afterwards, a live copy 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.passages import Passage
+from services.redaction.domain._selections import EVERYTHING, FileChoices, parse_choices
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register import Register
-from services.redaction.domain.residual import Risk
+from services.redaction.domain.residual import Risk, RiskKind, make_risk
+from services.redaction.engine.reported_speech import reported
 from services.redaction.engine.subject_access import RequestersCopy
-from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents._selections import (
+    DocumentOmissions,
+    list_answered_passages,
+)
+from services.redaction.handlers.documents._versions import list_versions
 from services.redaction.handlers.documents.parsed_readings import compute_once
-from services.redaction.handlers.documents.withheld_passages import withheld_from
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.rules._left_out import load_left_out
+from services.redaction.handlers.rules._passage_questions import (
+    ID_PREFIX,
+    PassageReader,
+    ask_about_passages,
+)
 from services.redaction.handlers.rules.file_questions import FileState, Recipient, list_questions
 from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
-from shared.domain.audience import Audience
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.domain.audience import Audience, AudienceKind
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+
+_REPEAT = "It repeats what was left out of another record for this relative"
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,13 +45,10 @@ class DocumentQuestions:
 
     review: Review
     register: Register
-    items: Mapping[str, Item]
-    """Every file of the document, by id."""
-    passages: Sequence[Passage]
+    omissions: DocumentOmissions
     late_names: Sequence[Risk]
     agreed_keeps: Collection[str]
     """The ids of the marks that two people agreed to keep."""
-    open_reading: Callable[[Item], Reading]
     units: UnitOfWorkFactory
     vault: Vault
 
@@ -50,7 +62,7 @@ class DocumentQuestions:
 
         A subject access requester is given with what she reads beyond a relative's copy.
         """
-        reading = self.open_reading(item)
+        reading = self.omissions.open_reading(item)
         secrets = load_file_secrets(
             item,
             reading.text,
@@ -63,33 +75,110 @@ class DocumentQuestions:
             self._describe_recipient(audience, requesters_copy, secrets)
             for audience, requesters_copy in readers.items()
         )
-        with self.units() as uow:
-            is_own_paper = item.path == "0" and is_paper(self.review, uow)
         state = FileState(
             item=item.id,
             proposals=tuple(marks),
             register=self.register,
             agreed=frozenset(self.agreed_keeps),
             late=tuple(risk for risk in self.late_names if risk.item == item.id),
-            is_record=not is_own_paper,
+            is_record=self.omissions.is_record,
         )
         questions = compute_once(list_questions, reading, state, recipients)
         return list(zip(recipients, questions, strict=True))
 
-    def _open_text(self, item_id: str) -> str:
-        return self.open_reading(self.items[item_id]).text
+    def ask_about_passages(
+        self, item: Item, marks: Sequence[Proposal], recipient: Recipient
+    ) -> tuple[Risk, ...]:
+        """Return a question for each passage of a record, if no officer has chosen for her."""
+        audience = recipient.audience
+        is_relatives_record = self.omissions.is_record and audience.kind is AudienceKind.FAMILY
+        if not is_relatives_record or recipient.is_chosen or self.omissions.find_holder(item):
+            return ()
+        reading = self.omissions.open_reading(item)
+        selection = self.omissions.find_selection(audience, for_request=recipient.is_requester)
+        choices = parse_choices(selection.choices if selection else ())
+        with self.units() as uow:
+            older_answers = list_older_answers(self.review, audience, uow)
+            versions = list_versions(self.review, uow)
+            left_out = load_left_out(item.case, audience, uow, self.vault)
+        reader = PassageReader(
+            item=item.id,
+            audience=audience,
+            marks=tuple(marks),
+            register=self.register,
+            withheld=recipient.withheld,
+            approved_before=tuple(FileChoices.of(item.id, choices).shown.list_within(*EVERYTHING)),
+            older_answers=older_answers,
+            lineage=f"{versions[-1]} {item.path}",
+        )
+        if recipient.is_requester:
+            speech = _ask_about_speech(reading, marks, audience, self.register)
+            reader = replace(reader, requesters_questions=(*recipient.sentences, *speech))
+
+        repeats = Covered((found.start, found.end) for found in left_out.find_repeats(reading.text))
+        questions = []
+        for risk in compute_once(ask_about_passages, reading, reader):
+            is_repeat = any(repeats.touches(*place) for place in risk.places)
+            questions.append(replace(risk, source=_REPEAT) if is_repeat else risk)
+        return tuple(questions)
 
     def _describe_recipient(
         self, audience: Audience, requesters_copy: RequestersCopy | None, secrets: FileSecrets
     ) -> Recipient:
-        """Return what is withheld from an audience in a file, and what she reads as a requester."""
-        item = secrets.item
-        withheld = withheld_from(audience, item.id, self.passages, self.register, self._open_text)
-        about_secrets = {risk.id: risk for risk in secrets.list_risks(audience, withheld)}
-        recipient = Recipient(audience, tuple(withheld), tuple(about_secrets.values()))
+        """Return what is left out for an audience in a file, and what she reads as a requester."""
+        item, for_request = secrets.item, requesters_copy is not None
+        omissions = self.omissions.describe(item, audience, self.register, for_request=for_request)
+        withheld = omissions.withheld
+        if for_request:
+            secrets = secrets.for_requester()
+        risks = [
+            *secrets.list_risks(audience, withheld),
+            *self._ask_about_repeats(secrets, audience),
+        ]
+        recipient = Recipient(
+            audience=audience,
+            withheld=tuple(withheld),
+            about_secrets=tuple({risk.id: risk for risk in risks}.values()),
+            is_chosen=omissions.is_by_officer and audience.kind is AudienceKind.FAMILY,
+        )
         if requesters_copy is None:
             return recipient
         withheld_places = [(passage.start, passage.end) for passage in withheld]
         sentences = requesters_copy.list_risks(item.id, secrets.text, withheld_places)
         own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
         return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
+
+    def _ask_about_repeats(self, secrets: FileSecrets, audience: Audience) -> Iterator[Risk]:
+        """Yield a question wherever a paper repeats what was left out of a record for her."""
+        if self.omissions.is_record or audience.kind is not AudienceKind.FAMILY:
+            return
+        item = secrets.item
+        with self.units() as uow:
+            left_out = load_left_out(item.case, audience, uow, self.vault)
+            repeats = list(left_out.find_repeats(secrets.text))
+            names = name_documents(item.case, uow) if repeats else {}
+        withheld = self.omissions.list_withheld(item, audience, self.register, for_request=False)
+        gone = Covered((place.start, place.end) for place in withheld)
+        for start, end, document in repeats:
+            if not gone.holds(start, end):
+                risk = make_risk(f"{item.id} {audience}", RiskKind.SECRET_SHOWN, [(start, end)])
+                source = f"Left out for {audience.label} in {names[document]}"
+                yield replace(risk, item=item.id, source=source, about=(LEFT_OUT,))
+
+
+def _ask_about_speech(
+    reading: Reading, marks: Sequence[Proposal], requester: Audience, register: Register
+) -> list[Risk]:
+    """Return the sentences that report what anybody but the requester said."""
+    speakers = compute_once(reported, reading, tuple(marks), register)
+    return [
+        make_risk("", RiskKind.REPORTED, [place])
+        for place, labels in speakers.items()
+        if labels - {requester.label}
+    ]
+
+
+def list_older_answers(review: Review, audience: Audience, uow: UnitOfWork) -> frozenset[str]:
+    """Return the ids of the questions about paragraphs that were answered under release 0.5.0."""
+    answered = list_answered_passages(review, audience, uow)
+    return frozenset(risk for risk in answered if not risk.startswith(ID_PREFIX))

@@ -160,6 +160,7 @@ class _Loader:
                     approved=CopyContents.from_bytes(record.contents),
                     today=today.contents,
                     questions=() if self._awaits_rereading(review) else today.questions,
+                    unchosen=today.unchosen,
                     undecided=today.undecided,
                     registers=self._open_registers(record),
                     is_register_new=record.read_with != self._case_record.version,

@@ -20,10 +20,12 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import Secret, SecretPlace, Wording
 from services.redaction.domain.spans import BY_EVERYDAY, BY_HAND, Category, Reason, Span
 from services.redaction.domain.terms import KEPT_BY_SENTENCE, MarkKey, Term
-from services.redaction.engine.secret_matching import FoldedText, SecretMatcher
+from services.redaction.engine._repeated_sentences import SentenceIndex
+from services.redaction.engine.secret_matching import FoldedText, SecretMatcher, make_matcher
 from services.redaction.engine.taken_words import Taken, find_in_text, is_certain
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.rules._left_out import load_left_out
 from services.redaction.handlers.rules.case_secrets import open_wordings
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.secret_origins import list_withheld
@@ -55,6 +57,7 @@ class CaseRules:
         self._units = units
         self._vault = vault
         self._register = register
+        self._left_out: dict[Audience, SentenceIndex] = {}
 
     @cached_property
     def register(self) -> Register:
@@ -145,7 +148,15 @@ class CaseRules:
         """
         marks = self._mark_passages(field, text, audience)
         marks |= self._mark_words(field, text, audience, detected)
+        for repeat in self._load_left_out(audience).find_repeats(text):
+            marks.add(Mark(field, repeat.start, repeat.end, LIKE_WITHHELD))
         return sorted(marks)
+
+    def _load_left_out(self, audience: Audience) -> SentenceIndex:
+        if audience not in self._left_out:
+            with self._units() as uow:
+                self._left_out[audience] = load_left_out(self.case, audience, uow, self._vault)
+        return self._left_out[audience]
 
     def _mark_passages(self, field: str, text: str, audience: Audience) -> set[Mark]:
         is_agency = audience.kind is AudienceKind.OWN
@@ -214,7 +225,7 @@ class CaseRules:
 
     @cached_property
     def _matchers(self) -> list[tuple[Secret, SecretMatcher]]:
-        return [(secret, SecretMatcher(secret.kind, wording)) for secret, wording in self.passages]
+        return [(secret, make_matcher(secret, wording)) for secret, wording in self.passages]
 
     def is_telling(self, label: str) -> bool:
         """Return whether a label or a role holds something hidden. Anybody may come to read one."""

@@ -6,12 +6,11 @@ is an argument here, so ``compute_once`` finds an earlier result only if nothing
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import cast
 
 from services.redaction.domain.comparison import under_boxes
-from services.redaction.domain.decisions import Covered, accepted_spans
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, Region
@@ -23,19 +22,18 @@ from services.redaction.domain.residual import (
     Wordings,
     find_unhidden_risks,
     make_kept_risks,
-    make_risk,
     residual_risks,
 )
-from services.redaction.domain.spans import BY_SENDER, Replacement
+from services.redaction.domain.spans import Replacement
 from services.redaction.engine import pipeline
 from services.redaction.engine.kept_values import find_kept_values
-from services.redaction.engine.paragraphs import gather_sentences, has_readable, judge_paragraphs
 from services.redaction.engine.passage_keys import FilePassages
 from services.redaction.engine.reported_speech import Range, reported
 from services.redaction.handlers.rules.found_names import is_readable
 from shared.domain.audience import Audience, AudienceKind
 
-_WITHIN_PARAGRAPH = frozenset({RiskKind.REPORTED, RiskKind.RELATIONSHIP})
+_WITHIN_PASSAGE = BY_PARAGRAPH | {RiskKind.RELATIONSHIP}
+"""What choosing a passage of a record settles, however it is chosen."""
 Labels = tuple[tuple[str, str], ...]
 """The items of ``Labeller.assigned``."""
 Keys = tuple[tuple[str, ...], ...]
@@ -68,6 +66,8 @@ class Recipient:
     is_requester: bool = False
     own: frozenset[Range] = frozenset()
     sentences: tuple[Risk, ...] = ()
+    is_chosen: bool = False
+    """Whether an officer has chosen this relative's passages, which a second reader then checks."""
 
     @property
     def reader(self) -> str:
@@ -78,10 +78,8 @@ class Recipient:
 def list_questions(
     reading: Reading, file: FileState, recipients: tuple[Recipient, ...]
 ) -> tuple[tuple[Risk, ...], ...]:
-    """The questions about a file for each recipient."""
-    is_for_family = any(
-        one.audience.label and (one.is_requester or not file.is_record) for one in recipients
-    )
+    """The questions about a file for each recipient, but for those that choose passages."""
+    is_for_family = not file.is_record and any(one.audience.label for one in recipients)
     said = reported(reading, file.proposals, file.register) if is_for_family else {}
     wordings = Wordings()
     return tuple(_ask(reading, file, one, said, wordings) for one in recipients)
@@ -95,11 +93,24 @@ def _ask(
     wordings: Wordings,
 ) -> tuple[Risk, ...]:
     item, proposals, audience = file.item, file.proposals, recipient.audience
-    text, by_paragraph = reading.text, file.is_record and audience.kind is AudienceKind.FAMILY
-    # One question for a sentence: the one that says what is at stake.
-    covered = {one.places for one in recipient.about_secrets if not by_paragraph}
+    text = reading.text
     withheld = [(one.start, one.end) for one in recipient.withheld]
     kept = find_kept_values(text, proposals, audience, file.register, recipient.withheld)
+    hidden_elsewhere = [
+        *make_kept_risks(item, text, kept),
+        *find_unhidden_risks(item, proposals, audience, withheld),
+        *(late for late in file.late if is_readable(late, withheld)),
+    ]
+    if recipient.is_chosen:
+        # Two people read every passage as she will. They are asked only about what is hidden
+        # elsewhere, which they cannot tell by reading.
+        about_secrets = [
+            risk for risk in recipient.about_secrets if risk.kind is not RiskKind.WITHHELD_ELSEWHERE
+        ]
+        return (*about_secrets, *hidden_elsewhere)
+
+    # One question for a sentence: the one that says what is at stake.
+    covered = {one.places for one in recipient.about_secrets}
     agreed = {(one.start, one.end) for one in proposals if one.id in file.agreed}
     others = residual_risks(
         item, text, proposals, audience, file.register,
@@ -107,44 +118,12 @@ def _ask(
         withheld=withheld, registered=kept, own=recipient.own,
         agreed=() if recipient.is_requester else agreed, wordings=wordings,
     )  # fmt: skip
-    if by_paragraph:
-        speech = [one for one in others if one.kind is RiskKind.REPORTED]
-        others = [one for one in others if one.kind not in _WITHIN_PARAGRAPH]
-        others += _ask_by_paragraph(reading, file, recipient, speech)
-        others += [one for one in recipient.sentences if one.kind not in BY_PARAGRAPH]
+    covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
+    if file.is_record and audience.kind is AudienceKind.FAMILY:
+        others = [r for r in (*others, *recipient.sentences) if r.kind not in _WITHIN_PASSAGE]
     else:
-        covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
         others += [one for one in recipient.sentences if one.places not in covered]
-    others += make_kept_risks(item, text, kept)
-    others += find_unhidden_risks(item, proposals, audience, withheld)
-    others += [one for one in file.late if is_readable(one, withheld)]
-    return (*recipient.about_secrets, *others)
-
-
-def _ask_by_paragraph(
-    reading: Reading,
-    file: FileState,
-    recipient: Recipient,
-    speech: Sequence[Risk],
-) -> Iterator[Risk]:
-    """A question for each paragraph that needs one, unless all of it is withheld."""
-    if recipient.is_requester:
-        named = f"{file.item} {recipient.audience}"
-        judged = gather_sentences(reading, [*recipient.sentences, *speech], recipient.withheld)
-    else:
-        named = file.item
-        judged = judge_paragraphs(reading, file.proposals, recipient.audience, file.register)
-    spoken = Covered(at for one in speech if recipient.is_requester for at in one.places)
-    out = accepted_spans(file.proposals)
-    hidden = [one[:2] for one in out if one.detector == BY_SENDER]
-    gone = Covered([*hidden, *((one.start, one.end) for one in recipient.withheld)])
-    for place, kind in judged:
-        if has_readable(reading.text, place, gone):
-            if spoken.touches(*place):  # never answered together with others
-                risk = replace(make_risk(named, RiskKind.REPORTED, [place]), about=(kind,))
-            else:
-                risk = make_risk(named, kind, [place])
-            yield replace(risk, item=file.item)
+    return (*recipient.about_secrets, *others, *hidden_elsewhere)
 
 
 def write_copies(

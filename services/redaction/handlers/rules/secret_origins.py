@@ -96,6 +96,7 @@ def _describe_passage(passage: Passage, origin: Passage) -> Secret:
         added_by=passage.withheld_by,
         added_at=passage.withheld_at,
         shown_to=passage.shown_to,
+        for_request=passage.for_request,
     )
 
 

@@ -16,6 +16,7 @@ from services.redaction.domain.passages import (
     LiftedPassage,
     Passage,
     concerns,
+    is_asked_afresh,
     is_everything,
 )
 from services.redaction.domain.policy import Treatment, is_own, treatment
@@ -67,6 +68,11 @@ class FileSecrets:
     has_earlier_sentences: bool = False
     """As the file's reading says."""
 
+    def for_requester(self) -> FileSecrets:
+        """Return the secrets that bind a subject access request."""
+        binding = [described for described in self.secrets if not is_asked_afresh(described[0])]
+        return replace(self, secrets=binding)
+
     def list_risks(self, audience: Audience, withheld: Sequence[Replacement]) -> Iterator[Risk]:
         """The questions for one audience, whose copy leaves out the ranges ``withheld``."""
         for secret, wording, source in self._select(audience):
@@ -106,7 +112,9 @@ class FileSecrets:
         self, audience: Audience, withheld: Sequence[Replacement]
     ) -> Secrets | None:
         """The secrets that this audience's copy must not hold, and what people passed."""
-        theirs, words = self._select(audience), self._list_sought(audience)
+        # The verifier would stop a likeness of what was merely left out, and nobody could pass it.
+        theirs = [found for found in self._select(audience) if found[0].reason != LEFT_OUT]
+        words = self._list_sought(audience)
         if not theirs and not words:
             return None
         passed = [
@@ -142,6 +150,8 @@ class FileSecrets:
     ) -> Iterator[Risk]:
         item = self.item.id
         places = self.hits[secret.id].places if secret.id in self.hits else []
+        if secret.reason == LEFT_OUT:
+            places = [place for place in places if place.certain]  # 0.5.0 stored retellings too
         shown = [one for one in places if self._is_shown(one.start, one.end, withheld)]
         yield from (make_risk(item, _KINDS[one.match], [one[:2]]) for one in shown)
         copies = [one[:2] for one in places if one.certain and one not in shown]

@@ -16,6 +16,7 @@ from typing import Any
 from services.redaction.domain.passages import (
     LEFT_OUT,
     Passage,
+    is_asked_afresh,
     is_repeated_exactly,
     names_relative,
 )
@@ -33,7 +34,7 @@ from services.redaction.domain.secret_records import (
     SecretPlace,
     SecretSearch,
 )
-from services.redaction.engine.secret_matching import FoldedText, SecretMatcher
+from services.redaction.engine.secret_matching import FoldedText, SecretMatcher, make_matcher
 from services.redaction.handlers.documents.case_files import (
     OPENED_AT_ONCE,
     SEARCHER,
@@ -118,7 +119,7 @@ def search_files(
     secrets_by_id = {secret.id: secret for wanted in due.values() for secret in wanted}
     secrets = list(secrets_by_id.values())
     wordings = case_secrets.open_wordings(secrets, units, vault)
-    matchers = {secret.id: SecretMatcher(secret.kind, wordings[secret.id]) for secret in secrets}
+    matchers = {secret.id: make_matcher(secret, wordings[secret.id]) for secret in secrets}
     files = SecretFiles(units, vault, new)
     keys = None
     found_by_file: dict[str, list[_Found]] = {item.id: [] for item in due}
@@ -294,6 +295,7 @@ def _withhold_copies(found: _Found, copies: Sequence[SecretPlace], uow: UnitOfWo
             repeat=True,
             implied=implied,
             shown_to=secret.shown_to,
+            for_request=secret.for_request,
         )
         # Words at the start of a file may have been found before the whole file was.
         uow.remove(Passage, repeat.id)
@@ -304,6 +306,8 @@ def _is_as_strict(passage: Passage, secret: Secret) -> bool:
     """Return whether a passage is withheld from everybody from whom the secret is."""
     if not set(secret.audiences) <= set(passage.audiences):
         return False
+    if is_asked_afresh(passage) and not is_asked_afresh(secret):
+        return False  # A subject access requester would read it.
     if secret.shown_to is None or not names_relative(secret.audiences):
         return True
     return set(passage.shown_to or ()) <= set(secret.shown_to)

@@ -7,6 +7,9 @@ from flask import Blueprint
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import (
     _case_passages,
+    _checking,
+    _choosing,
+    _relatives_links,
     board,
     papers,
     paragraphs,
@@ -36,6 +39,9 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     release.add(pages, desk)
     read.add(pages, desk)
     papers.add(pages, desk)
+    _choosing.add(pages, desk)
+    _checking.add(pages, desk)
+    _relatives_links.add(pages, desk)
     paragraphs.add(pages, desk)
     _case_passages.add(pages, desk)
     who.add(pages, desk)

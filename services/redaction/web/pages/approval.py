@@ -12,16 +12,21 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.redaction.domain._selection_records import SelectionState
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving._approved_selections import load_selections
+from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.second_reading import Change, Copies
 from services.redaction.handlers.deciding.page_views import list_checked_elsewhere, unseen
+from services.redaction.handlers.documents._selections import list_answered_passages
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import question_cards, release, sides
+from services.redaction.web.pages._relatives_links import find_only_check
 from services.redaction.web.pages._undone import list_undone
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
@@ -56,6 +61,9 @@ def add(pages: Blueprint, desk: Desk) -> None:
             # Whoever cannot approve it as it was shown may still read on; the pages stay new.
             with suppress(Conflict, Refused):
                 _record_shown(desk, document)
+        is_plain_visit = request.method == "GET" and not request.args
+        if is_plain_visit and (address := find_only_check(desk, document)):
+            return redirect(address, 204 if _IN_PLACE in request.headers else 303)
         return _page(desk, document)
 
     @pages.post("/documents/<document>/answers")
@@ -97,7 +105,7 @@ def _send_back(desk: Desk, document: str) -> Answer:
     except Conflict as error:
         return _page(desk, document, {"": error.message}, 409)
     if here:
-        return _lead_on(desk, document, "was sent back with your note.")
+        return lead_on(desk, document, "was sent back with your note.")
     flash("The document is open for decisions again.", "success")
     return redirect(url_for("redaction.document_page", document=document), 303)
 
@@ -137,7 +145,7 @@ def _answer(desk: Desk, document: str, audiences: list[Audience], *, then_approv
     if made is None:
         flash(told or "Your answers are on the record.", "success")
         return _page(desk, document, saved=True)
-    return _lead_on(desk, document, f"was approved. {_being_made(made)} {told}".strip())
+    return lead_on(desk, document, f"was approved. {_being_made(made)} {told}".strip())
 
 
 def _approve_only(desk: Desk, document: str, audiences: list[Audience]) -> Answer:
@@ -160,13 +168,25 @@ def _being_made(made: list[str]) -> str:
     return f"{len(made)} {'copy is' if len(made) == 1 else 'copies are'} being built and checked."
 
 
-def _lead_on(desk: Desk, document: str, happened: str) -> Redirect:
+def lead_on(desk: Desk, document: str, happened: str) -> Redirect:
+    """To the passages of this document that wait for the same person, or else to the next one."""
+    if address := find_only_check(desk, document):
+        with desk.units() as uow:
+            case = uow.get(Review, document).case
+        flash(f"{documents_named(desk, case)[document]} {happened}", "success")
+        return redirect(address, 204 if _IN_PLACE in request.headers else 303)
+    return _lead_to_next(desk, document, happened)
+
+
+def _lead_to_next(desk: Desk, document: str, happened: str) -> Redirect:
     """To the next document that waits for this person, or to the board after the last."""
     with desk.units() as uow:
         review = uow.get(Review, document)
     flash(f"{documents_named(desk, review.case)[document]} {happened}", "success")
     approves = may(Action.REDACTION_APPROVE, Target(case=review.case))
     if approves and (following := next_document(desk, review, approving=True)):
+        if address := find_only_check(desk, following):
+            return redirect(address, 204 if _IN_PLACE in request.headers else 303)
         return redirect(url_for("redaction.approval_page", document=following), 303)
     # A script is only told where to go, so that the banner is still there when it arrives.
     board = url_for("redaction.board_page", case=review.case)
@@ -198,9 +218,8 @@ def _page(
         checked_elsewhere = len(list_checked_elsewhere(review, uow))
         note = approvals.sent_back_note(review, uow, desk.vault, answered=waits)
     offered = dict(recipients_of(desk, review))
-    wanted = _ticked(desk, review)
-    ticked = [one for one in offered if one in wanted]
-    looked = desk.look(document, [Audience.parse(one) for one in ticked])
+    looked, apart = _look_for_ticked(desk, review, list(offered))
+    ticked = list(looked.audiences)
     seen, changes = _look(desk, review, copies, approving=approving)
     undone = [] if copies.approved else list_undone(desk, sight)
     form = Form(typed=_typed(saved=saved), errors=errors)
@@ -230,6 +249,7 @@ def _page(
         # Showing another part of the document does not make changes to the rest seen.
         seen=seen if errors or saved else request.form.get("seen", seen),
         offered=offered,
+        apart=apart,
         copies_made=copies,
         files=files,
         named=audience_named,
@@ -244,6 +264,30 @@ def _page(
         **release.questions(desk, looked, form, risks),
     )
     return page, status
+
+
+def _look_for_ticked(desk: Desk, review: Review, offered: list[str]) -> tuple[Clearance, set[str]]:
+    """Return the questions for the ticked recipients, and the relatives who cannot be ticked here.
+
+    A relative's copy of a record is checked on a page of its own. She can be ticked only if all her
+    passages were chosen through the API or under an earlier release.
+    """
+    with desk.units() as uow:
+        selections = load_selections(review, map(Audience.parse, offered), uow)
+        answered = [reader for reader in selections if list_answered_passages(review, reader, uow)]
+    apart = set()
+    for relative, selection in selections.items():
+        may_be_chosen = selection.state is SelectionState.APPROVED or relative in answered
+        if selection.officers or not may_be_chosen:
+            apart.add(str(relative))
+
+    wanted = _ticked(desk, review)
+    ticked = [Audience.parse(text) for text in offered if text in wanted and text not in apart]
+    looked = desk.look(review.id, ticked)
+    if awaiting := looked.list_awaiting_choice():
+        apart.update(map(str, awaiting))
+        looked = desk.look(review.id, [reader for reader in ticked if reader not in awaiting])
+    return release.without_passages(looked), apart
 
 
 def _typed(*, saved: bool) -> dict[str, str | list[str]]:

@@ -8,7 +8,7 @@ from typing import Any
 from flask import url_for
 
 from services.redaction.domain.passages import REASONS
-from services.redaction.domain.residual import BY_PARAGRAPH, RiskKind
+from services.redaction.domain.residual import RiskKind
 from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.web.pages import release
 from services.redaction.web.pages.release import ShownRisk
@@ -51,7 +51,6 @@ def _describe_card(
         "item": risk.item,
         "type": "requester" if group else _choose_type(one),
         "group": group,
-        "paragraph": risk.kind in BY_PARAGRAPH,
         "title": one.title,
         "source": risk.source,
         "file": one.file,

@@ -43,6 +43,7 @@ STATES = {
 STAGES = {
     Stage.OFFICER: "With the officers",
     Stage.SECOND_READER: "With the second readers",
+    Stage.PASSAGES: "Passages to choose",
     Stage.LATE_NAME: "Name found later",
     Stage.QUESTION: "New question",
     Stage.HELD_BACK: "Held back",
@@ -113,14 +114,16 @@ def summarise_case(desk: Desk, case: str, work: Sequence[Work]) -> CaseSummary:
     )
 
 
-def describe_state(work: Work) -> tuple[str, str]:
+def describe_state(work: Work) -> tuple[str, str]:  # noqa: PLR0911
     """Where a document stands, in words, and the class of its tag; green only if all have it."""
     copies = work.copies
     if work.stage is Stage.FOR_NOBODY:
         return STAGES[work.stage], "govuk-tag--grey"
+    if work.stage is Stage.PASSAGES:
+        return STAGES[work.stage], "govuk-tag--blue"
     if work.review.state is not ReviewState.SUBMITTED or not copies.made_for:
         return STATES[work.review.state.value]
-    if {*copies.missing} & {*copies.made_for}:
+    if {*work.to_approve} & {*copies.made_for}:
         return "Needs approval again", "govuk-tag--orange"
     if work.shows_late_name:
         return STAGES[Stage.LATE_NAME], "govuk-tag--orange"
@@ -144,7 +147,7 @@ def describe_colleague(desk: Desk, review: Review) -> str:
         return ""
     if not work.waits_for(work.given_to, find_role(review.case)):
         return ""
-    colleague = "officer" if work.waits_for_officer else "second reader"
+    colleague = "second reader" if work.waits_for_approver else "officer"
     return f"This document was given to another {colleague}. Ask them before you work on it."
 
 
@@ -155,6 +158,9 @@ def next_document(desk: Desk, review: Review, *, approving: bool = False) -> str
     """
     with desk.units() as uow:
         others = [one for one in list_case_work(review.case, uow) if one.review.id != review.id]
+    if not approving:
+        # The workbench opens the next one in place, to decide its marks.
+        others = [work for work in others if work.waits_for_officer]
     others.sort(key=lambda one: one.review.number <= review.number)
     role = Role.REDACTION_APPROVER if approving else Role.REDACTION_OFFICER
     return choose_next(desk, others, role)

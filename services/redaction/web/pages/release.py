@@ -20,11 +20,10 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.passages import REASONS, TO_THE_END
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Review, ReviewState, RiskAnswer
+from services.redaction.domain.records import ReviewState, RiskAnswer
 from services.redaction.domain.residual import BY_PARAGRAPH, Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, AskedRisk, Clearance
-from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import withhold
@@ -178,6 +177,14 @@ def _asked() -> list[Audience]:
     return [Audience.parse(text) for text in request.args.getlist("audience")[:50]]
 
 
+def without_passages(looked: Clearance) -> Clearance:
+    """Return the questions that pages ask. In a browser, only officers choose passages."""
+    if not looked.selections:
+        return looked
+    risks = [question for question in looked.risks if question.risk.kind not in BY_PARAGRAPH]
+    return replace(looked, risks=tuple(risks))
+
+
 def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Form:
     """Withhold and answer what the posted questions say; with errors, nothing of it is kept.
 
@@ -192,7 +199,7 @@ def save_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> Fo
 
 def apply_answers(desk: Desk, document: str, audiences: Sequence[Audience]) -> tuple[Form, str]:
     """The same without a banner: the form and, if it has no error, how far withholding reached."""
-    looked = desk.look(document, audiences)
+    looked = without_passages(desk.look(document, audiences))
     typed: dict[str, Any] = {name: value.strip() for name, value in request.form.items()}
     errors: dict[str, str] = {}
     chosen, given = [], []
@@ -319,7 +326,6 @@ def questions(
         "risks": [one for one in single if not is_passage(one)],
         "groups": [_show_group(key, risks, shown) for key, risks in group_risks(looked).items()],
         "disclosures": (*DISCLOSURES, (_WITHHOLD, "Withhold it")),
-        "by_paragraph": list_by_paragraph(desk, looked),
         "hidden": len(listed) - len(shown),
         "unanswered": sum(1 for one in looked.risks if one.open_for and not one.same_as),
         "withheld": shown_passages(desk, looked.document),
@@ -330,16 +336,6 @@ def questions(
         "typed": form.typed or _given(shown),
         "errors": form.errors,
     }
-
-
-def list_by_paragraph(desk: Desk, looked: Clearance) -> dict[str, int]:
-    """The relatives whose copy of a record is decided by the paragraph, and how many wait."""
-    with desk.units() as uow:
-        if is_paper(uow.get(Review, looked.document), uow):
-            return {}
-    asked = [one for one in looked.risks if one.risk.kind in BY_PARAGRAPH]
-    relatives = (one for one in looked.audiences if Audience.parse(one).label)
-    return {whom: sum(whom in one.open_for for one in asked) for whom in relatives}
 
 
 def _show_group(key: str, risks: Sequence[AskedRisk], shown: Sequence[ShownRisk]) -> ShownGroup:
@@ -363,6 +359,8 @@ def _page(desk: Desk, document: str, form: Form) -> str:
     audiences = _asked()
     sight = desk.sight(document)
     looked = desk.look(document, audiences)
+    awaiting_choice = looked.list_awaiting_choice()
+    looked = without_passages(looked)
     case = Target(case=sight.review.case)
     open_now = sight.review.state is ReviewState.SUBMITTED
     own_work = identity().actor in desk.authors(document)
@@ -378,6 +376,7 @@ def _page(desk: Desk, document: str, form: Form) -> str:
         looked=looked,
         findings=KINDS_OF_FINDING,
         approving=approving,
+        awaiting_choice=awaiting_choice,
         own_work=own_work and open_now,
         **questions(desk, looked, form),
     )

@@ -133,8 +133,6 @@ export class Questions {
     ];
     const buttons = numbered.map(([words, run, attributes], at) => makeButton(words, `${at + 1}`, run, attributes));
     if (question.type === "passage") buttons.push(makeButton("Withhold from some, or for another reason", "W", () => this.#askWhom(question), { "data-withhold": true }));
-    const page = question.paragraph && [...document.querySelectorAll("[data-paragraphs]")].find((link) => link.dataset.paragraphs === question.whom[0][0]);
-    if (page) buttons.unshift(makeButton("Decide a page at a time", "E", () => page.click(), { class: "govuk-button" }));
     const rest = this.#listRest(question);
     const all = rest.length > 1 && makeCheckbox("for-all", `Give all ${rest.length} open questions of this kind the same answer`, { "aria-keyshortcuts": "A" });
     this.#keys = { ...Object.fromEntries(buttons.map((button) => [button.dataset.key.toLowerCase(), button])), ...(all && { a: all.firstChild }) };

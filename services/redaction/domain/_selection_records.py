@@ -1,0 +1,68 @@
+"""What is stored of the passages that were chosen for relatives: places and hashes, no words."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from enum import StrEnum
+
+from shared.ports.records import Record
+
+
+class SelectionState(StrEnum):
+    """Whom a selection waits for: an officer, a second reader, or nobody."""
+
+    CHOOSING = "choosing"
+    SUBMITTED = "submitted"
+    APPROVED = "approved"
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """The choices about one version of a record, for one relative.
+
+    Her subject access request has a selection of its own, ``for_request``.
+
+    Once it has ``officers``, her copy holds only what it shows. Without any, passages are chosen by
+    a second reader's answers through the API, and it shows only what an earlier release approved.
+    """
+
+    id: str
+    case: str
+    document: str
+    version: int
+    audience: str
+    for_request: bool
+    state: SelectionState
+    officers: tuple[str, ...] = ()
+    choices: tuple[str, ...] = ()
+    """Each ``Choice`` as a line."""
+    was_submitted: bool = False
+    """Whether it, or the one for the version before, was ever sent to a second reader."""
+    changed_by: str = ""
+    choices_before: tuple[str, ...] | None = None
+    """What Undo gives back to ``changed_by``."""
+    confirmed: tuple[str, ...] = ()
+    """A keyed hash of each passage that a second reader confirmed, as the relative reads it."""
+    sealed_note: bytes = b""
+    """Why a second reader sent it back, until it is submitted again."""
+    has_unasked: bool = False
+    """Whether an earlier release approved a copy with a passage that nobody was asked about."""
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class LeftOutSentences:
+    """Keyed hashes of the sentences that the selection ``id`` leaves out, to find their repeats."""
+
+    id: str
+    case: str
+    document: str
+    audience: str
+    hashes: bytes
+    revision: int = 0
+
+
+SELECTION_RECORDS = (
+    Record(Selection, "selection", indexed=(("document",), ("case",))),
+    Record(LeftOutSentences, "left_out_sentences", indexed=(("case", "audience"),)),
+)

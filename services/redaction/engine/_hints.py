@@ -1,0 +1,126 @@
+"""Points an officer to the passages of a record that may harm somebody if a relative reads them.
+
+A hint never decides, and the lack of one promises nothing. This module does no I/O.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from enum import StrEnum
+
+from services.redaction.detectors.tables import topics
+from services.redaction.domain._record_passages import PassageKind, RecordPassage
+from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import is_own, labelled
+from services.redaction.domain.reader_notes import list_notes
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Span
+from services.redaction.engine.paragraph_people import RecordPeople, Who
+from services.redaction.engine.reported_speech import ATTRIBUTED, SPEECH
+from shared.domain.audience import Audience
+from shared.text.sentences import split_sentences
+
+_FIRST_PERSON = re.compile(r"\b(?:I|[Mm][Yy]|[Mm][Ee])\b(?!\.\w)")
+_QUOTATION_MARK = re.compile(r"[\"\u201c\u201d\u2018]|(?<!\w)'\w")
+_PICTURE_NOTE = re.compile(r"\[(?:picture(?! left out)|diagram|drawing)")
+
+
+class Hint(StrEnum):
+    """Why a passage needs a closer look. The last two depend on what was chosen elsewhere."""
+
+    OTHER_PERSON = "other-person"
+    OTHER_CHILD = "other-child"
+    CHILDS_WORDS = "childs-words"
+    FIRST_PERSON = "first-person"
+    PICTURE = "picture"
+    GUARDED = "guarded"
+    HEADING = "heading"
+    REPEAT = "repeat"
+    AFTER_LEFT_OUT = "after-left-out"
+
+
+def list_hints(
+    reading: Reading,
+    passages: Sequence[RecordPassage],
+    marks: Sequence[Proposal],
+    reader: Audience,
+    register: Register,
+) -> tuple[frozenset[Hint], ...]:
+    """Return the hints that follow from the words of each passage, and of the headings above it."""
+    finder = _HintFinder(reading, marks, reader, register)
+    own_hints = [frozenset(finder.list_hints(passage)) for passage in passages]
+    hints = []
+    for passage, own in zip(passages, own_hints, strict=True):
+        is_heading_hinted = any(own_hints[heading] for heading in passage.headings)
+        if is_heading_hinted and passage.kind is PassageKind.BODY:
+            hints.append(own | {Hint.HEADING})
+        else:
+            hints.append(own)
+    return tuple(hints)
+
+
+class _HintFinder:
+    """One file, as one relative must see it."""
+
+    def __init__(
+        self, reading: Reading, marks: Sequence[Proposal], reader: Audience, register: Register
+    ) -> None:
+        self._text = reading.text
+        # Words that an officer kept as no name are nobody, unless they match the register.
+        people = [mark for mark in marks if mark.entry or mark.state is not ProposalState.REJECTED]
+        spans = labelled(reading.text, sorted(map(span_of, people)), register, Labeller())
+        self._people = RecordPeople(reading.text, spans, reader, register)
+        self._other_children = Covered(
+            (span.start, span.end) for span in spans if _is_other_child(span, reader, register)
+        )
+        picture_notes = [
+            note for note in list_notes(reading) if _PICTURE_NOTE.match(reading.text, *note)
+        ]
+        self._pictures = Covered([*picture_notes, *reading.handwritten])
+
+    def list_hints(self, passage: RecordPassage) -> Iterator[Hint]:
+        if passage.kind is PassageKind.PART_NAME:
+            return
+        if passage.pictures:
+            yield Hint.PICTURE
+        is_child_mentioned = False
+        for start, end in passage.text_ranges:
+            mentioned = self._people.list_between(start, end)
+            is_child_mentioned |= Who.HER_CHILD in mentioned
+            if Who.OTHER in mentioned:
+                yield Hint.OTHER_PERSON
+            elif self._other_children.touches(start, end):
+                yield Hint.OTHER_CHILD
+            if is_child_mentioned and self._may_give_childs_words(start, end):
+                yield Hint.CHILDS_WORDS
+            if _FIRST_PERSON.search(self._text, start, end):
+                yield Hint.FIRST_PERSON
+            if self._pictures.touches(start, end):
+                yield Hint.PICTURE
+            if topics.GUARDED.search(self._text, start, end):
+                yield Hint.GUARDED
+
+    def _may_give_childs_words(self, start: int, end: int) -> bool:
+        """Return whether something is quoted or said, and not plainly by an adult."""
+        text = self._text
+        if _QUOTATION_MARK.search(text, start, end):
+            return True
+        for first, last in split_sentences(text, start, end):
+            for pattern in (SPEECH, ATTRIBUTED, topics.EXPRESSION):
+                for sign in pattern.finditer(text, first, last):
+                    speakers = self._people.list_between(first, sign.start())
+                    if not speakers or Who.HER_CHILD in speakers:
+                        return True
+        return False
+
+
+def _is_other_child(span: Span, reader: Audience, register: Register) -> bool:
+    """Return whether a name is that of a brother or sister whom the register does not give her."""
+    entry = register.entry(span.entry) if span.entry else None
+    if entry is None or entry.role != "sibling" or span.category is not Category.PERSON:
+        return False
+    return not is_own(span, reader, register)

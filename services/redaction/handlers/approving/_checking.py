@@ -1,0 +1,162 @@
+"""What a second reader does with the passages that an officer chose: confirm them, or send back.
+
+She confirms each passage as the relative will read it. Leaving more out therefore unsettles
+nothing, and after a change she is brought back only to the pages that differ.
+"""
+
+from __future__ import annotations
+
+import hmac
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+
+from services.redaction.domain._selection_records import SelectionState
+from services.redaction.domain.comparison import apply_within
+from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import Item, Region, ReviewState
+from services.redaction.domain.spans import Replacement
+from services.redaction.handlers.approving._choosing import Changes
+from services.redaction.handlers.approving._relatives_record import (
+    PassageState,
+    Position,
+    RelativesRecord,
+)
+from services.redaction.handlers.approving.approvals import MAX_NOTE, NOTE
+from services.redaction.handlers.approving.waiting_work import (
+    announce_newly_waiting,
+    announce_sent_back,
+)
+from services.redaction.handlers.approving.work_queue import list_case_work
+from services.redaction.handlers.documents._selections import store_selection
+from services.redaction.handlers.documents.authorship import writers_of
+from services.redaction.handlers.documents.reviews import document_authors
+from services.redaction.handlers.documents.stored_register import open_salt
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.unit_of_work import UnitOfWork
+
+WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
+"""Returns what the relative's copy of a file has in place of what."""
+
+
+class Checking:
+    """A relative's copy of a record, as a second reader has yet to confirm it."""
+
+    def __init__(self, record: RelativesRecord, write_copy: WriteCopy) -> None:
+        self.record = record
+        self._write_copy = write_copy
+        self._copies: dict[str, Sequence[Replacement]] = {}
+        with record.units() as uow:
+            self._salt = open_salt(record.review.case, uow, record.vault)
+            self._boxes = uow.find(Region, item=list(record.omissions.items))
+
+    def list_pages(self) -> list[list[Position]]:
+        """Return the pages that she reads. For a requester, what is left out needs checking too."""
+        return [page for page in self.record.list_pages() if any(map(self._needs_check, page))]
+
+    def list_unconfirmed(self) -> list[int]:
+        """Return the numbers, from 1, of those pages that have something not yet confirmed."""
+        confirmed = set(self.record.selection.confirmed)
+        pages = enumerate(self.list_pages(), start=1)
+        return [number for number, page in pages if not confirmed.issuperset(self.hash_page(page))]
+
+    def read(self, position: Position) -> list[str]:
+        """Return each piece of a passage that is shown, in the words of her copy."""
+        file = position.file
+        text, written = file.reading.text, self.get_copy(position)
+        pieces = file.list_shown(position.number)
+        return [apply_within(text, written, *piece) for piece in pieces if piece[0] < len(text)]
+
+    def get_copy(self, position: Position) -> Sequence[Replacement]:
+        """Return what her copy of a passage's file has in place of what."""
+        item = position.file.item
+        if item.id not in self._copies:
+            self._copies[item.id] = self._write_copy(item, position.file.reading)
+        return self._copies[item.id]
+
+    def hash_page(self, page: Sequence[Position]) -> list[str]:
+        """Return what confirming a page stores: a keyed hash of each passage as it is now."""
+        return [self._hash_passage(position) for position in page if self._needs_check(position)]
+
+    def _needs_check(self, position: Position) -> bool:
+        return self.record.for_request or position.state in {PassageState.SHOWN, PassageState.PART}
+
+    def _hash_passage(self, position: Position) -> str:
+        item = position.file.item
+        # Those of its page, and those on the pictures that stand in its file's text.
+        boxes = [
+            box.id
+            for box in self._boxes
+            if (box.item, box.page) == position.page_id or box.item.startswith(f"{item.id}.")
+        ]
+        as_read = (
+            item.id,
+            position.passage.ranges,
+            position.file.list_shown(position.number),
+            self.read(position),
+            sorted(self.record.list_fixed_hints(position)),
+            sorted(boxes),
+        )
+        return hmac.digest(self._salt, b"confirmed\0" + ascii(as_read).encode(), "sha256").hex()[
+            :16
+        ]
+
+
+def require_second_reader(record: RelativesRecord, person: str) -> None:
+    """Raise Refused ``own-work`` for whoever chose the passages or worked on the document."""
+    with record.units() as uow:
+        authors = document_authors(record.review, uow) | writers_of(record.review.id, uow)
+    require_other_person(authors.union(record.selection.officers), person)
+
+
+def is_ready_to_check(record: RelativesRecord) -> bool:
+    """Return whether officers have sent on both the document and her passages."""
+    selection = record.selection
+    is_chosen = bool(selection.officers) and selection.state is not SelectionState.CHOOSING
+    return is_chosen and record.review.state is ReviewState.SUBMITTED
+
+
+def confirm(record: RelativesRecord, hashes: Collection[str], uow: UnitOfWork) -> None:
+    """Store that a second reader has confirmed the passages with these hashes."""
+    confirmed = tuple(sorted({*record.selection.confirmed, *hashes}))
+    store_selection(replace(record.selection, confirmed=confirmed), uow)
+
+
+def require_confirmed(checking: Checking) -> None:
+    """Raise Conflict ``passages-unconfirmed`` unless every page of her copy was confirmed."""
+    if pages := checking.list_unconfirmed():
+        raise Conflict(
+            "passages-unconfirmed",
+            f"Confirm every page of {checking.record.audience.label}'s copy before you approve it.",
+            pages=len(pages),
+        )
+
+
+def send_back(changes: Changes, note: str) -> None:
+    """Give the passages back to the officers. The document and others' copies stay as they are.
+
+    Raises Invalid ``note-missing`` or ``note-too-long``.
+    """
+    if not note:
+        raise Invalid("note-missing", "Say what the officer should change")
+    if len(note) > MAX_NOTE:
+        raise Invalid("note-too-long", f"Shorten the note to {MAX_NOTE:,} characters or fewer")
+    record, uow = changes.record, changes.uow
+    case = record.review.case
+    before = list_case_work(case, uow)
+    sent_back = replace(
+        record.selection,
+        state=SelectionState.CHOOSING,
+        sealed_note=record.vault.seal_value(case, NOTE, note.encode()),
+        choices_before=None,
+    )
+    store_selection(sent_back, uow)
+    announce_newly_waiting(case, before, uow)
+    announce_sent_back(record.review, uow)
+    changes.log("passages-sent-back")
+
+
+def open_note(record: RelativesRecord) -> str:
+    """Return why a second reader sent the passages back, if she has."""
+    sealed = record.selection.sealed_note
+    return record.vault.open_value(record.review.case, NOTE, sealed).decode() if sealed else ""

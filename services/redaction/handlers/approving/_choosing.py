@@ -1,0 +1,266 @@
+"""What an officer does on a record for one relative: show, leave out, mark a secret, and submit.
+
+None of it touches the document's own state, so professionals' copies neither close nor wait.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain._selection_records import Selection, SelectionState
+from services.redaction.domain._selections import (
+    SHOWN,
+    Choice,
+    list_pieces,
+    replace_choices,
+    write_choices,
+)
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.records import Edition, Review
+from services.redaction.handlers.approving._relatives_record import (
+    PassageState,
+    Position,
+    RelativesRecord,
+)
+from services.redaction.handlers.approving.allocation import choose_recipients
+from services.redaction.handlers.approving.recipients import list_chosen
+from services.redaction.handlers.approving.waiting_work import announce_newly_waiting
+from services.redaction.handlers.approving.work_queue import list_case_work
+from services.redaction.handlers.documents._selections import store_selection
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules._left_out import index_left_out
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.secret_origins import announce_secrets
+from shared.domain.audience import AudienceKind
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.ids import new_id
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import LogEntry
+
+Range = tuple[int, int]
+
+REASONS_TO_LEAVE_OUT = (LEFT_OUT, "third-party", "privilege", "proceedings", "harm")
+"""What a subject access requester's passage can be left out for."""
+SECRET_REASONS = ("informant", "whereabouts", "disclosure", "police")
+
+
+def choose(position: Position, ranges: Iterable[Range], verdict: str) -> list[Choice]:
+    """Return the same verdict on some ranges of a passage's file."""
+    return [Choice(position.file.item.id, start, end, verdict) for start, end in ranges]
+
+
+def check_reason(record: RelativesRecord, reason: str) -> str:
+    """Return the verdict for what is left out. Raises Invalid ``reason-missing``."""
+    if not record.for_request:
+        return LEFT_OUT
+    if reason not in REASONS_TO_LEAVE_OUT:
+        raise Invalid(
+            "reason-missing", "Choose why it is left out. A requester has a right to know"
+        )
+    return reason
+
+
+def show(record: RelativesRecord, position: Position, *, despite_hints: bool) -> list[Choice]:
+    """Return the choices that show a passage.
+
+    Each key works only on its own kind of passage, so that none can be pressed through a record.
+    Raises Invalid ``passage-hinted`` or ``passage-not-hinted``.
+    """
+    if position.is_heading and position.state is not PassageState.LEFT_OUT:
+        return []  # It is shown with whatever is chosen under it.
+    is_settled = position.state in {PassageState.SHOWN, PassageState.WITHHELD}
+    if is_settled or (position.state is PassageState.PART and not despite_hints):
+        return []
+    has_hints = bool(record.list_hints(position, position)) or position.state is PassageState.PART
+    if has_hints and not despite_hints:
+        raise Invalid("passage-hinted", "This passage has a warning. Read it, then decide")
+    if despite_hints and not has_hints:
+        raise Invalid("passage-not-hinted", "This passage has no warning. Use Show")
+    return choose(position, position.file.list_readable(position.number), SHOWN)
+
+
+def list_run(record: RelativesRecord, first: Position, seen: Collection[str]) -> list[Position]:
+    """Return the passages from ``first`` on that can be shown at once.
+
+    The run ends before a heading, a hint, anything left out, or a passage that was not ``seen``.
+    """
+    run: list[Position] = []
+    for position in record.list_from(first):
+        if position.page_id != first.page_id or position.id not in seen:
+            break
+        if position.is_heading and any(not earlier.is_heading for earlier in run):
+            break
+        if position.state not in {PassageState.UNDECIDED, PassageState.SHOWN}:
+            break
+        if position.needs_decision and record.list_hints(position, first):
+            break
+        run.append(position)
+    return run
+
+
+def show_run(run: Sequence[Position]) -> list[Choice]:
+    """Return the choices that show the passages of ``list_run``."""
+    return [
+        choice
+        for position in run
+        if position.needs_decision
+        for choice in choose(position, position.file.list_readable(position.number), SHOWN)
+    ]
+
+
+def show_parts(position: Position, starts: Collection[int], verdict: str) -> list[Choice]:
+    """Return the choices that show the parts with these starts, and leave out the rest.
+
+    Raises Invalid ``parts-missing``.
+    """
+    file = position.file
+    parts = file.list_parts(position.number)
+    left_out = [part for part in parts if part[0] not in starts]
+    if position.is_heading or len(left_out) == len(parts):
+        raise Invalid("parts-missing", "Tick the parts to show")
+    shown = list_pieces(file.reading.text, file.list_readable(position.number), Covered(left_out))
+    return [
+        *choose(
+            position,
+            list_pieces(file.reading.text, position.passage.ranges, Covered(shown)),
+            verdict,
+        ),
+        *choose(position, shown, SHOWN),
+    ]
+
+
+def leave_out(position: Position, verdict: str) -> list[Choice]:
+    """Return the choices that leave out a passage, whatever was said of it before."""
+    return choose(position, position.passage.ranges, verdict)
+
+
+def leave_out_undecided(positions: Iterable[Position], verdict: str) -> list[Choice]:
+    """Return the choices that leave out what nobody has decided of some passages."""
+    return [
+        choice
+        for position in positions
+        if not position.is_heading
+        for choice in choose(position, position.file.list_undecided(position.number), verdict)
+    ]
+
+
+@dataclass(frozen=True, slots=True)
+class Changes:
+    """Stores what one person does to a record's selection, in her transaction."""
+
+    record: RelativesRecord
+    person: str
+    uow: UnitOfWork
+
+    def choose(self, new: Sequence[Choice]) -> None:
+        """Store an officer's choices. The selection then waits for her to submit it."""
+        if changed := self._apply(new):
+            self.store(self._as_officers(changed))
+
+    def leave_out_more(self, new: Sequence[Choice]) -> None:
+        """Store what a second reader leaves out. The selection still waits for her."""
+        assert all(choice.verdict != SHOWN for choice in new)
+        if changed := self._apply(new):
+            self.store(changed)
+
+    def undo(self, *, as_officer: bool) -> None:
+        """Take back this person's last change. Raises Conflict ``nothing-to-undo``."""
+        selection = self.record.selection
+        if selection.changed_by != self.person or selection.choices_before is None:
+            raise Conflict("nothing-to-undo", "There is nothing to undo")
+        undone = replace(selection, choices=selection.choices_before, choices_before=None)
+        self.store(self._as_officers(undone) if as_officer else undone)
+
+    def submit(self) -> None:
+        """Leave out whatever was not chosen, and hand the selection to a second reader.
+
+        A relative for whom nothing is chosen is taken off the document instead. Raises Invalid
+        ``passages-undecided`` while a requester's copy has a passage that nobody decided.
+        """
+        record, uow = self.record, self.uow
+        undecided = [position for position in record.positions if position.needs_decision]
+        if undecided and record.for_request:
+            raise Invalid(
+                "passages-undecided",
+                f"Decide every passage for a requester. Still to decide: {len(undecided)}",
+            )
+        choices = replace_choices(record.choices, leave_out_undecided(undecided, LEFT_OUT))
+        submitted = replace(
+            self._as_officers(record.selection),
+            state=SelectionState.SUBMITTED,
+            choices=write_choices(choices),
+            was_submitted=True,
+            choices_before=None,
+            sealed_note=b"",
+        )
+        review, audience = record.review, str(record.audience)
+        before = list_case_work(review.case, uow)
+        self.store(submitted)
+        is_for_her = record.for_request or has_anything_shown(record)
+        if is_for_her == (audience in list_chosen(review, uow)):
+            announce_newly_waiting(review.case, before, uow)
+        else:
+            choose_recipients(
+                review.case,
+                [review.id],
+                [audience],
+                give=is_for_her,
+                person=self.person,
+                uow=uow,
+                vault=record.vault,
+            )
+        self.log("passages-chosen")
+
+    def store(self, selection: Selection) -> None:
+        """Store a changed selection, and close the copies that show what it now leaves out."""
+        record, uow = self.record, self.uow
+        review = record.review
+        store_selection(selection, uow)
+        record.use(uow.get(Selection, selection.id))
+
+        # Professionals' copies do not depend on it, so they are not even compared.
+        readers = [str(record.audience), str(AudienceKind.PUBLIC)]
+        at_stake = set()
+        if uow.count(Edition, document=review.id, audience=readers, state=LIVE):
+            at_stake.add(review.id)
+        readings = {file.item: file.reading for file in record.files}
+        is_handed_on = selection.state is not SelectionState.CHOOSING
+        if is_handed_on and index_left_out(selection, readings, uow, record.vault):
+            papers = uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)
+            at_stake.update(paper for (paper,) in papers)
+            announce_secrets(review.case, uow, own_roles=False)  # Typed text is checked again.
+        if at_stake:
+            reconcile_case(review.case, at_stake, uow, record.vault, announce=False)
+
+    def log(self, kind: str) -> None:
+        """Put on the case's log who handed the selection on, or back."""
+        record = self.record
+        facts: dict[str, str | int] = {
+            "actor": self.person,
+            "document": record.review.id,
+            "audience": str(record.audience),
+        }
+        record.vault.log(LogEntry(new_id("change"), kind, record.review.case, facts))
+
+    def _apply(self, new: Sequence[Choice]) -> Selection | None:
+        """Return the selection with these choices, or None if they change nothing."""
+        selection = self.record.selection
+        choices = write_choices(replace_choices(self.record.choices, new))
+        if choices == selection.choices:
+            return None
+        return replace(
+            selection, choices=choices, choices_before=selection.choices, changed_by=self.person
+        )
+
+    def _as_officers(self, selection: Selection) -> Selection:
+        officers = tuple(sorted({*selection.officers, self.person}))
+        return replace(selection, state=SelectionState.CHOOSING, officers=officers)
+
+
+def has_anything_shown(record: RelativesRecord) -> bool:
+    """Return whether her copy would hold any word or picture of the record."""
+    shown = {PassageState.SHOWN, PassageState.PART}
+    return any(position.state in shown for position in record.positions)

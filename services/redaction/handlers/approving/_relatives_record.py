@@ -1,0 +1,289 @@
+"""An agency's record as its two readers see it for one relative: each passage and its state."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from functools import cached_property
+from typing import NamedTuple
+
+from services.redaction.domain._record_passages import PassageKind, RecordPassage
+from services.redaction.domain._selection_records import Selection
+from services.redaction.domain._selections import (
+    FileChoices,
+    list_pieces,
+    list_unchosen,
+    parse_choices,
+)
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.records import UNDER_REVIEW, Item, Review
+from services.redaction.domain.register import Register
+from services.redaction.engine._hints import Hint
+from services.redaction.engine._repeated_sentences import SentenceIndex
+from services.redaction.handlers.documents._selections import (
+    DocumentOmissions,
+    list_passages,
+    start_selection,
+)
+from services.redaction.handlers.documents._versions import list_versions
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules._left_out import load_left_out
+from services.redaction.handlers.rules._passage_questions import find_hints
+from shared.domain.audience import Audience
+from shared.domain.errors import Conflict, Invalid
+from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.text.sentences import split_sentences
+
+Range = tuple[int, int]
+
+
+class PassageState(StrEnum):
+    """What the relative's copy has of a passage. An undecided one is not in it."""
+
+    UNDECIDED = "undecided"
+    SHOWN = "shown"
+    PART = "part"
+    LEFT_OUT = "left-out"
+    WITHHELD = "withheld"
+
+
+@dataclass(frozen=True)
+class RecordFile:
+    """One file of a record, with the choices about it and what is ``withheld`` from her."""
+
+    item: Item
+    reading: Reading
+    passages: Sequence[RecordPassage]
+    choices: FileChoices
+    withheld: Covered
+
+    def list_readable(self, index: int) -> list[Range]:
+        """Return what can be chosen of a passage, which is all that is not withheld."""
+        return list_pieces(self.reading.text, self.passages[index].ranges, self.withheld)
+
+    def list_shown(self, index: int) -> list[Range]:
+        """Return what her copy has of a passage."""
+        return list_pieces(self.reading.text, self.list_readable(index), self._unchosen)
+
+    def list_undecided(self, index: int) -> list[Range]:
+        """Return what was neither shown nor left out of a passage."""
+        text = self.reading.text
+        not_shown = list_pieces(text, self.list_readable(index), self.choices.shown)
+        return list_pieces(text, not_shown, self.choices.left_out)
+
+    def list_parts(self, index: int) -> list[Range]:
+        """Return the sentences, cells and pictures of a passage, of which some can be chosen."""
+        if any(picture.is_whole_page for picture in self.passages[index].pictures):
+            return []  # Its words are only guesses, and do not say where its ink is.
+        text = self.reading.text
+        parts: list[Range] = []
+        for start, end in self.list_readable(index):
+            parts += split_sentences(text, start, end) if start < len(text) else [(start, end)]
+        return parts
+
+    @cached_property
+    def states(self) -> list[PassageState]:
+        """The state of each passage."""
+        return [self._find_state(index) for index in range(len(self.passages))]
+
+    @cached_property
+    def _unchosen(self) -> Covered:
+        return Covered(list_unchosen(self.reading.text, self.passages, self.choices, self.withheld))
+
+    def _find_state(self, index: int) -> PassageState:
+        readable = self.list_readable(index)
+        if not readable:
+            return PassageState.WITHHELD
+        if shown := self.list_shown(index):
+            return PassageState.SHOWN if shown == readable else PassageState.PART
+        if any(self.choices.left_out.touches(*place) for place in readable):
+            return PassageState.LEFT_OUT
+        return PassageState.UNDECIDED
+
+
+class Position(NamedTuple):
+    """One passage, by its file and its index there."""
+
+    file: RecordFile
+    number: int
+
+    @property
+    def id(self) -> str:
+        """What addresses and forms call it."""
+        return f"{self.file.item.path}-{self.number}"
+
+    @property
+    def passage(self) -> RecordPassage:
+        """The passage itself."""
+        return self.file.passages[self.number]
+
+    @property
+    def state(self) -> PassageState:
+        """What her copy has of it."""
+        return self.file.states[self.number]
+
+    @property
+    def is_heading(self) -> bool:
+        """Whether it follows the passages under it, and so needs no decision of its own."""
+        return self.passage.kind is PassageKind.HEADING
+
+    @property
+    def page_id(self) -> tuple[str, int]:
+        """The file and the page on which it begins."""
+        return self.file.item.id, self.passage.page
+
+    @property
+    def needs_decision(self) -> bool:
+        """Whether any of it is neither shown, left out nor withheld."""
+        return not self.is_heading and bool(self.file.list_undecided(self.number))
+
+
+class RelativesRecord:
+    """A record with one relative's selection, which is empty and not stored until somebody chooses.
+
+    Raises Conflict ``review-not-open`` unless the document is under review, and Invalid
+    ``not-a-record`` for a paper of the partnership's own.
+    """
+
+    def __init__(
+        self,
+        document: str,
+        audience: Audience,
+        register: Register,
+        open_reading: Callable[[Item], Reading],
+        units: UnitOfWorkFactory,
+        vault: Vault,
+    ) -> None:
+        self.audience, self.register = audience, register
+        self.units, self.vault = units, vault
+        with units() as uow:
+            self.review = review = uow.get(Review, document)
+            items = {item.id: item for item in current_items(review, uow)}
+            readable = [item for item in items.values() if item.state == "read"]
+            if review.state not in UNDER_REVIEW or not readable:
+                raise Conflict("review-not-open", "This document is not open for decisions.")
+            passages = passages_of(review, uow)
+            self.omissions = DocumentOmissions.load(review, items, passages, open_reading, uow)
+            self.for_request = is_for_requester(readable[0], str(audience), uow)
+        if not self.omissions.is_record:
+            raise Invalid("not-a-record", "Passages are chosen only in an agency's record.")
+        # A picture that stands in another file's text is chosen there.
+        self._items = [item for item in readable if not self.omissions.find_holder(item)]
+        stored = self.omissions.find_selection(audience, for_request=self.for_request)
+        self._hints: dict[str, Sequence[frozenset[Hint]]] = {}
+        self.use(stored or start_selection(review, audience, for_request=self.for_request))
+
+    def use(self, selection: Selection) -> None:
+        """Look at the record with this selection from now on."""
+        self.selection = selection
+        self.choices = parse_choices(selection.choices)
+        self.files = [self._describe_file(item) for item in self._items]
+        self.positions = [
+            Position(file, index)
+            for file in self.files
+            for index, passage in enumerate(file.passages)
+            if passage.kind is not PassageKind.PART_NAME
+        ]
+
+    def _describe_file(self, item: Item) -> RecordFile:
+        reading = self.omissions.open_reading(item)
+        withheld = self.omissions.list_withheld(
+            item, self.audience, self.register, for_request=self.for_request
+        )
+        return RecordFile(
+            item=item,
+            reading=reading,
+            passages=list_passages(reading),
+            choices=FileChoices.of(item.id, self.choices),
+            withheld=Covered((place.start, place.end) for place in withheld),
+        )
+
+    def find_position(self, position_id: str) -> Position:
+        """Return the passage with this id. Raises Invalid ``passage-missing``."""
+        for position in self.positions:
+            if position.id == position_id:
+                return position
+        raise Invalid("passage-missing", "There is no such passage in this document.")
+
+    def list_from(self, first: Position) -> list[Position]:
+        """Return a passage and all that follow it."""
+        ids = [position.id for position in self.positions]
+        return self.positions[ids.index(first.id) :]
+
+    def list_pages(self) -> list[list[Position]]:
+        """Return the passages that begin on each page, for the pages that have any."""
+        pages: dict[tuple[str, int], list[Position]] = {}
+        for position in self.positions:
+            pages.setdefault(position.page_id, []).append(position)
+        return list(pages.values())
+
+    def list_fixed_hints(self, position: Position) -> frozenset[Hint]:
+        """Return the hints that follow from a passage's words and headings."""
+        file = position.file
+        if file.item.id not in self._hints:
+            with self.units() as uow:
+                marks = find_proposals(file.item, uow)
+            self._hints[file.item.id] = find_hints(
+                file.reading, marks, self.audience, self.register
+            )
+        return self._hints[file.item.id][position.number]
+
+    def list_own_hints(self, position: Position) -> frozenset[Hint]:
+        """Return the hints that do not depend on the choices in this record."""
+        text, hints = position.file.reading.text, self.list_fixed_hints(position)
+        for place in position.passage.text_ranges:
+            if any(self._left_out_elsewhere.find_repeats(text, *place)):
+                return hints | {Hint.REPEAT}
+        return hints
+
+    def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:
+        """Return all of a passage's hints, for an officer who has come as far as ``current``."""
+        hints = self.list_own_hints(position)
+        if position.passage.kind is PassageKind.BODY and _follows_gap(position, current):
+            return hints | {Hint.AFTER_LEFT_OUT}
+        return hints
+
+    @cached_property
+    def _left_out_elsewhere(self) -> SentenceIndex:
+        with self.units() as uow:
+            versions = list_versions(self.review, uow)
+            return load_left_out(self.review.case, self.audience, uow, self.vault, but=versions)
+
+
+def _follows_gap(position: Position, current: Position) -> bool:
+    """Return whether her copy lacks something that this passage may go on from.
+
+    It may be what the speaker in an earlier passage said, or a comment on that passage.
+    """
+    file = position.file
+    for earlier in _list_earlier_in_section(position):
+        state = file.states[earlier]
+        # An undecided passage that she has passed over will be left out.
+        is_yet_to_come = state is PassageState.UNDECIDED and earlier >= current.number
+        if state is not PassageState.SHOWN and not is_yet_to_come:
+            return True
+        if any(file.withheld.touches(*place) for place in file.passages[earlier].ranges):
+            return True
+    anchors = position.passage.anchors
+    is_withheld = any(file.withheld.touches(*anchor) for anchor in anchors)
+    return is_withheld or bool(list_pieces(file.reading.text, anchors, file.choices.shown))
+
+
+def _list_earlier_in_section(position: Position) -> Iterator[int]:
+    """Yield the index of each passage before this one under the same heading, the nearest first."""
+    passages = position.file.passages
+
+    def list_titles(passage: RecordPassage) -> list[int]:
+        """A table's heading row begins no new section."""
+        return [index for index in passage.headings if not passages[index].blocks[0].header]
+
+    section = list_titles(position.passage)
+    for index in range(position.number - 1, section[-1] if section else -1, -1):
+        if passages[index].kind is PassageKind.BODY:
+            yield index

@@ -1,0 +1,302 @@
+"""The second reader's page for a relative's copy of a record: each page beside its source."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask.typing import ResponseReturnValue
+
+from services.redaction.domain.comparison import apply_within
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.records import Item
+from services.redaction.domain.residual import Answer, Risk, RiskKind, residual_risks
+from services.redaction.engine._hints import Hint
+from services.redaction.handlers.approving import _checking as checking
+from services.redaction.handlers.approving import _choosing as choosing
+from services.redaction.handlers.approving._relatives_record import (
+    PassageState,
+    Position,
+    RecordFile,
+    RelativesRecord,
+)
+from services.redaction.handlers.approving.clearance import Answered, Clearance
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages import _record_pages as record_pages
+from services.redaction.web.pages.approval import lead_on
+from services.redaction.web.pages.named import documents_named
+from services.redaction.web.pages.preview import is_paged
+from services.redaction.web.pages.release import RISKS
+from services.redaction.web.pages.withhold import name_file
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action
+from shared.web.guard import guarded, identity
+
+_PATH = "/documents/<document>/passages/check"
+_KEYS = "123456789abcdefghijklmnopqrstvwxyz"  # U is Undo
+_POINTED_OUT = frozenset(
+    {RiskKind.BIRTH_DATE, RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.NUMBER_KEPT}
+)
+"""What is said beside a passage. Confirming its page answers for it."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Row:
+    """A passage, with the cells of each line of the relative's copy. ``key`` leaves it out."""
+
+    source: record_pages.ShownPassage
+    lines: Sequence[tuple[str, Sequence[str]]]
+    pictures: Sequence[str]
+    notes: Sequence[str]
+    is_in_copy: bool
+    key: str
+    reason: str
+
+
+def add(pages: Blueprint, desk: Desk) -> None:
+    """The page and its form."""
+
+    @pages.get(_PATH)
+    @guarded(Action.REDACTION_APPROVE, desk.find_target)
+    def check_passages(document: str) -> str:
+        return _render(desk, record_pages.open_record(desk, document))
+
+    @pages.post(_PATH)
+    @guarded(Action.REDACTION_APPROVE, desk.find_target)
+    def decide_checked_passages(document: str) -> ResponseReturnValue:
+        record = record_pages.open_record(desk, document)
+        checking.require_second_reader(record, identity().actor)
+        try:
+            record_pages.require_unchanged(record)
+            return _decide(desk, record)
+        except (Conflict, Invalid) as error:
+            status = 409 if isinstance(error, Conflict) else 422
+            return _render(desk, record_pages.open_record(desk, document), error.message), status
+
+
+def _link(record: RelativesRecord, at: str = "") -> str:
+    return url_for(
+        "redaction.check_passages",
+        document=record.review.id,
+        audience=str(record.audience),
+        at=at or None,
+        reason=request.values.get("reason") or None,
+    )
+
+
+# --- deciding -------------------------------------------------------------------------------------
+def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
+    if not checking.is_ready_to_check(record):
+        raise Conflict("passages-not-submitted", "These passages are not waiting for you")
+    action, _, position_id = request.form.get("do", "").partition(":")
+    if action == "confirm":
+        return _confirm(desk, record)
+    with desk.units() as uow:
+        changes = choosing.Changes(record, identity().actor, uow)
+        if action == "leave-out":
+            position = record.find_position(position_id)
+            reason = LEFT_OUT if position.is_heading else request.form.get("reason", "")
+            changes.leave_out_more(
+                choosing.leave_out(position, choosing.check_reason(record, reason))
+            )
+        elif action == "undo":
+            changes.undo(as_officer=False)
+        elif action == "send-back":
+            checking.send_back(changes, request.form.get("note", "").strip().replace("\r\n", "\n"))
+        else:
+            raise Invalid("action-unknown", "Press one of the buttons")
+        uow.commit()
+    if action == "send-back":
+        happened = f"is back with the officer, to change the passages for {record.audience.label}."
+        return lead_on(desk, record.review.id, happened)
+    return redirect(_link(record, request.form.get("at", "")), 303)
+
+
+def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
+    """Confirm the page that was shown. After the last one, approve the copy."""
+    document, relative = record.review.id, record.audience
+    page = _find_page(record, request.form.get("at", ""))
+    hashes = desk.check_passages(record).hash_page(page)
+    if not set(hashes) <= set(request.form.get("shown", "").split()):
+        raise Conflict("passages-changed", "This page has changed meanwhile. Read it again")
+    with desk.units() as uow:
+        checking.confirm(record, hashes, uow)
+        uow.commit()
+    # She has seen the copy of each printed page, which is what a page with handwriting asks for.
+    asked = request.form.getlist("page-question")
+    if asked:
+        desk.answer_risks(
+            document, [relative], [Answered(risk, Answer.CONFIRMED) for risk in asked]
+        )
+
+    record = desk.open_record(document, relative)
+    check = desk.check_passages(record)
+    if unconfirmed := check.list_unconfirmed():
+        return redirect(_link(record, check.list_pages()[unconfirmed[0] - 1][0].id), 303)
+    if not record.for_request and not choosing.has_anything_shown(record):
+        raise Conflict("nothing-chosen", "Nothing is left to show. Undo, or send it back")
+    looked = desk.look(document, [relative])
+    if looked.clashes or any(question.open_for for question in looked.risks):
+        flash("Every page is confirmed. Answer what is left, then approve.", "success")
+        address = url_for("redaction.release_page", document=document, audience=str(relative))
+        return redirect(address, 303)
+    desk.approve(document, [relative])
+    return lead_on(desk, document, f"was approved for {relative.label}.")
+
+
+def _find_page(record: RelativesRecord, position_id: str) -> list[Position]:
+    """Return the passages of the page on which this one begins."""
+    if not record.positions:
+        return []
+    page_id = record.find_position(position_id).page_id
+    return [position for position in record.positions if position.page_id == page_id]
+
+
+# --- showing --------------------------------------------------------------------------------------
+def _render(desk: Desk, record: RelativesRecord, problem: str = "") -> str:
+    review, person = record.review, identity().actor
+    is_own_work = person in desk.authors(review.id).union(record.selection.officers)
+    is_ready = checking.is_ready_to_check(record)
+    return render_template(
+        "redaction/checking.html",
+        review=review,
+        called=documents_named(desk, review.case)[review.id],
+        record=record,
+        whom=record.audience.label,
+        link=partial(_link, record),
+        version=record_pages.hash_choices(record),
+        problem=problem,
+        is_ready=is_ready,
+        is_own_work=is_own_work,
+        can_undo=record.selection.choices_before is not None
+        and record.selection.changed_by == person,
+        reasons=record_pages.REASON_WORDS,
+        reason=request.values.get("reason", ""),
+        note=request.form.get("note", ""),
+        **(_describe_page(desk, record) if is_ready and not is_own_work else {}),
+    )
+
+
+def _describe_page(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
+    check = desk.check_passages(record)
+    pages, unconfirmed = check.list_pages(), check.list_unconfirmed()
+    if at := request.values.get("at"):
+        page = _find_page(record, at)
+    else:
+        page = pages[unconfirmed[0] - 1 if unconfirmed else 0] if pages else []
+    if not page:
+        return {"rows": []}
+
+    file = page[0].file
+    page_ids = [positions[0].page_id for positions in pages]
+    order = [positions[0].page_id for positions in record.list_pages()]
+    earlier = [p for p in pages if order.index(p[0].page_id) < order.index(page[0].page_id)]
+    later = [p for p in pages[len(earlier) :] if p[0].page_id != page[0].page_id]
+    looked = desk.look(record.review.id, [record.audience])
+    rows = list(_list_rows(check, page, _list_risks(desk, record, file, looked)))
+    printed = record_pages.list_printed_pages([row.source for row in rows])
+    if not is_paged(desk, file.item, file.reading, record.audience):
+        printed = []  # Her copy is typeset, so its words are all that there is to check.
+    numbers = {printed_page.number for printed_page in printed}
+    page_questions = [
+        question.risk
+        for question in looked.risks
+        if question.open_for
+        and question.risk.item == file.item.id
+        and question.risk.page in numbers
+    ]
+    return {
+        "rows": rows,
+        "at": page[0].id,
+        "item": file.item,
+        "file_name": name_file(file.item) if len(record.files) > 1 else "",
+        "printed": printed,
+        "page_questions": [(risk.id, RISKS[risk.kind]) for risk in page_questions],
+        "hashes": check.hash_page(page),
+        "number": len(earlier) + 1,
+        "page_count": len(earlier) + 1 + len(later),
+        "is_last": all(page_ids[number - 1] == page[0].page_id for number in unconfirmed),
+        "previous_page": earlier[-1][0].id if earlier else "",
+        "following_page": later[0][0].id if later else "",
+    }
+
+
+def _list_risks(
+    desk: Desk, record: RelativesRecord, file: RecordFile, looked: Clearance
+) -> list[Risk]:
+    """Return what is pointed out in a file, and the questions that will follow the last page."""
+    with desk.units() as uow:
+        marks = find_proposals(file.item, uow)
+    shown = Covered(
+        piece for index in range(len(file.passages)) for piece in file.list_shown(index)
+    )
+    visible = residual_risks(
+        file.item.id,
+        file.reading.text,
+        marks,
+        record.audience,
+        record.register,
+        withheld=shown.list_gaps(0, len(file.reading.text)),
+    )
+    asked = [question.risk for question in looked.risks if question.open_for]
+    return [
+        *(risk for risk in visible if risk.kind in _POINTED_OUT),
+        *(risk for risk in asked if risk.item == file.item.id),
+    ]
+
+
+def _list_rows(
+    check: checking.Checking, page: Sequence[Position], risks: Sequence[Risk]
+) -> Iterator[_Row]:
+    record, keys = check.record, iter(_KEYS)
+    for position in page:
+        is_in_copy = position.state in {PassageState.SHOWN, PassageState.PART}
+        shown = Covered(position.file.list_shown(position.number))
+        notes = {
+            RISKS[risk.kind] for risk in risks if any(shown.touches(*at) for at in risk.places)
+        }
+        hints = record.list_own_hints(position) - {Hint.HEADING} if is_in_copy else frozenset()
+        shown_pictures = record_pages.list_picture_files(record, position, shown)
+        yield _Row(
+            source=record_pages.describe_passage(record, position, hints),
+            lines=list(_read_lines(check, position)) if is_in_copy else [],
+            pictures=[_link_copy(record, picture) for picture in shown_pictures],
+            notes=sorted(notes),
+            is_in_copy=is_in_copy,
+            key=next(keys, "") if is_in_copy else "",
+            reason=_name_reasons(record, position) if record.for_request else "",
+        )
+
+
+def _link_copy(record: RelativesRecord, picture: Item) -> str:
+    """Return the address of a picture as the relative will get it, with its covers."""
+    return url_for(
+        "redaction.preview_picture",
+        document=picture.document,
+        item=picture.id,
+        page=1,
+        audience=str(record.audience),
+    )
+
+
+def _read_lines(check: checking.Checking, position: Position) -> Iterator[tuple[str, list[str]]]:
+    text, written = position.file.reading.text, check.get_copy(position)
+    for block in position.passage.blocks:
+        cells = block.cells or [(block.start, block.end)]
+        yield str(block.kind), [apply_within(text, written, *cell) for cell in cells]
+
+
+def _name_reasons(record: RelativesRecord, position: Position) -> str:
+    """Return why some or all of a passage is left out of a requester's copy."""
+    within = Covered(position.passage.ranges)
+    verdicts = {
+        choice.verdict
+        for choice in record.choices
+        if choice.item == position.file.item.id and within.touches(choice.start, choice.end)
+    }
+    return ", ".join(words for key, words in record_pages.REASON_WORDS.items() if key in verdicts)

@@ -1,0 +1,297 @@
+"""The workbench's screen on which an officer chooses the passages that one relative may read.
+
+Every key presses a button of one form, and the answer is the page again, at the next passage. So it
+works without scripts, and only the server decides what a key may show.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask.typing import ResponseReturnValue
+
+from services.redaction.domain._record_passages import PassageKind
+from services.redaction.domain._selection_records import SelectionState
+from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS, TO_THE_END
+from services.redaction.domain.records import ReviewState
+from services.redaction.handlers.approving import _choosing as choosing
+from services.redaction.handlers.approving._checking import open_note
+from services.redaction.handlers.approving._first_choices import add_first_choices
+from services.redaction.handlers.approving._relatives_record import Position, RelativesRecord
+from services.redaction.handlers.approving.work_queue import list_case_work
+from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.rules.reconciling import catch_up_passages
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages import _record_pages as record_pages
+from services.redaction.web.pages.named import documents_named
+from services.redaction.web.pages.withhold import Chosen, name_file, withhold_all
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action, Role
+from shared.ports.vault import Actor
+from shared.reader.screens import number_in
+from shared.web.guard import guarded, identity
+
+_PATH = "/documents/<document>/passages"
+
+
+def add(pages: Blueprint, desk: Desk) -> None:
+    """The screen and its form."""
+
+    @pages.get(_PATH)
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def choose_passages(document: str) -> str:
+        record = _open(desk, document)
+        return _render(desk, record, _find_current(record, request.args.get("at", "")))
+
+    @pages.post(_PATH)
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def change_passages(document: str) -> ResponseReturnValue:
+        record = _open(desk, document)
+        at = request.form.get("at", "")
+        try:
+            record_pages.require_unchanged(record)
+            if request.form.get("do") == "submit":
+                return _submit(desk, record)
+            at = _change(desk, record, record.find_position(at))
+        except (Conflict, Invalid) as error:
+            record = _open(desk, document)
+            status = 409 if isinstance(error, Conflict) else 422
+            return _render(desk, record, _find_current(record, at), error.message), status
+        return redirect(_link(record, at), 303)
+
+
+def _open(desk: Desk, document: str) -> RelativesRecord:
+    record = record_pages.open_record(desk, document)
+    add_first_choices(record, Actor(identity().actor, "review"))
+    return record
+
+
+def _link(record: RelativesRecord, at: str = "") -> str:
+    return url_for(
+        "redaction.choose_passages",
+        document=record.review.id,
+        audience=str(record.audience),
+        at=at or None,
+        reason=request.values.get("reason") or None,
+    )
+
+
+def _find_current(record: RelativesRecord, at: str) -> Position | None:
+    """Return the passage that is asked for, or else the heading or passage at which to go on."""
+    if at:
+        return record.find_position(at)
+    positions = record.positions
+    index = next((i for i, position in enumerate(positions) if position.needs_decision), 0)
+    while index and positions[index - 1].is_heading:
+        index -= 1
+    return positions[index] if positions else None
+
+
+# --- changing -------------------------------------------------------------------------------------
+def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
+    """Do what the pressed button says, and return the id of the passage to go on at."""
+    action, _, argument = request.form.get("do", "").partition(":")
+    rest = record.list_from(current)
+    last = current  # the last passage that the action deals with
+    check_reason = partial(choosing.check_reason, record, request.form.get("reason", ""))
+    match action:
+        case "show" | "show-hinted":
+            new = choosing.show(record, current, despite_hints=action == "show-hinted")
+        case "show-run":
+            run = choosing.list_run(record, current, request.form.get("seen", "").split())
+            if not run:
+                raise Invalid("run-empty", "This passage needs a decision of its own")
+            new, last = choosing.show_run(run), run[-1]
+        case "show-parts":
+            starts = {number_in(start) for start in request.form.getlist("part")}
+            new = choosing.show_parts(current, starts, check_reason())
+        case "leave-out":
+            new = choosing.leave_out(current, LEFT_OUT if current.is_heading else check_reason())
+        case "leave-out-rest":
+            several = _list_rest(current, rest, argument)
+            new, last = choosing.leave_out_undecided(several, check_reason()), several[-1]
+        case "secret":
+            _mark_secret(desk, record, current, argument)
+            new = choosing.leave_out(current, argument)
+        case _:
+            return _take_back(desk, record, current, action, argument)
+
+    following = record.list_from(last)[1:2]
+    # This key never arrives at a passage with a hint of its own, which one more press would show.
+    if action == "show-hinted" and following and record.list_own_hints(following[0]):
+        following = []
+    with desk.units() as uow:
+        choosing.Changes(record, identity().actor, uow).choose(new)
+        uow.commit()
+    return (following[0] if following else last).id
+
+
+def _list_rest(current: Position, rest: Sequence[Position], reach: str) -> Sequence[Position]:
+    """Return the passages from the current one to the end of its page, section or document."""
+    if reach == "page":
+        return [position for position in rest if position.page_id == current.page_id]
+    if reach != "section":
+        return rest
+    heading = (current.number,) if current.is_heading else current.passage.headings[-1:]
+    section = [current]
+    for position in rest[1:]:
+        is_under_it = set(heading) <= set(position.passage.headings)
+        is_margin = position.passage.kind is PassageKind.MARGIN
+        begins_first_section = position.is_heading and not heading
+        if (
+            position.file is not current.file
+            or begins_first_section
+            or not (is_under_it or is_margin)
+        ):
+            break
+        section.append(position)
+    return section
+
+
+def _mark_secret(desk: Desk, record: RelativesRecord, current: Position, reason: str) -> None:
+    """Withhold a passage from every relative, in the whole case: relatives talk to each other."""
+    if reason not in choosing.SECRET_REASONS:
+        raise Invalid("withhold-reason", "Choose what kind of secret it is")
+    places = current.passage.text_ranges
+    if len(current.file.passages) == 1 and current.passage.pictures:
+        places = [(0, TO_THE_END)]
+    if not places:
+        raise Invalid(
+            "passage-range",
+            "Only words, or a whole file, can be a secret. Leave this picture out instead",
+        )
+    chosen = [Chosen([EVERY_RELATIVE], reason, current.file.item.id, *place) for place in places]
+    # As at approval, so that the document need not be opened for decisions again.
+    told = withhold_all(desk, record.review.id, chosen, at_approval=True)
+    flash(
+        f"It is a secret, kept from every relative. {told.removeprefix('It is withheld.')}".strip(),
+        "success",
+    )
+
+
+def _take_back(
+    desk: Desk, record: RelativesRecord, current: Position, action: str, passage_id: str
+) -> str:
+    """Undo her last change, or stop a secret that she marked. Return where that was."""
+    person, review = identity().actor, record.review
+    states_before = {position.id: position.state for position in record.positions}
+    with desk.units() as uow:
+        if action == "undo":
+            choosing.Changes(record, person, uow).undo(as_officer=True)
+        elif action == "stop-secret":
+            for passage in passage_id.split():
+                withholding.unwithhold(review.id, passage, person=person, uow=uow, at_approval=True)
+        else:
+            raise Invalid("action-unknown", "Press one of the buttons")
+        uow.commit()
+    if action == "stop-secret":
+        catch_up_passages(review.case, desk.units, desk.vault)
+        return current.id
+    changed = [
+        position
+        for position in record.positions
+        if position.state != states_before[position.id] and not position.is_heading
+    ]
+    return (changed[0] if changed else current).id
+
+
+def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
+    person, review, label = identity().actor, record.review, record.audience.label
+    with desk.units() as uow:
+        choosing.Changes(record, person, uow).submit()
+        uow.commit()
+    called = documents_named(desk, review.case)[review.id]
+    if not record.for_request and not choosing.has_anything_shown(record):
+        told = f"{label} gets nothing of {called}."
+    elif review.state is ReviewState.SUBMITTED:
+        told = f"The passages of {called} for {label} were sent to the second reader."
+    else:
+        told = f"The passages for {label} go to the second reader when you send this document on."
+    flash(told, "success")
+    if review.state is not ReviewState.SUBMITTED:
+        return redirect(url_for("redaction.document_page", document=review.id), 303)
+
+    with desk.units() as uow:
+        waiting = list_case_work(review.case, uow)
+    for work in waiting:
+        is_hers = work.waits_for(person, Role.REDACTION_OFFICER) and not work.waits_for_officer
+        if is_hers and str(record.audience) in work.to_choose:
+            place = {"document": work.review.id, "audience": str(record.audience)}
+            return redirect(url_for("redaction.choose_passages", **place), 303)  # type: ignore[arg-type]
+    return redirect(url_for("redaction.board_page", case=review.case), 303)
+
+
+# --- showing --------------------------------------------------------------------------------------
+def _render(
+    desk: Desk, record: RelativesRecord, current: Position | None, problem: str = ""
+) -> str:
+    review = record.review
+    to_decide = [position for position in record.positions if not position.is_heading]
+    return render_template(
+        "redaction/choosing.html",
+        review=review,
+        called=documents_named(desk, review.case)[review.id],
+        record=record,
+        whom=record.audience.label,
+        link=partial(_link, record),
+        version=record_pages.hash_choices(record),
+        problem=problem,
+        note=open_note(record),
+        counts=Counter(str(position.state) for position in to_decide),
+        is_handed_on=record.selection.state is not SelectionState.CHOOSING,
+        can_undo=record.selection.choices_before is not None
+        and record.selection.changed_by == identity().actor,
+        reasons=record_pages.REASON_WORDS,
+        reason=request.values.get("reason", ""),
+        secrets={reason: REASONS[reason] for reason in choosing.SECRET_REASONS},
+        **(_describe_page(desk, record, current) if current else {"current": None}),
+    )
+
+
+def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> dict[str, Any]:
+    pages = record.list_pages()
+    page_index = [page[0].page_id for page in pages].index(current.page_id)
+    shown = [
+        record_pages.describe_passage(record, position, record.list_hints(position, current))
+        for position in pages[page_index]
+    ]
+    ids = [position.id for position in record.positions]
+    index, file = ids.index(current.id), current.file
+    text, shown_pieces = file.reading.text, file.list_shown(current.number)
+    parts = [
+        (start, text[start:end] or "The picture", any(a <= start < b for a, b in shown_pieces))
+        for start, end in file.list_parts(current.number)
+    ]
+    return {
+        "current": next(passage for passage in shown if passage.position.id == current.id),
+        "shown": shown,
+        "printed": record_pages.list_printed_pages(shown),
+        "item": file.item,
+        "file_name": name_file(file.item) if len(record.files) > 1 else "",
+        "above": record_pages.list_headings_above(pages[page_index][0]),
+        "parts_of_passage": parts if len(parts) > 1 and not current.is_heading else [],
+        "own_secrets": _list_own_secrets(desk, record, current),
+        "number": page_index + 1,
+        "page_count": len(pages),
+        "previous": ids[index - 1] if index else "",
+        "following": ids[index + 1] if index + 1 < len(ids) else "",
+        "previous_page": pages[page_index - 1][0].id if page_index else "",
+        "following_page": pages[page_index + 1][0].id if page_index + 1 < len(pages) else "",
+    }
+
+
+def _list_own_secrets(desk: Desk, record: RelativesRecord, current: Position) -> list[str]:
+    """Return the ids of the secrets in a passage that the officer can still take back alone."""
+    places = current.passage.ranges
+    in_it = [
+        passage
+        for passage in record.omissions.passages
+        if passage.item == current.file.item.id and not passage.repeat
+        if any(passage.start < end and start < passage.end for start, end in places)
+    ]
+    with desk.units() as uow:
+        return [p.id for p in in_it if withholding.may_take_back(p, identity().actor, uow)]

@@ -1,0 +1,139 @@
+"""The officer's and the second reader's screens for a relative's passages, without a browser."""
+
+from __future__ import annotations
+
+from urllib.parse import urlencode
+
+import lxml.html
+
+from tests.security.sequences.case import AUDIENCES
+
+
+class _Screen:
+    """A page with one form. ``status`` is that of the last answer, before any redirect."""
+
+    def __init__(self, case, person, address):
+        self.case, self.person = case, case.make_id(person)
+        self.open(address)
+
+    def open(self, address):
+        """Follow a link."""
+        answer = self.case.exchange.visit("redaction", self.person, address)
+        assert answer.status_code == 200, answer.text[-2000:]
+        self.address, self.page, self.status = address, lxml.html.fromstring(answer.text), 200
+
+    def press(self, action, **fields):
+        """Send the form as its button with this value would, whether or not there is one."""
+        form = self.page.get_element_by_id("record")
+        sent = {name: value for name, value in form.form_values() if name != "csrf_token"}
+        exchange = self.case.exchange
+        answer = exchange.send_form(
+            self.person, self.address, form.action, **sent | fields | {"do": action}
+        )
+        self.status = answer.status_code
+        self.case.settle()
+        if answer.location:
+            self.address = answer.location
+            answer = exchange.follow(self.person, answer)
+        self.page = lxml.html.fromstring(answer.text)
+        return self
+
+    @property
+    def text(self):
+        """All that the page says."""
+        return _read(self.page.get_element_by_id("main-content"))
+
+
+def _read(element):
+    return " ".join(" ".join(element.itertext()).split())
+
+
+def _make_address(case, name, whom, end=""):
+    query = urlencode({"audience": AUDIENCES[whom]})
+    return f"/documents/{case.make_id(name)}/passages{end}?{query}"
+
+
+class Choosing(_Screen):
+    """An officer at a record, for one relative."""
+
+    def __init__(self, case, name, whom="father", person="officer"):
+        super().__init__(case, person, _make_address(case, name, whom))
+
+    @property
+    def hints(self):
+        """The warnings of the current passage."""
+        return [_read(hint) for hint in self.page.xpath("//*[@id='hints']/li")]
+
+    @property
+    def words(self):
+        """The words of the current passage."""
+        return _read(self.page.xpath("//*[@id='card']/p")[0])
+
+    def list_passages(self):
+        """The id and the words of each passage on this page."""
+        links = self.page.xpath("//a[@data-passage]")
+        return {link.get("data-passage"): link.get("aria-label") or _read(link) for link in links}
+
+    def step(self, key):
+        """Follow the link that has this key; false if there is none."""
+        links = self.page.xpath(f"//a[@data-key='{key}']")
+        if links:
+            self.open(links[0].get("href"))
+        return bool(links)
+
+    def go_to(self, words):
+        """Make the first passage with these words the current one."""
+        while self.step("PageUp"):
+            pass
+        while not (found := [key for key, said in self.list_passages().items() if words in said]):
+            assert self.step("PageDown"), f"no passage has {words}"
+        self.open(self.page.xpath(f"//a[@data-passage='{found[0]}']")[0].get("href"))
+        return self
+
+    def show(self, *several):
+        """Show the passages with these words, with whichever key each needs."""
+        for words in several:
+            self.go_to(words)
+            assert self.press("show-hinted" if self.hints else "show").status == 303
+        return self
+
+    def show_part(self, words, **fields):
+        """Show only those sentences of the current passage that have these words."""
+        boxes = self.page.xpath("//input[@name='part']")
+        starts = [box.get("value") for box in boxes if words in _read(box.label)]
+        return self.press("show-parts", part=starts, **fields)
+
+    def submit(self):
+        """Send the passages on."""
+        assert self.press("submit").status == 303, self.text
+
+
+class Checking(_Screen):
+    """The second reader at a relative's copy of a record."""
+
+    def __init__(self, case, name, whom="father", person="approver"):
+        super().__init__(case, person, _make_address(case, name, whom, "/check"))
+
+    @property
+    def copy(self):
+        """What this page says that the relative will read."""
+        return " ".join(map(_read, self.page.find_class("record-words--copy")))
+
+    def leave_out(self, words, **fields):
+        """Press the button beside the passage with these words."""
+        [row] = (row for row in self.page.find_class("record-pair") if words in _read(row))
+        return self.press(row.xpath(".//button")[0].get("value"), **fields)
+
+    def confirm_all(self):
+        """Confirm page after page, and return how many presses that took."""
+        address, presses = self.address.partition("?")[0], 0
+        while self.address.startswith(address) and self.page.xpath("//*[@data-confirms]"):
+            assert self.press("confirm").status == 303, self.text
+            presses += 1
+        return presses
+
+
+def give(case, name, *passages, whom="father"):
+    """Both readers give a relative the passages of a submitted record that have these words."""
+    Choosing(case, name, whom).show(*passages).submit()
+    Checking(case, name, whom).confirm_all()
