@@ -136,6 +136,7 @@ def build(
         prove=prove,
         dpi=page_dpi,
         check_title=title_checker.is_readable,
+        check_heading=TitleChecker(units, vault, detect, prove, quotes_record=True).is_readable,
         verifier=VerifierReadings(units, vault, sandbox, page_dpi),
         publisher=publisher,
     )

@@ -28,7 +28,7 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.register import DateStyle, Entry, Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.audience import Audience
+from shared.domain.audience import Audience, AudienceKind
 
 Days = tuple[date, date]
 _COUNTED = re.compile(r"(?i)\[?(?:day ?0)? ?(?:([-+]) ?(\d{1,5}))?\]?")
@@ -91,6 +91,8 @@ class Dating:
                 return None  # a month among counted days would tell which day is Day 0
             if secret and self.style is DateStyle.MONTH:
                 return None
+            if secret and self.audience.kind is AudienceKind.FAMILY:
+                return None  # A relative who reads days is still not told the month of a birth.
             ends.append(days_of(iso[:MONTH] if secret or self.style is DateStyle.MONTH else iso))
         return ends[0][0], ends[1][1]
 

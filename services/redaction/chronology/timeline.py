@@ -14,6 +14,7 @@ from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.merged import Event
 from services.redaction.chronology.when import MONTH, When, in_words
 from services.redaction.domain.register import DateStyle
+from shared.domain.audience import AudienceKind
 
 _MOST_STEPS = 40
 _DAYS, _MONTHS = (1, 7), (1, 3, 12, 60, 120)
@@ -139,6 +140,9 @@ def _date_incident(dating: Dating) -> tuple[date | None, str]:
     incident = dating.register.incident
     if incident and dating.style is DateStyle.DAY:
         return incident, dating.called(incident)
+    if dating.style is DateStyle.EXACT and dating.audience.kind is AudienceKind.FAMILY:
+        # The day comes from the register, and a relative reads only those in her own passages.
+        return None, ""
     days = dating.days(When(incident.isoformat())) if incident else None
     if not days:
         return None, ""

@@ -34,7 +34,7 @@ from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
-from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.policy import POLICY_VERSION, date_style
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
 from services.redaction.domain.recognised import (
     list_guesses,
@@ -42,7 +42,7 @@ from services.redaction.domain.recognised import (
     list_mostly_unread,
     overlaps,
 )
-from services.redaction.domain.register import Register, dump_register
+from services.redaction.domain.register import DateStyle, Register, dump_register
 from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import Detect, Findings, Replacement, Span
 from services.redaction.editions.page_edition import Region
@@ -78,7 +78,7 @@ from shared.cores import map_in_order
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
-from shared.domain.audience import Audience
+from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid, LockgateError
 from shared.domain.filetypes import PICTURES
 from shared.domain.refusals import REFUSALS
@@ -92,6 +92,10 @@ MAX_PARTS = 200
 RULES_ALONE = (
     "Names were sought by rules alone, without the model, so more may be missed. To see why, run: "
     "lockgate doctor"
+)
+_WHOLE_RECORD = (
+    "This command chooses no passages for a relative, so the whole record is in the copy. Dates "
+    "are given as {dates}. Read every copy before you share it."
 )
 _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
@@ -344,6 +348,9 @@ def redact(
         stack.enter_context(closing(outcomes))
         if names.rules_alone:
             remark(RULES_ALONE)
+        if run.audience.kind is AudienceKind.FAMILY:
+            has_months = date_style(run.audience, run.register) is DateStyle.MONTH
+            remark(_WHOLE_RECORD.format(dates="months" if has_months else "seasons"))
         for number, (row, said, outputs) in enumerate(outcomes, start=1):
             _release(run.out, outputs)
             advance(number, 1.0)

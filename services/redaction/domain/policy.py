@@ -8,6 +8,8 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 * what a person took out by hand gets the label that they gave it, for everybody;
 * dates follow ``DATE_STYLES``: as they are, counted from the incident, month and year, or season;
   a register may ask for coarser ones, never for finer ones;
+* in a new case a relative reads a record's dates and ages as written, unless the register asks
+  for coarser dates;
 * a subject access requester reads more than a relative: ``engine.subject_access`` says what;
 * never kept in a family bundle: another adult's address, numbers or contacts, or anything about
   another father.
@@ -112,16 +114,16 @@ _IN_LINES = frozenset({_C.ADDRESS, _C.POSTCODE, _C.TRAIT, _C.RELATIONSHIP, _C.EV
 
 def treatment(span: Span, audience: Audience, register: Register) -> Treatment:
     """What the policy does with this span for this audience."""
-    if is_own(span, audience, register):
+    if audience.kind is AudienceKind.OWN or is_own(span, audience, register):
         return Treatment.KEEP
     listed = TABLE[span.category, audience.kind]
-    if audience.kind is AudienceKind.OWN:
-        return listed
     if span.detector == BY_HAND:
         return Treatment.LABEL
     if span.category is Category.DATE:
         exact = date_style(audience, register) is DateStyle.EXACT
         return Treatment.KEEP if exact else Treatment.GENERALISE
+    if span.category is Category.AGE:
+        return Treatment.KEEP if _reads_as_written(audience, register) else listed
     if span.entry and listed is Treatment.KEEP and span.category in _NUMBERED:
         return Treatment.LABEL
     return listed
@@ -131,11 +133,18 @@ def date_style(audience: Audience, register: Register) -> DateStyle:
     """How dates are written for this audience: the coarser of policy and register."""
     asked = dict(register.dates).get(audience.kind, DateStyle.EXACT)
     style = max(DATE_STYLES[audience.kind], asked, key=_COARSER.index)
-    if audience.kind is AudienceKind.OWN:
+    if audience.kind is AudienceKind.OWN or _reads_as_written(audience, register):
         return DateStyle.EXACT
     if style is DateStyle.DAY and register.incident is None:
         return DateStyle.MONTH
     return style
+
+
+def _reads_as_written(audience: Audience, register: Register) -> bool:
+    """Return whether the audience is a relative who reads dates and ages as they are written."""
+    if audience.kind is not AudienceKind.FAMILY or not register.dates_as_written:
+        return False
+    return dict(register.dates).get(audience.kind, DateStyle.EXACT) is DateStyle.EXACT
 
 
 def outdates_dates(before: Register, after: Register, audience: Audience) -> bool:

@@ -100,6 +100,8 @@ class CaseRegister:
     """None while its decisions are as release 0.4.0 stored them; False until all files follow."""
     labels_version: int | None = None
     """How often a label that was handed out has changed. A new label does not count."""
+    dates_as_written: bool | None = None
+    """Whether relatives read the days and ages in records. None in a case of 0.5.0 or earlier."""
 
 
 @dataclass(frozen=True, slots=True)

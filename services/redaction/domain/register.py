@@ -101,6 +101,11 @@ class Register:
     entries: tuple[Entry, ...] = ()
     incident: date | None = None
     dates: tuple[tuple[AudienceKind, DateStyle], ...] = ()
+    dates_as_written: bool = False
+    """Whether it is applied to a record in which relatives may read dates and ages as written.
+
+    It follows from the case and the file, so it is no part of the register's JSON.
+    """
 
     def entry(self, label: str) -> Entry | None:
         """The entry with this label, or None."""

@@ -238,6 +238,9 @@ def residual_risks(
     press = find(_PRESS) if RiskKind.QUOTE in wanted else []
     apart = Covered([*registered, *own])
     unasked = [one for one in visible if not apart.touches(one.start, one.end)]
+    if style is DateStyle.EXACT:
+        # Ordinary dates are read by rule, so a question about them alone would change no copy.
+        unasked = [mark for mark in unasked if mark.category is not _C.DATE]
     public = audience.kind is AudienceKind.PUBLIC
     found = [
         *_kept(item, [one for one in unasked if public or (one.start, one.end) not in agreed]),

@@ -48,7 +48,9 @@ from services.redaction.handlers.deciding._undo_notes import list_entries
 from services.redaction.handlers.deciding.marks import Marks
 from services.redaction.handlers.deciding.page_views import views_of
 from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reopenings import find_reopening, note_visits
 from services.redaction.handlers.documents.reviews import current_spots, name_documents
 from services.redaction.handlers.documents.stored_register import open_register
@@ -177,6 +179,9 @@ class Workbench:
             by_rules = list_found_by_rules(items, uow)
             ids = tuple(item.id for item in items)
             in_place = uow.tally(Proposal, ("id",), item=ids, detector=tuple(IN_PLACE))
+            is_own_paper = is_paper(rows.review, uow)
+        register = self._register(rows.register)
+        for_records = apply_to_records(register, rows.register)
         loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
         files = {item.id: self._open(item) for item, _ in rows.views}
         shown = {
@@ -190,7 +195,7 @@ class Workbench:
             "groups": [],
             "marks": [],
             "labels": [],
-            "people": list_people(self._register(rows.register)),
+            "people": list_people(register),
             "boxes": self._describe_boxes(rows),
             "spots": [
                 _some(one, (*_BOX, "kind", "state")) | {"name": SPOT_NAMES[one.kind]}
@@ -205,7 +210,8 @@ class Workbench:
             "doubts": len(case_places.list_doubts(rows.hits, rows.passages)) + len(rows.alike),
             "recipients": self._recipients_of(rows),
             "categories": _choices(KINDS_OF_FINDING),
-            "readers": _list_readers(self._register(rows.register)),
+            "readers": _list_readers(register if is_own_paper else for_records),
+            "attachment_readers": _list_readers(for_records),
             "withhold_reasons": _choices(REASONS),
         }
         if loading:

@@ -230,6 +230,7 @@ class WorkbenchSchema(Schema):
     strangers = _TEXTS
     categories = _shape("Category", "value name")
     readers = _shape("Readers", "category", exact=_TEXTS, broad=_TEXTS)
+    attachment_readers = _shape("AttachmentReaders", "category", exact=_TEXTS, broad=_TEXTS)
     withhold_reasons = _shape("Reason", "value name")
 
 

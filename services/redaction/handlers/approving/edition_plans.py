@@ -29,6 +29,7 @@ from services.redaction.editions.page_edition import Region as Box
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.action_dates import drop_action_dates
 from services.redaction.handlers.approving.subject_access import open_to_requester
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.labels import REMOVED, reserving
@@ -86,7 +87,9 @@ class FilePlans:
         self._purpose, self._reference = named.purpose, named.reference
         if named.purpose in _TITLED:
             self._title = named.title
-        self._register = register or open_register(record, vault, actor).register
+        register = register or open_register(record, vault, actor).register
+        with units() as uow:
+            self._register = apply_to_file(register, item, uow)
         self._accepted = accepted_spans(self._proposals)
         self._texts = {item.id: reading.text}
 

@@ -32,6 +32,8 @@ class TitleChecker:
     vault: Vault
     detect: Detect
     prove: Prove
+    quotes_record: bool = False
+    """Whether the titles are the headings of agencies' records, which nobody typed."""
 
     def find_marks(self, case: str, audience: str, titles: Mapping[str, str]) -> dict[str, Mark]:
         """The first mark in each of the titles that the audience may not read, by their keys."""
@@ -40,6 +42,7 @@ class TitleChecker:
         checker = open_checker(
             case, Audience.parse(audience), _CHECKER,
             units=self.units, vault=self.vault, detect=self.detect, prove=self.prove,
+            quotes_record=self.quotes_record,
         )  # fmt: skip
         marks = {one.mark.field: one.mark for one in checker.find_words([*titles.items()])[::-1]}
         rest = [one for one in titles.items() if one[0] not in marks]

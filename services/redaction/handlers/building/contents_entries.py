@@ -30,11 +30,14 @@ def make_entry(
     check: CheckTitle,
     units: UnitOfWorkFactory,
     vault: Vault,
+    check_heading: CheckTitle | None = None,
 ) -> tuple[str, bytes | None, ContentsEntry]:
     """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
     own, title, typed = write_edition_title(reading, wanted, labeller), "", None
     if not _is_mostly_withheld(reading, wanted):
-        title, typed = choose_title(edition, review, check, units, vault, own)
+        # The check of typed text would refuse a day that the copy shows to a relative.
+        check_own = check_heading if wanted.register.dates_as_written else None
+        title, typed = choose_title(edition, review, check, units, vault, own, check_own)
     order = own.order
     if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
         order = find_order(day, Dating(wanted.audience, wanted.register))

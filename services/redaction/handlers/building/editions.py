@@ -133,6 +133,8 @@ class Workshop:
     check_title: CheckTitle = lambda _case, _audience, _title: False
     verifier: VerifierReadings | None = None
     publisher: Publisher = UNNAMED
+    check_heading: CheckTitle | None = None
+    """Checks a record's own title in place of ``check_title``, where it may have a day."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -298,6 +300,7 @@ def _make_file(
         job.wanted,
         labeller,
         check=workshop.check_title,
+        check_heading=workshop.check_heading,
         units=workshop.units,
         vault=workshop.vault,
     )

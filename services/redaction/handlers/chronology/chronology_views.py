@@ -29,6 +29,7 @@ from services.redaction.handlers.chronology.chronology_files import (
     open_rows,
 )
 from services.redaction.handlers.deciding.withholding import is_withheld
+from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.handlers.documents.stored_register import open_register
 from shared.domain.audience import Audience, AudienceKind
@@ -149,7 +150,7 @@ def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
         offers = [(one, _offer(one, viewer, uow)) for one in files]
     if record is None:
         raise Conflict("case-arriving", "This case is still being opened. Try again in a minute.")
-    register = open_register(record, vault, MERGER).register
+    register = apply_to_records(open_register(record, vault, MERGER).register, record)
     agencies = _agencies(files, {key: sender_of(one.purpose) for key, one in titles.items()})
     purpose = {None: RELEASE_READ, View.NAMES: WITH_NAMES}.get(viewer.view, REDACTED_COPY)
     names = {

@@ -76,12 +76,14 @@ def choose_title(
     units: UnitOfWorkFactory,
     vault: Vault,
     own: OwnTitle | None = None,
+    check_own: CheckTitle | None = None,
 ) -> tuple[str, bytes | None]:
     """What an edition's recipients see it called and, if that was typed, the sealed words.
 
     A typed title that fails the ``check`` gives way to the file's ``own``, and that to the standard
     one, which is empty until the document's reference is known. So does the typed title of a file
     from which a passage is withheld: no check can tell whether it says the same in other words.
+    The file's own title must pass ``check_own``, if that is given, instead of ``check``.
     """
     with units() as uow:
         name = titles_of([review.id], uow)[review.id]
@@ -102,7 +104,8 @@ def choose_title(
             return add_reference(title, name.reference, name.purpose), one.sealed
     if not name.reference:
         return "", None
-    return propose_title(edition.item, items, name, own or OwnTitle(), passes), None
+    own_passes = partial(check_own or check, edition.case, edition.audience)
+    return propose_title(edition.item, items, name, own or OwnTitle(), own_passes), None
 
 
 def propose_title(

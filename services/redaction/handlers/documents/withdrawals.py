@@ -7,18 +7,20 @@ from functools import cache, partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.boxes import follow_entry
-from services.redaction.domain.policy import no_longer_kept, outdates_dates
+from services.redaction.domain.policy import date_style, no_longer_kept, outdates_dates
 from services.redaction.domain.records import (
     Edition,
     EditionState,
+    Item,
     Proposal,
     ProposalState,
     Region,
     Review,
 )
-from services.redaction.domain.register import Register
+from services.redaction.domain.register import DateStyle, Register
 from services.redaction.domain.spans import Category
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents._record_dates import apply_to_file
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 
 LIVE = (EditionState.APPROVED, EditionState.PROVED)
@@ -88,26 +90,43 @@ def showing_more(
     """
 
     @cache
-    def hidden(audience: str) -> tuple[list[str], bool]:
-        reader = Audience.parse(audience)
-        lost = no_longer_kept(before, after, reader)
-        labels = sorted(label for label in lost if gone_too or after.entry(label))
-        return labels, outdates_dates(before, after, reader)
+    def hidden(audience: str) -> list[str]:
+        lost = no_longer_kept(before, after, Audience.parse(audience))
+        return sorted(label for label in lost if gone_too or after.entry(label))
 
     found = []
     relabelled = {box.item for box in _relabel_boxes(case, before, after, uow) if gone_too}
     for edition in uow.find(Edition, case=case, state=EditionState.PROVED):
-        labels, dates = hidden(edition.audience)
+        labels = hidden(edition.audience)
+        too_exact = _list_too_exact(edition, before, after, uow)
         out = (ProposalState.ACCEPTED, ProposalState.OPEN)
         taken = partial(uow.count, Proposal, item=edition.item, state=out)
         if (
             edition.item in relabelled
             or (labels and taken(entry=labels))
             or (labels and uow.count(Region, item=edition.item, entry=labels))
-            or (dates and taken(category=str(Category.DATE)))
+            or (too_exact and taken(category=too_exact))
         ):
             found.append(edition)
     return found
+
+
+def _list_too_exact(
+    edition: Edition, before: Register, after: Register, uow: UnitOfWork
+) -> list[str]:
+    """Return the categories, of dates and ages, that an edition must not write as it did before."""
+    reader = Audience.parse(edition.audience)
+    is_relative = reader.kind is AudienceKind.FAMILY
+    if is_relative:
+        item = uow.get(Item, edition.item)
+        before = apply_to_file(before, item, uow)
+        after = apply_to_file(after, item, uow)
+    if not outdates_dates(before, after, reader):
+        return []
+    if is_relative and date_style(reader, before) is DateStyle.EXACT:
+        # Her ages become bands together with her dates.
+        return [str(Category.DATE), str(Category.AGE)]
+    return [str(Category.DATE)]
 
 
 def _relabel_boxes(case: str, before: Register, after: Register, uow: UnitOfWork) -> list[Region]:

@@ -50,6 +50,7 @@ from services.redaction.domain.residual import Risk, RiskKind
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.reviews import current_items, open_reading
@@ -112,6 +113,8 @@ class DocumentToday:
 
     def describe(self, item: Item, readers: Mapping[Audience, bool]) -> dict[Audience, CopyToday]:
         """Return each reader's copy of a file. Each is given with whether she is a requester."""
+        # A paper and its attachments differ in how relatives read their dates.
+        self._register = apply_to_file(self._register, item, self._uow)
         marks = [
             mark
             for mark in find_proposals(item, self._uow)

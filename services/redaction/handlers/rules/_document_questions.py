@@ -14,6 +14,7 @@ from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk
 from services.redaction.engine.subject_access import RequestersCopy
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.withheld_passages import withheld_from
@@ -51,10 +52,12 @@ class DocumentQuestions:
         A subject access requester is given with what she reads beyond a relative's copy.
         """
         reading = self.open_reading(item)
+        with self.units() as uow:
+            register = apply_to_file(self.register, item, uow)
         secrets = load_file_secrets(
             item,
             reading.text,
-            self.register,
+            register,
             self.units,
             self.vault,
             has_earlier_sentences=reading.has_earlier_sentences,
@@ -68,7 +71,7 @@ class DocumentQuestions:
         state = FileState(
             item=item.id,
             proposals=tuple(marks),
-            register=self.register,
+            register=register,
             agreed=frozenset(self.agreed_keeps),
             late=tuple(risk for risk in self.late_names if risk.item == item.id),
             is_record=not is_own_paper,

@@ -14,6 +14,7 @@ from werkzeug.wrappers import Response
 from services.redaction.domain import register_rows
 from services.redaction.domain.labels import Telling, telling_labels
 from services.redaction.domain.policy import DATE_STYLES, date_style
+from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import (
     CHILDREN,
     MAX_VALUE,
@@ -24,6 +25,7 @@ from services.redaction.domain.register import (
     dump_register,
 )
 from services.redaction.engine import register_import
+from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import child_names, register_table, withdrawing
 from services.redaction.web.pages.named import audience_named
@@ -58,6 +60,7 @@ STYLE_NAMES = {
     DateStyle.MONTH: "month and year",
     DateStyle.SEASON: "season",
 }
+_AS_WRITTEN = "as they are in agencies' records, with exact ages; month and year in our own papers"
 STYLES = (
     ("", "As the policy says"),
     (str(DateStyle.DAY), "Days from the incident"),
@@ -143,7 +146,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             redacts=may(Action.REDACTION_SEE, Target(case=case)),
             manages=may(Action.CASE_MANAGE, Target(case=case)),
             telling=_telling(register),
-            dates=_dates_shown(register),
+            dates=_dates_shown(register, record),
             unmatched=desk.unmatched(case, register),
             readers=dict(_readers(register)),
         )
@@ -287,22 +290,31 @@ def _with_dates(register: Register, values: Any) -> str:
     return dump_register(replace(register, incident=values["incident"], dates=styles))
 
 
-def _dates_form(record: object, form: Form) -> str:
+def _dates_form(record: CaseRegister, form: Form) -> str:
+    usual = {kind: STYLE_NAMES[DATE_STYLES[kind]] for kind, _ in RECIPIENTS}
+    if record.dates_as_written:
+        usual[AudienceKind.FAMILY] = _AS_WRITTEN
     return render_template(
         "redaction/dates.html",
         record=record,
         form=form,
         errors=form.errors,
         styles=STYLES,
-        kinds=[
-            (str(kind).lower(), name, STYLE_NAMES[DATE_STYLES[kind]]) for kind, name in RECIPIENTS
-        ],
+        kinds=[(str(kind).lower(), name, usual[kind]) for kind, name in RECIPIENTS],
     )
 
 
-def _dates_shown(register: Register) -> list[tuple[str, str]]:
+def _dates_shown(register: Register, record: CaseRegister) -> list[tuple[str, str]]:
     """How dates are written for each kind of recipient, in words."""
-    return [(name, STYLE_NAMES[date_style(Audience(kind), register)]) for kind, name in RECIPIENTS]
+    register = apply_to_records(register, record)
+    shown = []
+    for kind, name in RECIPIENTS:
+        style = date_style(Audience(kind), register)
+        if kind is AudienceKind.FAMILY and style is DateStyle.EXACT:
+            shown.append((name, _AS_WRITTEN))
+        else:
+            shown.append((name, STYLE_NAMES[style]))
+    return shown
 
 
 def _telling(register: Register) -> dict[str, str]:

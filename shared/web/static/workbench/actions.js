@@ -45,8 +45,9 @@ function offerPeople({ view }, thing, give) {
 const joinNames = (names) => new Intl.ListFormat("en-GB").format(names);
 
 // Who still reads a date, an age or a relationship that is taken out.
-function describeReaders(view, { category, added_by }) {
-  const { exact = [], broad = [] } = (!added_by && view.readers.find((one) => one.category === category)) || {};
+function describeReaders(view, { item, category, added_by }) {
+  const readers = item === view.items[0].id ? view.readers : view.attachment_readers;
+  const { exact = [], broad = [] } = (!added_by && readers.find((one) => one.category === category)) || {};
   const less = category === "date" ? "a month, season or count of days" : "it less exactly";
   const parts = [exact.length && `${joinNames(exact)} will still read it`, broad.length && `${joinNames(broad)} will read ${less}`].filter(Boolean);
   return parts.length > 0 && `Once it is taken out, ${parts.join("; ")}.`;
