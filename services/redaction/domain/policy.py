@@ -22,8 +22,10 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
+from datetime import date
 from enum import StrEnum
 
+from services.redaction.domain._mirrored_births import mirrors_birth
 from services.redaction.domain.age_labels import write_age
 from services.redaction.domain.birth_dates import name_birth, write_birth
 from services.redaction.domain.date_labels import DateLabels
@@ -217,9 +219,15 @@ def replacements(
     every = labelled(text, resolve(spans, text, threshold=0.0), register, labeller)
     dated = (one[:2] for one in every if one.category is Category.DATE and one.detector != BY_HAND)
     dates = DateLabels(text, (one for one in dated if not is_guess(*one)), register)
+    hidden_births = _list_hidden_births(audience, register)
     for span in every:
         how = treatment(span, audience, register)
         value = text[span.start : span.end]
+        is_shown_date = span.category is Category.DATE and how is Treatment.KEEP
+        if is_shown_date and mirrors_birth(value, hidden_births):
+            # Its month would give the day of the birth away.
+            made.append(Replacement(span.start, span.end, "[date]"))
+            continue
         exact = span.category is Category.AGE and _WORKED_OUT.fullmatch(value)
         if exact and how is Treatment.KEEP and audience.kind is not AudienceKind.OWN:
             made.append(Replacement(span.start, span.end, f"[age {exact[1]}]"))
@@ -237,6 +245,17 @@ def replacements(
         else:
             made.append(Replacement(span.start, span.end, written))
     return made
+
+
+def _list_hidden_births(audience: Audience, register: Register) -> set[date]:
+    """Return the registered births that are kept from a relative who reads dates as written."""
+    if not _reads_as_written(audience, register):
+        return set()
+    return {
+        entry.dob
+        for entry in register.entries
+        if entry.dob and not may_stay(entry, Category.DATE_OF_BIRTH, audience)
+    }
 
 
 def labelled(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
 from random import Random
@@ -264,6 +264,12 @@ class Room:
         """Open the case, with a register."""
         self.hear("case.opened", reference="CSPR-1")
         self.register(register or REGISTER)
+
+    def store_as_older_case(self) -> None:
+        """Store the case as release 0.5.0 did, so that its relatives read months."""
+        with self.units() as uow:
+            uow.save(replace(uow.get(CaseRegister, CASE), dates_as_written=None))
+            uow.commit()
 
     def register(self, content: dict) -> int:
         """Put a register in force; documents are read again when ``work`` is called."""

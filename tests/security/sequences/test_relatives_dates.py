@@ -7,8 +7,14 @@ from dataclasses import replace
 import lxml.html
 import pytest
 
-from services.redaction.domain.records import CaseRegister
-from tests.security.sequences.notes import case, exchange
+from services.redaction.domain import policy
+from services.redaction.domain.policy import Treatment
+from services.redaction.domain.records import CaseRegister, Edition
+from services.redaction.domain.spans import Category
+from services.redaction.engine import pipeline
+from shared.domain.audience import AudienceKind
+from tests.security.sequences import exchange as services
+from tests.security.sequences.notes import Notes, case, exchange
 
 __all__ = ["case", "exchange"]
 
@@ -27,6 +33,12 @@ def family(case):
     case.register(label="Child B", role="sibling", names=["Nia Pugh"], dob="2021-09-19")
     _change_register(case, incident="2021-09-23")
     return case
+
+
+@pytest.fixture
+def real_verifier(monkeypatch):
+    """Copies are proved by the verifier itself, not by its stand-in."""
+    monkeypatch.setattr(services, "FakeProof", lambda: pipeline.prove)
 
 
 def _change_register(case, **changes):
@@ -55,8 +67,9 @@ def _visit(case, path):
 
 
 def _list_titles(case, whom):
-    releases = case.ask_storage(whom, "GET", "/releases").json
-    return [item["title"] for release in releases for item in release["items"]]
+    [release] = case.ask_storage(whom, "GET", "/releases").json
+    contents = case.ask_storage(whom, "GET", f"/releases/{release['id']}/contents").json
+    return [item["title"] for item in contents["items"]]
 
 
 def _assert_has_months(copy):
@@ -64,6 +77,7 @@ def _assert_has_months(copy):
     assert not any(words in copy for words in (*DAYS, "36 weeks"))
 
 
+@pytest.mark.usefixtures("real_verifier")
 def test_she_reads_days_and_weeks_and_the_day_of_the_incident_but_no_birth(family):
     copy = _share_note(family)
 
@@ -125,14 +139,57 @@ def test_a_birth_date_that_is_registered_later_closes_her_copy(family):
     assert not family.read("note", "mother")
 
 
+@pytest.mark.parametrize(
+    "written",
+    [
+        "05/04/2019", "5.4.19", "2019-04-05", "04/05/2019", "3-4 May 2019", "4 and 6 May 2019",
+        "between 1 and 4 May 2019", "May 4, 2019", "Saturday 4th May 2019 at 10:30", "4 May 19",
+    ],
+)  # fmt: skip
+@pytest.mark.usefixtures("real_verifier")
+def test_a_date_that_can_be_read_as_a_birth_is_hidden_and_stops_no_copy(case, written):
+    case.register(label="Child B", role="sibling", names=["Nia Pugh"], dob="2019-05-04")
+
+    copy = _share_note(case, text=f"Carys Pugh rang on {written}. She came on 9 June 2019.")
+
+    assert "9 June 2019" in copy
+    assert written not in copy
+
+
+@pytest.mark.usefixtures("real_verifier")
+def test_the_verifier_stops_a_birth_that_a_faulty_policy_would_show(family, monkeypatch):
+    monkeypatch.setitem(policy.TABLE, (Category.DATE_OF_BIRTH, AudienceKind.FAMILY), Treatment.KEEP)
+
+    assert not _share_note(family)
+    with family.exchange.units() as uow:
+        [edition] = uow.find(Edition, case=family.id)
+    assert edition.reason == "verifier-found"
+
+
+@pytest.mark.usefixtures("real_verifier")
+def test_a_national_review_shows_days_but_not_the_births_of_its_linked_cases(family):
+    review = Notes(family.exchange)
+    review.announce("case.linked", cases=[family.id])
+    review.settle()
+
+    copy = _share_note(review, text="There were visits on 19 September 2021 and 2 October 2021.")
+
+    assert "2 October 2021" in copy
+    assert "19 September" not in copy
+
+
+@pytest.mark.usefixtures("real_verifier")
 def test_a_date_that_is_hidden_from_everybody_is_hidden_from_her(family):
     _share_note(family)
+    later = "Carys Pugh rang on 21 September 2021 and again on 28 September 2021."
+    family.upload("later", later)
 
-    assert family.send_row("officer", "hide", "21 September 2021")["status"] == 200
+    place = family.locate("later", "21 September 2021")
+    assert family.try_change("later", "select", **place, everywhere=True)["error"] is None
+    family.share("later", "mother")
 
     assert not family.read("note", "mother")
-    later = "Carys Pugh rang on 21 September 2021 and again on 28 September 2021."
-    copy = _share_note(family, "later", later)
+    copy = family.read("later", "mother")
     assert "28 September 2021" in copy
     assert "21 September" not in copy
 
@@ -155,6 +212,7 @@ def test_a_requester_reads_the_days_of_other_people_but_not_their_births(family)
     assert "19 September" not in copy
 
 
+@pytest.mark.usefixtures("real_verifier")
 def test_a_records_own_title_has_its_day_and_typed_text_may_not(family):
     minutes = "Strategy meeting\n\nDate: 27 September 2021\n\nCarys Pugh came to the meeting."
     _share_note(family, text=minutes)
@@ -185,7 +243,6 @@ def test_officers_are_told_who_reads_dates_and_ages(family, is_new):
     assert ({"date", "age"} <= reads_exactly("note", "readers")) is is_new
     assert ({"date", "age"} <= reads_exactly("paper-report", "attachment_readers")) is is_new
     assert not {"date", "age"} & reads_exactly("paper-report", "readers")
-    assert ("relatives" in family.find_row("21 September 2021")["read_by"]) is is_new
     for page in ("register", "register/dates"):
         said = _visit(family, f"/cases/{family.id}/{page}")
         assert ("as they are in agencies' records" in said.lower()) is is_new

@@ -153,6 +153,7 @@ def test_duplicates_gaps_and_services_never_asked(merged):
 
 def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
     """Nothing that is withheld from a relative is in her rows, her filters or her downloads."""
+    merged.site.store_as_older_case()
     merged.withhold("doc-h", f"23/05/2016\tCall log\t{SECRET}")
     assert merged.rows(REVIEWER) == []
     merged.share("doc-h", "doc-p")
@@ -342,6 +343,40 @@ def test_a_birth_does_not_stand_between_its_neighbours_days(case):
     assert "2 years" not in case.site.browser(REVIEWER).get(f"{HERE}?person=Child+B", 422)
 
 
+def test_in_a_new_case_a_relative_reads_days_but_no_birth_and_no_day_from_the_register(case):
+    """A birth has no place among her days, so no filter finds its month."""
+    born = ["03/04/2012", "Clinic notes", "Amelia Okafor was born"]
+    case.send("doc-h", [born, ["04/03/2012", "Diary", "A scan was done"], *HEALTH])
+    case.confirm("doc-h")
+    case.withhold("doc-h", f"23/05/2016\tCall log\t{SECRET}")
+    case.share("doc-h")
+
+    hers = case.rows(MOTHER)
+    births, withheld = ["[date of birth]"] * 2, ["[Withheld]"] * 2
+    assert column(hers, "date") == [*births, "2016-02-01", "2016-05-22", *withheld]
+    assert set(column(hers, "age")) == {""}
+    assert case.rows(MOTHER, **{"from": "April 2012", "to": "April 2012"}) == []
+    mother = case.site.browser(MOTHER)
+    printed = " ".join(pages(mother.client.get(f"{HERE}/download?type=pdf").data))
+    listed = case.ask(MOTHER, path=f"{API}/download?type=csv").text
+    assert "22 May 2016" in printed
+    assert "2016-05-22" in listed
+    for text in (printed, listed, mother.get(HERE), mother.get(f"{HERE}/timeline")):
+        assert not re.search(r"April 2012|2012-0[34]|23 May|05-23|10 June", text)
+
+
+def test_a_relatives_chronology_has_months_while_any_of_her_copies_has(merged):
+    """One copy was approved while the register asked for months."""
+    merged.site.register(REGISTER | {"dates": {"FAMILY": "month"}})
+    merged.site.work()
+    merged.share("doc-p")
+    merged.site.register(REGISTER)
+    merged.site.work()
+    merged.share("doc-h")
+
+    assert set(column(merged.rows(MOTHER), "date")) == {"[date: February 2016]", "[date: May 2016]"}
+
+
 def test_a_withheld_year_dates_no_row_below_it(case):
     """The rows leave their year to the line above them."""
     case.send("doc-h", [["2014", "", ""], ["5 May", "Diary", "A visit was made"], HEALTH[0]])
@@ -349,7 +384,7 @@ def test_a_withheld_year_dates_no_row_below_it(case):
     case.withhold("doc-h", "2014")
     case.share("doc-h")
     assert column(case.rows(REVIEWER), "date") == ["2014-05-05", "2016-05-22"]
-    assert column(case.rows(MOTHER), "date") == ["[date: May 2016]", "[Withheld]"]
+    assert column(case.rows(MOTHER), "date") == ["2016-05-22", "[Withheld]"]
 
 
 def test_a_number_that_was_taken_out_does_not_come_back_as_a_time(case):

@@ -148,6 +148,22 @@ def test_a_mother_gets_her_daughters_name_in_the_possessive(tmp_path: Path, run:
     assert note in copy[0].get_textpage().get_text_bounded()
 
 
+@pytest.mark.parametrize("audience", ["FAMILY:Mother", "PANEL"])
+def test_for_a_relative_it_keeps_months_and_says_that_it_chooses_no_passages(
+    tmp_path: Path, run: redact.Run, audience: str
+):
+    """Nobody else is told that."""
+    run = replace(run, audience=Audience.parse(audience))
+    note, said = given(tmp_path, "a.txt", b"She was seen on 3 September 2021."), []
+
+    [row] = redact.redact(run, [note], lambda _line: None, remark=said.append)
+
+    copy = pypdfium2.PdfDocument(run.out / row["output"][0])
+    assert "3 September" not in copy[0].get_textpage().get_text_bounded()
+    warning = "so the whole record is in the copy. Dates are given as months."
+    assert any(warning in line for line in said) is (audience != "PANEL")
+
+
 def test_a_detector_that_fails_leaves_nothing(tmp_path: Path, run: redact.Run):
     """What a plug-in could not look at is not written."""
 

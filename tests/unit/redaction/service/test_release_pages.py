@@ -270,7 +270,7 @@ def test_the_incident_and_coarser_dates_are_given_on_a_page(site: Site):
     assert "Choose a style" in officer.post(dates, dates, 422, version=1, **boxes, panel="never")
     page = officer.post(dates, dates, version=1, **boxes, reviewer="month")
     assert "4 March 2026" in page
-    assert page.count("Month and year") == 2, "reviewer as asked, family by the policy"
+    assert page.count("Month and year") == 1, "reviewer as asked"
     assert page.count("Days from the incident") == 2
     assert 'value="2026"' in officer.get(dates)
     site.browser(APPROVER).get(dates, 404)

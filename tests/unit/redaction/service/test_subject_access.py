@@ -56,6 +56,7 @@ def preview(site: Site, text: str) -> str:
 @pytest.mark.usefixtures("without_ocr")
 def test_she_reads_her_own_dates_age_and_professionals_and_nobody_elses(site: Site):
     """The real verifier proves the copy; the father's own copy is a relative's as ever."""
+    site.store_as_older_case()
     site.accept("doc-1", RECORD.encode())
     site.through("doc-1", HER, "FAMILY:Father A")
     read = read_copy(site)
@@ -95,7 +96,8 @@ def test_what_was_taken_out_by_hand_or_spells_a_birth_date_stays_out(site: Site)
     ],
 )
 def test_an_age_is_hers_only_where_it_can_be_nobody_elses(site: Site, text, shown):
-    """In doubt it stays a band."""
+    """In doubt it stays a band, in a case whose relatives read bands."""
+    site.store_as_older_case()
     read = preview(site, text)
     assert ("34" in read, "25 to 39" in read) == (shown, not shown)
 
@@ -217,7 +219,7 @@ def test_a_relatives_copy_is_replaced_by_hers_which_outlasts_the_request(site: S
     set_request(site, is_open=True)
     site.register(make_register(Hugo="doctor"))
     site.work()
-    assert ("3 April" in read_copy(site), is_current()) == (False, True)
+    assert ("Hartigan" in read_copy(site), is_current()) == (False, True)
     assert HERS in approve_again()
     hers = get_copy(site).id
     set_request(site, is_open=False)
