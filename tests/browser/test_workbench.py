@@ -71,7 +71,7 @@ def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):
     keys(page, "l", "o", "Enter")
     officer.reads("written as [Organisation 1]")
     page.locator("[data-mark]", has_text="4 March").click()
-    officer.reads("the reviewer will still read it")
+    officer.reads("the reviewer and relatives will still read it")
     page.locator("[data-start]", has_text="Nothing else").click(click_count=3)
     assert "".join(page.locator("[data-words]").all_text_contents()) == READ.split("\n")[1]
     find(page, "Kofi")

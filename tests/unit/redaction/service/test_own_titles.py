@@ -109,7 +109,7 @@ def test_each_recipient_reads_the_title_and_is_sorted_as_their_copy_has_it(site:
     assert [list_entries(site, one) for one in ("REVIEWER", "PANEL", MOTHER)] == [
         [(f"P-01 Strategy meeting about [Child A], {day}", ContentsEntry(order, 2, typeset=True))]
         for day, order in (
-            ("14 March 2025", "2025-03-14"), ("Day 0 - 14", "day 099986"), ("March 2025", "2025-03")
+            ("14 March 2025", "2025-03-14"), ("Day 0 - 14", "day 099986"), ("14 March 2025", "2025-03-14")
         )
     ]  # fmt: skip
 
@@ -139,7 +139,7 @@ def test_a_typed_title_takes_its_place_and_its_month_decides_the_order(site: Sit
 @pytest.mark.parametrize(
     ("words", "title", "order"),
     [
-        ("meeting", f"{STANDARD}, March 2025", "2025-03"),
+        ("meeting", f"{STANDARD}, 14 March 2025", "2025-03-14"),
         ("14 March", "P-01 Strategy meeting about [Child A]", ""),
     ],
 )

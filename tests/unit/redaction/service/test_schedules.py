@@ -75,6 +75,7 @@ def test_words_that_were_removed_are_listed(site: Site):
 )
 def test_labels_and_blurred_dates_are_listed_as_the_copy_has_them(site: Site, text, audience, ways):
     """Her own name and dates are not, nor a month that stands as it was written."""
+    site.store_as_older_case()
     site.accept("doc-1", text.encode())
     site.through("doc-1", audience)
     assert list_ways(site, audience) == ways
