@@ -6,7 +6,7 @@ from alembic import op
 from shared.adapters.columns import TEXT
 
 revision = "0036"
-down_revision = "0034"
+down_revision = "0035"
 
 # A requester's copy that is approved and not built yet must leave out what it was approved without.
 _KEEP_OUT_OF_APPROVED_ANSWERS = """

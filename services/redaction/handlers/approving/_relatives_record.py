@@ -171,7 +171,7 @@ class RelativesRecord:
             passages = passages_of(review, uow)
             self.omissions = DocumentOmissions.load(review, items, passages, open_reading, uow)
             self.for_request = is_for_requester(readable[0], str(audience), uow)
-        if not self.omissions.is_record:
+        if self.omissions.is_paper:
             raise Invalid("not-a-record", "Passages are chosen only in an agency's record.")
         # A picture that stands in another file's text is chosen there.
         self._items = [item for item in readable if not self.omissions.find_holder(item)]

@@ -30,13 +30,18 @@ def make_entry(
     check: CheckTitle,
     units: UnitOfWorkFactory,
     vault: Vault,
+    check_heading: CheckTitle | None = None,
 ) -> tuple[str, bytes | None, ContentsEntry]:
     """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
     own, title, typed = write_edition_title(reading, wanted, labeller), "", None
     if not _is_mostly_withheld(reading, wanted):
         lacks_picture = wanted.chosen_pictures is not None and bool(wanted.regions)
         is_whole = not (wanted.withheld or lacks_picture)
-        title, typed = choose_title(edition, review, check, units, vault, own, is_whole=is_whole)
+        # The check of typed text would refuse a day that the copy shows to a relative.
+        check_own = check_heading if wanted.register.dates_as_written else None
+        title, typed = choose_title(
+            edition, review, check, units, vault, own, check_own, is_whole=is_whole
+        )
     order = own.order
     if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
         order = find_order(day, Dating(wanted.audience, wanted.register))

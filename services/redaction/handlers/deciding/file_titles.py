@@ -76,6 +76,7 @@ def choose_title(
     units: UnitOfWorkFactory,
     vault: Vault,
     own: OwnTitle | None = None,
+    check_own: CheckTitle | None = None,
     *,
     is_whole: bool = True,
 ) -> tuple[str, bytes | None]:
@@ -85,6 +86,7 @@ def choose_title(
     one, which is empty until the document's reference is known. So does the typed title of a file
     from which a passage is withheld, or whose copy is not ``is_whole``: no check can tell whether
     it says the same in other words.
+    The file's own title must pass ``check_own``, if that is given, instead of ``check``.
     """
     with units() as uow:
         name = titles_of([review.id], uow)[review.id]
@@ -105,7 +107,8 @@ def choose_title(
             return add_reference(title, name.reference, name.purpose), one.sealed
     if not name.reference:
         return "", None
-    return propose_title(edition.item, items, name, own or OwnTitle(), passes), None
+    own_passes = partial(check_own or check, edition.case, edition.audience)
+    return propose_title(edition.item, items, name, own or OwnTitle(), own_passes), None
 
 
 def propose_title(

@@ -134,8 +134,8 @@ class DocumentOmissions:
     """Every file of the document, by id."""
     passages: Sequence[Passage]
     selections: Sequence[Selection]
-    is_record: bool
-    """Whether it is no paper of the partnership's own."""
+    is_paper: bool
+    """Whether the partnership wrote it."""
     open_reading: Callable[[Item], Reading]
 
     @classmethod
@@ -149,7 +149,11 @@ class DocumentOmissions:
     ) -> DocumentOmissions:
         """Load the document's selections."""
         selections = uow.find(Selection, document=review.id, version=review.version)
-        return cls(items, passages, selections, not is_paper(review, uow), open_reading)
+        return cls(items, passages, selections, is_paper(review, uow), open_reading)
+
+    def is_record(self, item: Item) -> bool:
+        """Return whether a file is somebody else's record, as one embedded in a paper may be."""
+        return not self.is_paper or (item.path != "0" and item.file_type not in PICTURES)
 
     def find_selection(self, audience: Audience, *, for_request: bool) -> Selection | None:
         """Return a relative's selection, also one that no officer has worked on."""
@@ -174,7 +178,7 @@ class DocumentOmissions:
         withheld = self.list_withheld(item, audience, register, for_request=for_request)
         selections = _list_deciding(self.selections, audience, for_request=for_request)
         is_relative = audience.kind is AudienceKind.FAMILY
-        if not self.is_record or not (is_relative or selections):
+        if not self.is_record(item) or not (is_relative or selections):
             return Omissions(withheld)
 
         reading = self.open_reading(item)

@@ -51,6 +51,7 @@ from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine._hints import Hint
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
     Omissions,
@@ -128,6 +129,8 @@ class DocumentToday:
 
     def describe(self, item: Item, readers: Mapping[Audience, bool]) -> dict[Audience, CopyToday]:
         """Return each reader's copy of a file. Each is given with whether she is a requester."""
+        # A paper and its attachments differ in how relatives read their dates.
+        self._register = apply_to_file(self._register, item, self._uow)
         marks = [
             mark
             for mark in find_proposals(item, self._uow)
@@ -352,7 +355,7 @@ class DocumentToday:
 
         If a corrected register makes "her" child somebody else's, people must choose again.
         """
-        if not self.omissions.is_record or audience.kind is not AudienceKind.FAMILY:
+        if not self.omissions.is_record(item) or audience.kind is not AudienceKind.FAMILY:
             return
         reading = self._open_reading(item)
         hints = find_hints(reading, marks, audience, self._register)

@@ -17,6 +17,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk
 from services.redaction.engine.reported_speech import reported
 from services.redaction.engine.subject_access import RequestersCopy
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
     list_answered_passages,
@@ -63,10 +64,12 @@ class DocumentQuestions:
         A subject access requester is given with what she reads beyond a relative's copy.
         """
         reading = self.omissions.open_reading(item)
+        with self.units() as uow:
+            register = apply_to_file(self.register, item, uow)
         secrets = load_file_secrets(
             item,
             reading.text,
-            self.register,
+            register,
             self.units,
             self.vault,
             has_earlier_sentences=reading.has_earlier_sentences,
@@ -78,10 +81,10 @@ class DocumentQuestions:
         state = FileState(
             item=item.id,
             proposals=tuple(marks),
-            register=self.register,
+            register=register,
             agreed=frozenset(self.agreed_keeps),
             late=tuple(risk for risk in self.late_names if risk.item == item.id),
-            is_record=self.omissions.is_record,
+            is_record=self.omissions.is_record(item),
         )
         questions = compute_once(list_questions, reading, state, recipients)
         return list(zip(recipients, questions, strict=True))
@@ -91,7 +94,9 @@ class DocumentQuestions:
     ) -> tuple[Risk, ...]:
         """Return a question for each passage of a record, if no officer has chosen for her."""
         audience = recipient.audience
-        is_relatives_record = self.omissions.is_record and audience.kind is AudienceKind.FAMILY
+        is_relatives_record = (
+            self.omissions.is_record(item) and audience.kind is AudienceKind.FAMILY
+        )
         if not is_relatives_record or recipient.is_chosen or self.omissions.find_holder(item):
             return ()
         reading = self.omissions.open_reading(item)
@@ -150,7 +155,7 @@ class DocumentQuestions:
 
     def _ask_about_repeats(self, secrets: FileSecrets, audience: Audience) -> Iterator[Risk]:
         """Yield a question wherever a paper repeats what was left out of a record for her."""
-        if self.omissions.is_record or audience.kind is not AudienceKind.FAMILY:
+        if self.omissions.is_record(secrets.item) or audience.kind is not AudienceKind.FAMILY:
             return
         item = secrets.item
         with self.units() as uow:

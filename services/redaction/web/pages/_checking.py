@@ -25,6 +25,7 @@ from services.redaction.handlers.approving._relatives_record import (
     RelativesRecord,
 )
 from services.redaction.handlers.approving.clearance import Answered, Clearance
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import _record_pages as record_pages
@@ -232,6 +233,7 @@ def _list_risks(
     """Return what is pointed out in a file, and the questions that will follow the last page."""
     with desk.units() as uow:
         marks = find_proposals(file.item, uow)
+        register = apply_to_file(record.register, file.item, uow)
     shown = Covered(
         piece for index in range(len(file.passages)) for piece in file.list_shown(index)
     )
@@ -240,7 +242,7 @@ def _list_risks(
         file.reading.text,
         marks,
         record.audience,
-        record.register,
+        register,
         withheld=shown.list_gaps(0, len(file.reading.text)),
     )
     asked = [question.risk for question in looked.risks if question.open_for]
