@@ -21,6 +21,8 @@ Pair = tuple[Block, Block]
 _PROSE = frozenset({BlockKind.PARAGRAPH, BlockKind.LIST_ITEM, BlockKind.NOTE})
 _BULLET = re.compile(r"\s*[-*\u2022\u2013\u25cf\u25aa]\s")
 _FIELD_NAME = re.compile(r"(?:[^\W\d]+ ?){1,4}[:\t]")
+ENTRY_OPENING = r"\[?\d{1,4}[:/-]\d\d?\b"
+"""The date or the time with which an entry of a log begins."""
 _DIGIT = re.compile(r"\d")
 _LINE = 95  # characters: about one printed line
 _MOST_FIELDS = 8  # a longer table of fields is a form, whose rows are passages of their own
@@ -166,7 +168,7 @@ def _join_notes_in_lines(text: str, body: Sequence[Block]) -> Iterator[Pair]:
         is_short_line = len(words) <= _LINE and not _is_finished(words)
         if is_short_line and _has_day(words):
             opening, has_prose = block, False
-        elif opening and not has_prose and not _has_day(words[:_LINE].partition(" ")[0]):
+        elif opening and not has_prose and not re.match(ENTRY_OPENING, words):
             yield opening, block
             has_prose = not is_short_line
         elif opening and is_short_line and _FIELD_NAME.match(words):

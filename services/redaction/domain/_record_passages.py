@@ -16,7 +16,7 @@ from enum import Enum, auto
 from itertools import pairwise
 from typing import NamedTuple
 
-from services.redaction.domain._joined_blocks import list_joined
+from services.redaction.domain._joined_blocks import ENTRY_OPENING, list_joined
 from services.redaction.domain._margins import find_margins
 from services.redaction.domain.anchored import _lies_in, _list_hanging
 from services.redaction.domain.decisions import Covered
@@ -27,7 +27,7 @@ from services.redaction.domain.reading import Block, BlockKind, Page, PageSource
 Range = tuple[int, int]
 
 # A log that is typed without empty lines is one block, with a date or a time before each entry.
-_NEW_ENTRY = re.compile(r"\n(?=\[?\d{1,4}[:/-]\d\d?\b)")
+_NEW_ENTRY = re.compile(rf"\n(?={ENTRY_OPENING})")
 _FEWEST_WORDS = 20  # a scanned page with fewer is taken for a picture
 _MAIN_TEXT = "Main text"
 _NOTE_PARTS = frozenset({"Footnote", "Endnote", "Comment", "Annotation"})

@@ -68,6 +68,8 @@ BY_PARAGRAPH = frozenset({
     RiskKind.CHILD, RiskKind.ABOUT_ANOTHER, RiskKind.ABOUT_BOTH,
 })  # fmt: skip
 """In an agency's record, the questions whose answers choose a passage for a relative."""
+DOUBTS = frozenset({RiskKind.LIKE_WITHHELD, RiskKind.INFORMANT, RiskKind.NAME_FOUND_LATER})
+"""Guesses. Among passages that an officer chose, confirming the page that shows one answers it."""
 
 
 class Answer(StrEnum):

@@ -13,12 +13,14 @@ from services.redaction.detectors.tables import topics
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
 from services.redaction.domain.decisions import Covered, span_of
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.policy import is_own, labelled
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Span
+from services.redaction.engine._staff_in_tables import mark_staff
 from services.redaction.engine.paragraph_people import RecordPeople, Who
 from services.redaction.engine.reported_speech import ATTRIBUTED, SPEECH
 from shared.domain.audience import Audience
@@ -30,7 +32,7 @@ _PICTURE_NOTE = re.compile(r"\[(?:picture(?! left out)|diagram|drawing)")
 
 
 class Hint(StrEnum):
-    """Why a passage needs a closer look. The last two depend on what was chosen elsewhere."""
+    """Why a passage needs a closer look. The last four depend on other choices, and on secrets."""
 
     OTHER_PERSON = "other-person"
     OTHER_CHILD = "other-child"
@@ -39,6 +41,8 @@ class Hint(StrEnum):
     PICTURE = "picture"
     GUARDED = "guarded"
     HEADING = "heading"
+    PARTLY_WITHHELD = "partly-withheld"
+    LIKE_SECRET = "like-secret"  # noqa: S105 - no password
     REPEAT = "repeat"
     AFTER_LEFT_OUT = "after-left-out"
 
@@ -49,9 +53,10 @@ def list_hints(
     marks: Sequence[Proposal],
     reader: Audience,
     register: Register,
+    labeller: Labeller,
 ) -> tuple[frozenset[Hint], ...]:
     """Return the hints that follow from the words of each passage, and of the headings above it."""
-    finder = _HintFinder(reading, marks, reader, register)
+    finder = _HintFinder(reading, label_marks(reading, marks, register, labeller), reader, register)
     own_hints = [frozenset(finder.list_hints(passage)) for passage in passages]
     hints = []
     for passage, own in zip(passages, own_hints, strict=True):
@@ -63,17 +68,25 @@ def list_hints(
     return tuple(hints)
 
 
+def label_marks(
+    reading: Reading, marks: Sequence[Proposal], register: Register, labeller: Labeller
+) -> list[Span]:
+    """Return a file's marks with their labels, and with its staff known as such."""
+    # Words that an officer kept as no name are nobody, unless they match the register.
+    named = [mark for mark in marks if mark.entry or mark.state is not ProposalState.REJECTED]
+    spans = labelled(reading.text, sorted(map(span_of, named)), register, labeller)
+    return mark_staff(reading, spans)
+
+
 class _HintFinder:
     """One file, as one relative must see it."""
 
     def __init__(
-        self, reading: Reading, marks: Sequence[Proposal], reader: Audience, register: Register
+        self, reading: Reading, spans: Sequence[Span], reader: Audience, register: Register
     ) -> None:
         self._text = reading.text
-        # Words that an officer kept as no name are nobody, unless they match the register.
-        people = [mark for mark in marks if mark.entry or mark.state is not ProposalState.REJECTED]
-        spans = labelled(reading.text, sorted(map(span_of, people)), register, Labeller())
         self._people = RecordPeople(reading.text, spans, reader, register)
+        self._names = Covered((span.start, span.end) for span in spans if span.category in PEOPLE)
         self._other_children = Covered(
             (span.start, span.end) for span in spans if _is_other_child(span, reader, register)
         )
@@ -91,7 +104,9 @@ class _HintFinder:
         for start, end in passage.text_ranges:
             mentioned = self._people.list_between(start, end)
             is_child_mentioned |= Who.HER_CHILD in mentioned
-            if Who.OTHER in mentioned:
+            # A column's heading, such as "Student", means whoever each row names.
+            is_column_heading = passage.blocks[0].header and not self._names.touches(start, end)
+            if Who.OTHER in mentioned and not is_column_heading:
                 yield Hint.OTHER_PERSON
             elif self._other_children.touches(start, end):
                 yield Hint.OTHER_CHILD

@@ -464,7 +464,7 @@ class Desk:
         for relative, selection in looked.selections.items():
             require_submitted(relative, selection)
             if selection.officers and identity().by_cookie:
-                require_confirmed(self.check_passages(self.open_record(document, relative)))
+                require_confirmed(self.check_passages(self.open_record(document, relative), looked))
         with self._change() as uow:
             return approvals.approve(
                 document,
@@ -486,9 +486,12 @@ class Desk:
             document, relative, register, cache(self.reading), self.units, self.vault
         )
 
-    def check_passages(self, record: RelativesRecord) -> Checking:
-        """The same as its second reader sees it."""
-        return Checking(record, partial(self.preview, audience=record.audience))
+    def check_passages(
+        self, record: RelativesRecord, looked: clearance.Clearance | None = None
+    ) -> Checking:
+        """The same as its second reader sees it. ``looked`` are its questions, if at hand."""
+        looked = looked or self.look(record.review.id, [record.audience])
+        return Checking(record, looked, partial(self.preview, audience=record.audience))
 
     @contextmanager
     def _change(self) -> Iterator[UnitOfWork]:

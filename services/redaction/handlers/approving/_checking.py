@@ -10,11 +10,12 @@ import hmac
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
-from services.redaction.domain._selection_records import SelectionState
+from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain.decisions import Covered, require_other_person
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Region, ReviewState
+from services.redaction.domain.residual import Risk
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving._choosing import Changes
 from services.redaction.handlers.approving._relatives_record import (
@@ -23,6 +24,7 @@ from services.redaction.handlers.approving._relatives_record import (
     RelativesRecord,
 )
 from services.redaction.handlers.approving.approvals import MAX_NOTE, NOTE
+from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.waiting_work import (
     announce_newly_waiting,
     announce_sent_back,
@@ -42,8 +44,10 @@ WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
 class Checking:
     """A relative's copy of a record, as a second reader has yet to confirm it."""
 
-    def __init__(self, record: RelativesRecord, write_copy: WriteCopy) -> None:
+    def __init__(self, record: RelativesRecord, looked: Clearance, write_copy: WriteCopy) -> None:
         self.record = record
+        audience = str(record.audience)
+        self.questions = [question for question in looked.risks if audience in question.audiences]
         self._write_copy = write_copy
         self._copies: dict[str, Sequence[Replacement]] = {}
         with record.units() as uow:
@@ -66,6 +70,16 @@ class Checking:
         text, written = file.reading.text, self.get_copy(position)
         pieces = file.list_shown(position.number)
         return [apply_within(text, written, *piece) for piece in pieces if piece[0] < len(text)]
+
+    def list_risks(self, position: Position) -> list[Risk]:
+        """Return the questions about what is shown of a passage, answered or not."""
+        shown = Covered(position.file.list_shown(position.number))
+        return [
+            question.risk
+            for question in self.questions
+            if question.risk.item == position.file.item.id
+            if any(shown.touches(*place) for place in question.risk.places)
+        ]
 
     def get_copy(self, position: Position) -> Sequence[Replacement]:
         """Return what her copy of a passage's file has in place of what."""
@@ -96,6 +110,7 @@ class Checking:
             self.read(position),
             sorted(self.record.list_fixed_hints(position)),
             sorted(boxes),
+            sorted({(risk.kind, risk.about) for risk in self.list_risks(position)}),
         )
         return hmac.digest(self._salt, b"confirmed\0" + ascii(as_read).encode(), "sha256").hex()[
             :16
@@ -120,6 +135,7 @@ def confirm(record: RelativesRecord, hashes: Collection[str], uow: UnitOfWork) -
     """Store that a second reader has confirmed the passages with these hashes."""
     confirmed = tuple(sorted({*record.selection.confirmed, *hashes}))
     store_selection(replace(record.selection, confirmed=confirmed), uow)
+    record.use(uow.get(Selection, record.selection.id))
 
 
 def require_confirmed(checking: Checking) -> None:

@@ -111,25 +111,20 @@ def show_run(run: Sequence[Position]) -> list[Choice]:
     ]
 
 
-def show_parts(position: Position, starts: Collection[int], verdict: str) -> list[Choice]:
-    """Return the choices that show the parts with these starts, and leave out the rest.
+def show_parts(position: Position, chosen: Collection[Range], verdict: str) -> list[Choice]:
+    """Return the choices that show these of a passage's parts, and leave out the rest.
 
     Raises Invalid ``parts-missing``.
     """
     file = position.file
     parts = file.list_parts(position.number)
-    left_out = [part for part in parts if part[0] not in starts]
-    if position.is_heading or len(left_out) == len(parts):
-        raise Invalid("parts-missing", "Tick the parts to show")
-    shown = list_pieces(file.reading.text, file.list_readable(position.number), Covered(left_out))
-    return [
-        *choose(
-            position,
-            list_pieces(file.reading.text, position.passage.ranges, Covered(shown)),
-            verdict,
-        ),
-        *choose(position, shown, SHOWN),
-    ]
+    left_out = [part for part in parts if part not in chosen]
+    if position.is_heading or len(left_out) in {0, len(parts)}:
+        raise Invalid("parts-missing", "Tick some of the parts, but not all")
+    text = file.reading.text
+    shown = list_pieces(text, file.list_readable(position.number), Covered(left_out))
+    rest = list_pieces(text, position.passage.ranges, Covered(shown))
+    return [*choose(position, shown, SHOWN), *choose(position, rest, verdict)]
 
 
 def leave_out(position: Position, verdict: str) -> list[Choice]:

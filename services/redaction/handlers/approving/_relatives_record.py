@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
 from typing import NamedTuple
 
+from services.redaction.detectors.tables import topics
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
+from services.redaction.domain._secret_part import list_secret_ranges
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain._selections import (
     FileChoices,
@@ -17,10 +20,14 @@ from services.redaction.domain._selections import (
     parse_choices,
 )
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.passages import LEFT_OUT, concerns
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import UNDER_REVIEW, Item, Review
+from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Proposal, Review
 from services.redaction.domain.register import Register
-from services.redaction.engine._hints import Hint
+from services.redaction.domain.secret_records import SecretHit
+from services.redaction.domain.spans import Category
+from services.redaction.engine._hints import Hint, label_marks
 from services.redaction.engine._repeated_sentences import SentenceIndex
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
@@ -30,13 +37,15 @@ from services.redaction.handlers.documents._selections import (
 from services.redaction.handlers.documents._versions import list_versions
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules._left_out import load_left_out
 from services.redaction.handlers.rules._passage_questions import find_hints
+from services.redaction.handlers.rules.secret_origins import list_withheld
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import split_sentences
 
@@ -62,6 +71,8 @@ class RecordFile:
     passages: Sequence[RecordPassage]
     choices: FileChoices
     withheld: Covered
+    like_secrets: Covered
+    """What may retell a secret that is kept from her, or names its informant."""
 
     def list_readable(self, index: int) -> list[Range]:
         """Return what can be chosen of a passage, which is all that is not withheld."""
@@ -171,6 +182,7 @@ class RelativesRecord:
             passages = passages_of(review, uow)
             self.omissions = DocumentOmissions.load(review, items, passages, open_reading, uow)
             self.for_request = is_for_requester(readable[0], str(audience), uow)
+            self._doubts = self._load_doubts(list(items), uow)
         if self.omissions.is_paper:
             raise Invalid("not-a-record", "Passages are chosen only in an agency's record.")
         # A picture that stands in another file's text is chosen there.
@@ -191,6 +203,21 @@ class RelativesRecord:
             if passage.kind is not PassageKind.PART_NAME
         ]
 
+    def _load_doubts(self, items: list[str], uow: UnitOfWork) -> dict[str, list[Range]]:
+        """Return, by file, the places that only resemble a secret that is kept from her."""
+        doubts: dict[str, list[Range]] = defaultdict(list)
+        hits = uow.find(SecretHit, item=items)
+        secrets = list_withheld(self.review.case, uow) if hits else []
+        hers = {
+            secret.id
+            for secret in secrets
+            if secret.reason != LEFT_OUT and concerns(secret, self.audience, self.register)
+        }
+        for hit in hits:
+            if hit.secret in hers:
+                doubts[hit.item] += [(at.start, at.end) for at in hit.places if not at.certain]
+        return doubts
+
     def _describe_file(self, item: Item) -> RecordFile:
         reading = self.omissions.open_reading(item)
         withheld = self.omissions.list_withheld(
@@ -202,6 +229,7 @@ class RelativesRecord:
             passages=list_passages(reading),
             choices=FileChoices.of(item.id, self.choices),
             withheld=Covered((place.start, place.end) for place in withheld),
+            like_secrets=Covered(self._doubts[item.id]),
         )
 
     def find_position(self, position_id: str) -> Position:
@@ -227,20 +255,23 @@ class RelativesRecord:
         """Return the hints that follow from a passage's words and headings."""
         file = position.file
         if file.item.id not in self._hints:
-            with self.units() as uow:
-                marks = find_proposals(file.item, uow)
+            marks, labeller = self._load_marks(file)
             self._hints[file.item.id] = find_hints(
-                file.reading, marks, self.audience, self.register
+                file.reading, marks, self.audience, self.register, labeller
             )
         return self._hints[file.item.id][position.number]
 
     def list_own_hints(self, position: Position) -> frozenset[Hint]:
         """Return the hints that do not depend on the choices in this record."""
-        text, hints = position.file.reading.text, self.list_fixed_hints(position)
+        file, hints = position.file, set(self.list_fixed_hints(position))
         for place in position.passage.text_ranges:
-            if any(self._left_out_elsewhere.find_repeats(text, *place)):
-                return hints | {Hint.REPEAT}
-        return hints
+            if file.withheld.touches(*place):
+                hints.add(Hint.PARTLY_WITHHELD)
+            if file.like_secrets.touches(*place):
+                hints.add(Hint.LIKE_SECRET)
+            if any(self._left_out_elsewhere.find_repeats(file.reading.text, *place)):
+                hints.add(Hint.REPEAT)
+        return frozenset(hints if position.state is not PassageState.WITHHELD else ())
 
     def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:
         """Return all of a passage's hints, for an officer who has come as far as ``current``."""
@@ -248,6 +279,29 @@ class RelativesRecord:
         if position.passage.kind is PassageKind.BODY and _follows_gap(position, current):
             return hints | {Hint.AFTER_LEFT_OUT}
         return hints
+
+    def list_secret_ranges(self, position: Position) -> list[Range]:
+        """Return the words that become the secret if a passage is marked as one."""
+        file = position.file
+        marks, labeller = self._load_marks(file)
+        # She and the children are named all over the case, which tells nothing by itself.
+        household = {entry.label for entry in self.register.entries if entry.is_child}
+        household.add(self.audience.label)
+        text = file.reading.text
+        details = [
+            (span.start, span.end)
+            for span in label_marks(file.reading, marks, self.register, labeller)
+            if span.category not in {Category.DATE, Category.STAFF}
+            if not (span.category is Category.PERSON and span.entry in household)
+        ]
+        for place in position.passage.text_ranges:
+            details += [found.span() for found in topics.GUARDED.finditer(text, *place)]
+        return list_secret_ranges(text, position.passage, Covered(details))
+
+    def _load_marks(self, file: RecordFile) -> tuple[Sequence[Proposal], Labeller]:
+        with self.units() as uow:
+            stored = uow.get(CaseRegister, self.review.case)
+            return find_proposals(file.item, uow), open_labels(stored, self.vault)
 
     @cached_property
     def _left_out_elsewhere(self) -> SentenceIndex:

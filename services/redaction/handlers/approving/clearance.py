@@ -33,6 +33,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import (
     BY_PARAGRAPH,
+    DOUBTS,
     Answer,
     Risk,
     RiskKind,
@@ -364,7 +365,9 @@ def answer_risks(
         question = questions[answered.risk]
         risk = question.risk
         note, sealed_note = _seal_note(answered.note, review.case, vault)
-        reason = _check_reason(risk, answer_of(answered.reason))
+        reason = answer_of(answered.reason)
+        if not (reason is Answer.CONFIRMED and _is_doubt_in_chosen(question, clearance)):
+            reason = _check_reason(risk, reason)
         if risk.page:
             _log_confirmation(review, risk, person, vault)
 
@@ -397,6 +400,12 @@ def answer_risks(
     if _has_questioned_copy(review, uow):
         reconcile_case(review.case, [review.id], uow, vault, announce=False)
     return len(changed)
+
+
+def _is_doubt_in_chosen(question: AskedRisk, clearance: Clearance) -> bool:
+    """Return whether a question is a guess about passages that an officer chose for its readers."""
+    chosen_for = {str(whom) for whom, chosen in clearance.selections.items() if chosen.officers}
+    return question.risk.kind in DOUBTS and chosen_for.issuperset(question.audiences)
 
 
 def _has_questioned_copy(review: Review, uow: UnitOfWork) -> bool:

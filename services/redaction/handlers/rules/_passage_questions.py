@@ -15,6 +15,7 @@ from services.redaction.domain._carried_choices import describe_passage
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
 from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.reading import PageSource, Reading
@@ -69,16 +70,29 @@ class PassageReader:
 
 
 def find_hints(
-    reading: Reading, marks: Sequence[Proposal], audience: Audience, register: Register
+    reading: Reading,
+    marks: Sequence[Proposal],
+    audience: Audience,
+    register: Register,
+    labeller: Labeller | None = None,
 ) -> tuple[frozenset[Hint], ...]:
-    """Return the hints of each of a file's passages."""
-    return compute_once(_find_hints, reading, tuple(marks), audience, register)
+    """Return the hints of each of a file's passages.
+
+    With the case's ``labeller``, whoever other documents show to be staff is no private person.
+    """
+    labels = tuple(sorted(labeller.assigned.items())) if labeller else ()
+    return compute_once(_find_hints, reading, tuple(marks), audience, register, labels)
 
 
 def _find_hints(
-    reading: Reading, marks: tuple[Proposal, ...], audience: Audience, register: Register
+    reading: Reading,
+    marks: tuple[Proposal, ...],
+    audience: Audience,
+    register: Register,
+    labels: tuple[tuple[str, str], ...],
 ) -> tuple[frozenset[Hint], ...]:
-    return list_hints(reading, list_passages(reading), marks, audience, register)
+    passages = list_passages(reading)
+    return list_hints(reading, passages, marks, audience, register, Labeller(dict(labels)))
 
 
 def ask_about_passages(reading: Reading, reader: PassageReader) -> tuple[Risk, ...]:

@@ -2,19 +2,20 @@
 
 from __future__ import annotations
 
+import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
-from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.records import Item
-from services.redaction.domain.residual import Answer, Risk, RiskKind, residual_risks
+from services.redaction.domain.residual import DOUBTS, Answer, Risk, RiskKind, residual_risks
+from services.redaction.editions.apply import edited_blocks
 from services.redaction.engine._hints import Hint
 from services.redaction.handlers.approving import _checking as checking
 from services.redaction.handlers.approving import _choosing as choosing
@@ -24,7 +25,7 @@ from services.redaction.handlers.approving._relatives_record import (
     RecordFile,
     RelativesRecord,
 )
-from services.redaction.handlers.approving.clearance import Answered, Clearance
+from services.redaction.handlers.approving.clearance import Answered
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.web.desk import Desk
@@ -44,6 +45,9 @@ _POINTED_OUT = frozenset(
     {RiskKind.BIRTH_DATE, RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.NUMBER_KEPT}
 )
 """What is said beside a passage. Confirming its page answers for it."""
+_NOT_REPEATED = frozenset({Hint.HEADING, Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET})
+"""The officer's hints that the page shows in other ways."""
+_LONGEST_QUOTE = 60  # characters
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,28 +125,32 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
 def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     """Confirm the page that was shown. After the last one, approve the copy."""
     document, relative = record.review.id, record.audience
-    page = _find_page(record, request.form.get("at", ""))
-    hashes = desk.check_passages(record).hash_page(page)
+    looked = desk.look(document, [relative])
+    check = desk.check_passages(record, looked)
+    hashes = check.hash_page(_find_page(record, request.form.get("at", "")))
     if not set(hashes) <= set(request.form.get("shown", "").split()):
         raise Conflict("passages-changed", "This page has changed meanwhile. Read it again")
     with desk.units() as uow:
         checking.confirm(record, hashes, uow)
         uow.commit()
-    # She has seen the copy of each printed page, which is what a page with handwriting asks for.
-    asked = request.form.getlist("page-question")
-    if asked:
-        desk.answer_risks(
-            document, [relative], [Answered(risk, Answer.CONFIRMED) for risk in asked]
-        )
 
-    record = desk.open_record(document, relative)
-    check = desk.check_passages(record)
-    if unconfirmed := check.list_unconfirmed():
+    # She has seen the copy of each printed page, which is what a page with handwriting asks for.
+    seen_pages = request.form.getlist("page-question")
+    unconfirmed = check.list_unconfirmed()
+    still_open = [question.risk for question in looked.risks if question.open_for]
+    settled = [risk for risk in still_open if risk.page and risk.id in seen_pages]
+    if not unconfirmed:
+        # Each doubt stood beside its passage, and is part of what she confirmed.
+        settled += [risk for risk in still_open if risk.kind in DOUBTS]
+    if settled:
+        answers = [Answered(risk.id, Answer.CONFIRMED) for risk in settled]
+        desk.answer_risks(document, [relative], answers)
+
+    if unconfirmed:
         return redirect(_link(record, check.list_pages()[unconfirmed[0] - 1][0].id), 303)
     if not record.for_request and not choosing.has_anything_shown(record):
         raise Conflict("nothing-chosen", "Nothing is left to show. Undo, or send it back")
-    looked = desk.look(document, [relative])
-    if looked.clashes or any(question.open_for for question in looked.risks):
+    if looked.clashes or len(settled) < len(still_open):
         flash("Every page is confirmed. Answer what is left, then approve.", "success")
         address = url_for("redaction.release_page", document=document, audience=str(relative))
         return redirect(address, 303)
@@ -198,15 +206,14 @@ def _describe_page(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
     order = [positions[0].page_id for positions in record.list_pages()]
     earlier = [p for p in pages if order.index(p[0].page_id) < order.index(page[0].page_id)]
     later = [p for p in pages[len(earlier) :] if p[0].page_id != page[0].page_id]
-    looked = desk.look(record.review.id, [record.audience])
-    rows = list(_list_rows(check, page, _list_risks(desk, record, file, looked)))
+    rows = list(_list_rows(check, page, _list_remarks(desk, record, file)))
     printed = record_pages.list_printed_pages([row.source for row in rows])
     if not is_paged(desk, file.item, file.reading, record.audience):
         printed = []  # Her copy is typeset, so its words are all that there is to check.
     numbers = {printed_page.number for printed_page in printed}
     page_questions = [
         question.risk
-        for question in looked.risks
+        for question in check.questions
         if question.open_for
         and question.risk.item == file.item.id
         and question.risk.page in numbers
@@ -227,52 +234,52 @@ def _describe_page(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
     }
 
 
-def _list_risks(
-    desk: Desk, record: RelativesRecord, file: RecordFile, looked: Clearance
-) -> list[Risk]:
-    """Return what is pointed out in a file, and the questions that will follow the last page."""
+def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list[Risk]:
+    """Return what is pointed out in her copy of a file, without being a question."""
     with desk.units() as uow:
         marks = find_proposals(file.item, uow)
         register = apply_to_file(record.register, file.item, uow)
-    shown = Covered(
-        piece for index in range(len(file.passages)) for piece in file.list_shown(index)
-    )
+    text, indexes = file.reading.text, range(len(file.passages))
+    shown = Covered(piece for index in indexes for piece in file.list_shown(index))
+    left_out = shown.list_gaps(0, len(text))
     visible = residual_risks(
-        file.item.id,
-        file.reading.text,
-        marks,
-        record.audience,
-        register,
-        withheld=shown.list_gaps(0, len(file.reading.text)),
+        file.item.id, text, marks, record.audience, register, withheld=left_out
     )
-    asked = [question.risk for question in looked.risks if question.open_for]
-    return [
-        *(risk for risk in visible if risk.kind in _POINTED_OUT),
-        *(risk for risk in asked if risk.item == file.item.id),
-    ]
+    return [risk for risk in visible if risk.kind in _POINTED_OUT]
 
 
 def _list_rows(
-    check: checking.Checking, page: Sequence[Position], risks: Sequence[Risk]
+    check: checking.Checking, page: Sequence[Position], remarks: Sequence[Risk]
 ) -> Iterator[_Row]:
     record, keys = check.record, iter(_KEYS)
+    said: set[str] = set()
     for position in page:
         is_in_copy = position.state in {PassageState.SHOWN, PassageState.PART}
         shown = Covered(position.file.list_shown(position.number))
-        notes = {
-            RISKS[risk.kind] for risk in risks if any(shown.touches(*at) for at in risk.places)
-        }
-        hints = record.list_own_hints(position) - {Hint.HEADING} if is_in_copy else frozenset()
-        shown_pictures = record_pages.list_picture_files(record, position, shown)
+        notes = []
+        for risk in (*check.list_risks(position), *remarks):
+            places = [place for place in risk.places if shown.touches(*place)]
+            # A child whom an informant's passage names is on every line. Once a page is enough.
+            if places and not (risk.kind is RiskKind.INFORMANT and risk.id in said):
+                said.add(risk.id)
+                notes.append(_write_note(risk, position.file.reading.text[slice(*places[0])]))
+        hints = record.list_own_hints(position) - _NOT_REPEATED if is_in_copy else frozenset()
+        pictures = record_pages.list_picture_files(record, position, shown)
         yield _Row(
             source=record_pages.describe_passage(record, position, hints),
             lines=list(_read_lines(check, position)) if is_in_copy else [],
-            pictures=[_link_copy(record, picture) for picture in shown_pictures],
-            notes=sorted(notes),
+            pictures=[_link_copy(record, picture) for picture in pictures],
+            notes=list(dict.fromkeys(notes)),
             is_in_copy=is_in_copy,
             key=next(keys, "") if is_in_copy else "",
             reason=_name_reasons(record, position) if record.for_request else "",
         )
+
+
+def _write_note(risk: Risk, words: str) -> str:
+    quoted = textwrap.shorten(words, _LONGEST_QUOTE, placeholder="…")
+    source = f" ({risk.source})" if risk.source else ""
+    return f"{RISKS[risk.kind]}: \u201c{quoted}\u201d{source}"
 
 
 def _link_copy(record: RelativesRecord, picture: Item) -> str:
@@ -287,10 +294,11 @@ def _link_copy(record: RelativesRecord, picture: Item) -> str:
 
 
 def _read_lines(check: checking.Checking, position: Position) -> Iterator[tuple[str, list[str]]]:
-    text, written = position.file.reading.text, check.get_copy(position)
-    for block in position.passage.blocks:
-        cells = block.cells or [(block.start, block.end)]
-        yield str(block.kind), [apply_within(text, written, *cell) for cell in cells]
+    """Yield the kind and the cells of each block of a passage, as her copy is typeset."""
+    passage = replace(position.file.reading, blocks=position.passage.blocks)
+    for block in edited_blocks(passage, check.get_copy(position)):
+        if not block.empty:
+            yield str(block.kind), ["".join(piece.text for piece in cell) for cell in block.cells]
 
 
 def _name_reasons(record: RelativesRecord, position: Position) -> str:

@@ -16,7 +16,9 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain._selection_records import SelectionState
-from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS, TO_THE_END
+from services.redaction.domain._selections import EVERYTHING, list_pieces
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS
 from services.redaction.domain.records import ReviewState
 from services.redaction.handlers.approving import _choosing as choosing
 from services.redaction.handlers.approving._checking import open_note
@@ -32,10 +34,12 @@ from services.redaction.web.pages.withhold import Chosen, name_file, withhold_al
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role
 from shared.ports.vault import Actor
-from shared.reader.screens import number_in
 from shared.web.guard import guarded, identity
 
+Range = tuple[int, int]
+
 _PATH = "/documents/<document>/passages"
+_SHOWING_ALL = frozenset({"show", "show-hinted", "show-run"})
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -98,6 +102,10 @@ def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
     rest = record.list_from(current)
     last = current  # the last passage that the action deals with
     check_reason = partial(choosing.check_reason, record, request.form.get("reason", ""))
+    parts = current.file.list_parts(current.number)
+    ticked = [part for part in parts if str(part[0]) in request.form.getlist("part")]
+    if ticked and action in _SHOWING_ALL:
+        raise Invalid("parts-ticked", "You ticked parts, so use a button under them")
     match action:
         case "show" | "show-hinted":
             new = choosing.show(record, current, despite_hints=action == "show-hinted")
@@ -107,27 +115,35 @@ def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
                 raise Invalid("run-empty", "This passage needs a decision of its own")
             new, last = choosing.show_run(run), run[-1]
         case "show-parts":
-            starts = {number_in(start) for start in request.form.getlist("part")}
-            new = choosing.show_parts(current, starts, check_reason())
+            unticked = [part for part in parts if part not in ticked]
+            chosen = unticked if argument == "unticked" else ticked
+            new = choosing.show_parts(current, chosen, check_reason())
         case "leave-out":
             new = choosing.leave_out(current, LEFT_OUT if current.is_heading else check_reason())
         case "leave-out-rest":
             several = _list_rest(current, rest, argument)
             new, last = choosing.leave_out_undecided(several, check_reason()), several[-1]
         case "secret":
-            _mark_secret(desk, record, current, argument)
-            new = choosing.leave_out(current, argument)
+            _mark_secret(desk, record, current, argument, ticked)
+            new = choosing.choose(current, ticked or current.passage.ranges, argument)
         case _:
             return _take_back(desk, record, current, action, argument)
 
-    following = record.list_from(last)[1:2]
-    # This key never arrives at a passage with a hint of its own, which one more press would show.
-    if action == "show-hinted" and following and record.list_own_hints(following[0]):
-        following = []
+    # The rest of a passage is still to be decided when only a part of it became a secret.
+    following = last if action == "secret" and ticked else _find_following(record, last, action)
     with desk.units() as uow:
         choosing.Changes(record, identity().actor, uow).choose(new)
         uow.commit()
-    return (following[0] if following else last).id
+    return following.id
+
+
+def _find_following(record: RelativesRecord, last: Position, action: str) -> Position:
+    """Return the passage to go on at, after an action that dealt with all up to ``last``."""
+    for following in record.list_from(last)[1:2]:
+        # This key never arrives at a hint of a passage's own, which one more press would pass.
+        if action != "show-hinted" or not record.list_own_hints(following):
+            return following
+    return last
 
 
 def _list_rest(current: Position, rest: Sequence[Position], reach: str) -> Sequence[Position]:
@@ -152,25 +168,31 @@ def _list_rest(current: Position, rest: Sequence[Position], reach: str) -> Seque
     return section
 
 
-def _mark_secret(desk: Desk, record: RelativesRecord, current: Position, reason: str) -> None:
-    """Withhold a passage from every relative, in the whole case: relatives talk to each other."""
+def _mark_secret(
+    desk: Desk, record: RelativesRecord, current: Position, reason: str, ticked: Sequence[Range]
+) -> None:
+    """Withhold a passage, or its ticked parts, from every relative: they talk to each other."""
     if reason not in choosing.SECRET_REASONS:
         raise Invalid("withhold-reason", "Choose what kind of secret it is")
-    places = current.passage.text_ranges
-    if len(current.file.passages) == 1 and current.passage.pictures:
-        places = [(0, TO_THE_END)]
+    file = current.file
+    if ticked:
+        unticked = Covered(part for part in file.list_parts(current.number) if part not in ticked)
+        places = list_pieces(file.reading.text, current.passage.text_ranges, unticked)
+    elif len(file.passages) == 1 and current.passage.pictures:
+        places = [EVERYTHING]
+    else:
+        places = record.list_secret_ranges(current)
     if not places:
         raise Invalid(
             "passage-range",
             "Only words, or a whole file, can be a secret. Leave this picture out instead",
         )
-    chosen = [Chosen([EVERY_RELATIVE], reason, current.file.item.id, *place) for place in places]
+    chosen = [Chosen([EVERY_RELATIVE], reason, file.item.id, *place) for place in places]
     # As at approval, so that the document need not be opened for decisions again.
     told = withhold_all(desk, record.review.id, chosen, at_approval=True)
-    flash(
-        f"It is a secret, kept from every relative. {told.removeprefix('It is withheld.')}".strip(),
-        "success",
-    )
+    what = "What you ticked" if ticked else "It"
+    reach = told.removeprefix("It is withheld.")
+    flash(f"{what} is a secret, kept from every relative.{reach}", "success")
 
 
 def _take_back(
@@ -247,6 +269,7 @@ def _render(
         and record.selection.changed_by == identity().actor,
         reasons=record_pages.REASON_WORDS,
         reason=request.values.get("reason", ""),
+        ticked=request.form.getlist("part"),
         secrets={reason: REASONS[reason] for reason in choosing.SECRET_REASONS},
         **(_describe_page(desk, record, current) if current else {"current": None}),
     )
@@ -261,10 +284,9 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
     ]
     ids = [position.id for position in record.positions]
     index, file = ids.index(current.id), current.file
-    text, shown_pieces = file.reading.text, file.list_shown(current.number)
+    text = file.reading.text
     parts = [
-        (start, text[start:end] or "The picture", any(a <= start < b for a, b in shown_pieces))
-        for start, end in file.list_parts(current.number)
+        (start, text[start:end] or "The picture") for start, end in file.list_parts(current.number)
     ]
     return {
         "current": next(passage for passage in shown if passage.position.id == current.id),

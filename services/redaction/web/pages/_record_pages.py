@@ -36,6 +36,8 @@ HINTS = {
     Hint.PICTURE: "Has a picture or handwriting",
     Hint.GUARDED: "May tell of parentage, whereabouts, the police or who reported",
     Hint.HEADING: "The heading above it has a warning",
+    Hint.PARTLY_WITHHELD: "A part of it is withheld",
+    Hint.LIKE_SECRET: "Is like a secret, or names somebody from an informant's passage",
     Hint.REPEAT: "Repeats what was left out of another record",
     Hint.AFTER_LEFT_OUT: "Follows something that is left out",
 }
