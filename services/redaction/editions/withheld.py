@@ -12,7 +12,6 @@ from itertools import groupby
 from operator import attrgetter
 
 from services.redaction.domain.decisions import Covered
-from services.redaction.domain.passages import TO_THE_END
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import REMOVED, Region
@@ -88,10 +87,8 @@ def _covers(
             runs[-1] += line
         else:
             runs.append(line)
-    if chosen_pictures is not None:
-        passage = replace(passage, start=-TO_THE_END, end=TO_THE_END)  # It goes on at both ends.
     for run in runs:
-        yield from _fitted(run, page, passage, staying)
+        yield from _fitted(run, page, passage, staying, takes_room=chosen_pictures is not None)
 
 
 def _around(page: Page, parts: Sequence[Word], label: str) -> Region:
@@ -109,12 +106,17 @@ def _free(box: Region, staying: Sequence[Word]) -> bool:
 
 
 def _fitted(
-    run: Sequence[Word], page: Page, passage: Replacement, staying: Sequence[Word]
+    run: Sequence[Word],
+    page: Page,
+    passage: Replacement,
+    staying: Sequence[Word],
+    *,
+    takes_room: bool,
 ) -> Iterator[Region]:
     """From edge to edge where no word stays beside it, and clear of the lines above and below.
 
     A passage that began before these lines, or goes on after, takes all up to the nearest word:
-    an answer may be written by hand there.
+    an answer may be written by hand there. With ``takes_room``, every cover from edge to edge does.
     """
     close = _around(page, run, passage.text)
     wide = replace(close, x0=0, x1=page.width)
@@ -124,7 +126,8 @@ def _fitted(
     above = max((w.y1 + _CLEAR for w in near if w.y0 + w.y1 < 2 * middle), default=0)
     below = min((w.y0 - _CLEAR for w in near if w.y0 + w.y1 >= 2 * middle), default=page.height)
     first, last = min(word.start for word in run), max(word.end for word in run)
-    top = above if passage.start < first - 1 else max(above, box.y0 - _CLEAR)
-    bottom = below if last + 1 < passage.end else min(below, box.y1 + _CLEAR)
+    is_widest = takes_room and box is wide
+    top = above if is_widest or passage.start < first - 1 else max(above, box.y0 - _CLEAR)
+    bottom = below if is_widest or last + 1 < passage.end else min(below, box.y1 + _CLEAR)
     if top < bottom and box.x0 < box.x1:
         yield replace(box, y0=top, y1=bottom)

@@ -23,6 +23,7 @@ from werkzeug.test import TestResponse
 
 from services.redaction import bootstrap
 from services.storage.domain.records import LogLeaf
+from services.storage.handlers import released
 from shared.adapters.db import open_engine
 from shared.adapters.uow_sql import sql_unit_of_work
 from shared.contracts.envelope import Event, from_bytes
@@ -123,7 +124,7 @@ class Exchange:
     verifier was last asked to look for in a copy, and ``hashes_sought`` the hashed part of that.
     """
 
-    def __init__(self, folder: Path) -> None:
+    def __init__(self, folder: Path, page_dpi: int = _DPI) -> None:
         self._room = builders.Room(builders.sqlite_url(folder))
         self.clock, sandbox = self._room.clock, _RememberingSandbox()
         self.sandbox = sandbox
@@ -137,7 +138,7 @@ class Exchange:
             units=units, vault=self.vault, sandbox=sandbox, clock=self.clock,
             signing_key=Ed25519PrivateKey.generate(), sign_pdf=lambda pdf, _at: pdf,
             web=WebSettings(secret_key=b"k" * 32, mount="", rate_limit=""), verify=fake_verify,
-            prove=self._prove, page_dpi=_DPI,
+            prove=self._prove, page_dpi=page_dpi, releases=released.over(self._room.units, self.clock),
         )  # fmt: skip
         self._services = {one.name: one for one in (redaction, storage)}
         for one in self._services.values():

@@ -231,3 +231,67 @@ def test_the_officer_starts_from_what_a_program_chose(note):
     assert "4 shown" in officer.text
     officer.submit()
     assert "Sunday" in note.read("note")
+
+
+@pytest.mark.parametrize(
+    ("words", "hint"),
+    [
+        ("Carys Pugh has been drinking.", "Mentions another private person"),
+        ("Tilly said that he shouts.", "May give a child's words"),
+        ("I am leaving Owen Doyle on Friday.", "Somebody writes or speaks as \u201cI\u201d"),
+        (
+            "Owen Doyle will be arrested.",
+            "May tell of parentage, whereabouts, the police or who reported",
+        ),
+        ("Kit Pugh has leukaemia.", "Mentions a child who may not be theirs"),
+    ],
+)
+def test_a_hint_points_and_decides_nothing(case, words, hint):
+    """She can show the passage with the other key."""
+    case.register(label="Child B", role="sibling", names=["Kit Pugh"])
+    case.upload("note", words)
+    officer = Choosing(case, "note")
+
+    assert officer.hints == [hint]
+    assert officer.press("show").status == 422
+    assert "1 shown" in officer.press("show-hinted").text
+
+
+def test_a_guarded_heading_is_a_hint_and_whoever_recorded_a_row_is_none(case):
+    """The same row stands under two headings."""
+    row = "04/03/2024,Tilly had a cold on the day,Kelly Marsden"
+    case.upload("log", f"Date,Event,Recorded by\n{row}", kind="csv")
+    case.upload("police", f"Date,Police intelligence,Recorded by\n{row}", kind="csv")
+
+    assert Choosing(case, "log").go_to("cold").hints == []
+    assert Choosing(case, "police").go_to("cold").hints == ["The heading above it has a warning"]
+
+
+def test_both_readers_are_pointed_to_a_retold_secret_and_one_press_confirms_the_page(note):
+    """A secret that is marked after she confirmed a page makes it new to her."""
+    retold = "Shouting was heard through a wall by a caller next door."
+    note.upload("letter", retold)
+    note.submit("letter")
+    Choosing(note, "letter").show("Shouting").submit()
+    earlier_look = Checking(note, "letter")
+    Choosing(note, "note").go_to("next door").press("secret:informant")
+
+    assert any("like a secret" in hint for hint in Choosing(note, "letter").hints)
+    assert earlier_look.press("confirm").status == 409
+    reader = Checking(note, "letter")
+    assert "This is like a withheld passage" in reader.text
+    assert reader.confirm_all() == 1
+    assert retold in note.read("letter")
+
+
+def test_ticked_parts_become_a_secret_and_are_never_shown_by_mistake(note):
+    """She ticks a sentence, and then presses the button that shows all of the passage."""
+    officer = Choosing(note, "note").go_to("depot")
+    first = officer.page.xpath("//input[@name='part']")[0].get("value")
+    assert officer.press("show-hinted", part=first).status == 422
+
+    officer.press("secret:whereabouts", part=first)
+    assert "A part of it is withheld" in officer.hints
+    give(note, "note", "depot")
+    assert "[Withheld] The rent is paid up to date." in note.read("note")
+    assert "depot" not in note.read("note")

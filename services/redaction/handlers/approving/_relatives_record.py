@@ -96,7 +96,10 @@ class RecordFile:
         parts: list[Range] = []
         for start, end in self.list_readable(index):
             parts += split_sentences(text, start, end) if start < len(text) else [(start, end)]
-        return parts
+        if not self.passages[index].pictures:
+            return parts
+        # On a printed page the reader's note "[picture]" is no part beside the picture itself.
+        return [(start, end) for start, end in parts if text[start:end] != "[picture]"]
 
     @cached_property
     def states(self) -> list[PassageState]:

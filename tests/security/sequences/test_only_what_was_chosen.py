@@ -1,0 +1,184 @@
+"""Whatever a record's shape, a relative can get no word or picture that was not chosen for her.
+
+What counts as chosen is what the officer's screen displayed when she pressed a key that shows.
+"""
+
+from __future__ import annotations
+
+import io
+from collections import defaultdict
+from contextlib import closing
+from dataclasses import replace
+from random import Random
+
+import pytest
+from PIL import Image
+
+from services.redaction.handlers.documents import _selections
+from tests.security.sequences import papers
+from tests.security.sequences.case import read_answer
+from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.notes import case
+from tests.security.sequences.screens import Checking, Choosing
+from tests.security.sequences.shapes import SHAPES, Writer
+from tests.security.sequences.ways_out import WAYS, Copy
+
+__all__ = ["case"]
+
+
+@pytest.fixture(scope="module")
+def exchange(tmp_path_factory):
+    """Pages are drawn as on a site: a cover has a margin of dots, which at 30 dpi takes a line."""
+    with closing(Exchange(tmp_path_factory.mktemp("exchange"), page_dpi=150)) as made:
+        yield made
+
+
+def _decide_for_professionals(case):
+    """Leave every picture as it is, and confirm the columns of every chronology."""
+    seen = case.ask_about("record", "officer", "GET")
+    for item in seen["items"]:
+        for page in item["unread_pages"]:
+            case.change("record", "checked", item=item["id"], page=page)
+    if spots := [spot["id"] for spot in seen["spots"]]:
+        case.change("record", "spots", spots=spots, state="left")
+    # Detectors take some invented words for names. Kept, they can be looked for in the copy.
+    states = {mark["id"]: mark["state"] for mark in seen["proposals"]}
+    for group in case.ask_about("record", "officer", "GET", "/workbench")["groups"]:
+        for value in group["values"]:
+            if papers.find_in_text(value["text"]) - {"child"}:
+                marks = {mark: states[mark] for mark in value["marks"]}
+                case.change("record", "decide", marks=marks, state="rejected")
+    case.submit("record")
+    for file in case.ask_about("record", "manager", "GET", "/chronology"):
+        taken = [table for table in file["tables"] if table["taken"]]
+        roles = {
+            table["mapping"]: [column["role"] for column in table["columns"]] for table in taken
+        }
+        if roles:
+            sent = {"item": file["item"], "tables": roles}
+            case.ask_about("record", "manager", "PUT", "/chronology/columns", json=sent)
+    case.settle()
+
+
+def _look_at_current(officer):
+    """The marks in the words and the pictures that the screen shows as the current passage."""
+
+    def open_picture(element):
+        answer = officer.case.exchange.visit("redaction", officer.person, element.get("src"))
+        return Image.open(io.BytesIO(answer.data))
+
+    marks = set(papers.find_in_text(officer.words))
+    for current in officer.page.xpath("//*[@aria-current][@data-passage]"):
+        for picture in current.xpath(".//img"):
+            marks |= papers.find_in_picture(open_picture(picture))
+        for outline in current.xpath(".//rect"):
+            [sheet] = current.xpath("ancestor::div[1]/img")
+            page = open_picture(sheet)
+            scale = page.width / float(sheet.get("width"))
+            x, y, width, height = (
+                scale * float(outline.get(n)) for n in ("x", "y", "width", "height")
+            )
+            marks |= papers.find_in_picture(page.crop((x, y, x + width, y + height)))
+    return marks
+
+
+def _choose_at_random(officer, random):
+    """Go through the record once. Return the marks that were shown, and those left out."""
+    shown, left_out = set(), set()
+    while True:
+        address, marks = officer.address, _look_at_current(officer)
+        is_heading = "This heading" in officer.text
+        parts = officer.page.xpath("//input[@name='part']")
+        action = random.choices(["show", "part", "leave-out", "pass"], [4, 2, 1, 2])[0]
+        if action == "leave-out":
+            officer.press("leave-out")
+            left_out |= marks
+        elif action == "part" and parts:
+            ticked = random.sample(parts, random.randint(1, len(parts) - 1))
+            words = " ".join(box.label.text_content() for box in ticked)
+            officer.press("show-parts", part=[box.get("value") for box in ticked])
+            shown |= papers.find_in_text(words)
+            if "picture" in words:
+                shown |= marks & papers.COLOURS.keys()
+        elif action != "pass" and not is_heading:
+            officer.press("show-hinted" if officer.hints else "show")
+            shown |= marks
+        assert officer.status in {200, 303}, officer.text
+        officer.open(address)
+        if not officer.step("ArrowDown"):
+            return shown, left_out
+
+
+def _list_all_that_he_gets(case, every_mark):
+    """By way out, the marks that it gives the father."""
+    found = defaultdict(set)
+    for release in read_answer(case.ask_storage("father", "GET", "/releases")):
+        for item in release["items"]:
+            copy = Copy("father", release["id"], item["id"], "record")
+            for way in ("download", "reader"):
+                found[way].update(WAYS[way](case, copy))
+        bundle = case.ask_storage("father", "GET", f"/releases/{release['id']}/bundle.pdf")
+        found["bundle"] |= papers.find_in_pdf(bundle.data)
+        page = case.exchange.visit("storage", case.make_id("father"), f"/bundles/{release['id']}")
+        assert page.status_code == 200
+        found["list"] |= papers.find_in_text(page.text)
+        for mark in every_mark:
+            query = {"words": papers.spell(mark)}
+            path = f"/releases/{release['id']}/search"
+            if read_answer(case.ask_storage("father", "GET", path, query_string=query))["hits"]:
+                found["search"].add(mark)
+    chronology = case.ask("father", "GET", f"/cases/{case.id}/chronology")
+    found["chronology"] |= papers.find_in_text(repr(chronology))
+    return found
+
+
+def _play(case, shape, seed):
+    """Return the marks that the father may have, those that he must have, and what he gets."""
+    random = Random(f"{shape} {seed}")
+    kind, write = SHAPES[shape]
+    writer = Writer(random, f"{shape}{seed}-")
+    case.upload("record", write(writer), kind=kind)
+    _decide_for_professionals(case)
+
+    officer = Choosing(case, "record")
+    officer.open(f"{officer.address}&at={next(iter(officer.list_passages()))}")
+    shown, left_out = _choose_at_random(officer, random)
+    officer.submit()
+    Checking(case, "record").confirm_all()
+    case.approve("record", "father")  # Whatever else a program could answer shows no more.
+
+    headings = {heading for heading, under in writer.under.items() if under & shown} - left_out
+    every_mark = [f"{writer.name}{number + 1}" for number in range(writer.count)]
+    return shown | headings, shown - {"child"}, _list_all_that_he_gets(case, every_mark)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "seed", [1, *(pytest.param(n, marks=pytest.mark.long) for n in range(2, 9))]
+)
+@pytest.mark.parametrize("shape", SHAPES)
+def test_a_copy_its_title_the_chronology_and_search_hold_only_what_was_chosen(case, shape, seed):
+    """And the copy holds all of that."""
+    allowed, chosen, found = _play(case, shape, seed)
+
+    for way, marks in found.items():
+        assert marks - {"child"} <= allowed, way
+    assert found["download"] >= chosen
+    assert found["search"] >= chosen - papers.COLOURS.keys()
+    if shape == "table":
+        assert found["chronology"] - {"child"} == chosen
+
+
+@pytest.mark.slow
+def test_the_property_fails_if_what_nobody_chose_is_not_left_out(case, monkeypatch):
+    """The control of the test above, for every way out."""
+    describe = _selections.DocumentOmissions.describe
+    monkeypatch.setattr(
+        _selections.DocumentOmissions,
+        "describe",
+        lambda *arguments, **more: replace(describe(*arguments, **more), withheld=[], unchosen=[]),
+    )
+    allowed, _, found = _play(case, "table", 1)
+
+    for way in ("download", "reader", "bundle", "search", "chronology"):
+        assert found[way] - allowed, way
