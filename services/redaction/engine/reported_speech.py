@@ -3,7 +3,7 @@
 A verb of speech counts when somebody who is no professional, and not the recipient, stands before
 it in its sentence or after it with "by"; "he" and "she" are whoever was last named in the
 paragraph. So does an attribution without a verb: "according to", "call from", "his drawing".
-Agencies' records are judged in ``paragraphs``; this serves own papers and subject access.
+In agencies' records people choose each passage; this serves own papers and subject access.
 This helps a person to look: other wording is not found.
 """
 
