@@ -12,6 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 
 from services.redaction.proof.case_secrets import Secrets
 from services.redaction.proof.fold import plain, spaced
@@ -50,10 +51,7 @@ class Runs:
         self._is_spelt_by_chance = len(source) < RUN and len("".join(source)) < _BY_CHANCE_BELOW
         self._runs = set(self._of(withheld.source))
         self._runs.difference_update(self._of(withheld.shown), self._of(withheld.notices))
-        # The number of a page comes to stand after the last words that are shown on it.
-        shown = self._words(withheld.shown)
-        ends = set(zip(*(shown[at:] for at in range(RUN - 1)), strict=False))
-        self._runs -= {one for one in self._runs if one[:-1] in ends and _PAGE.fullmatch(one[-1])}
+        self._withheld = withheld
 
     def stand_in(self, view: View) -> bool:
         """Whether the view holds one; a file format's own numbers and keywords are not read."""
@@ -64,7 +62,30 @@ class Runs:
             if _is_about_the_file(view):
                 return False
             text = _PAGE_FOOT.sub(" ", text)
-        return not self._runs.isdisjoint(self._of(text))
+        found = self._runs.intersection(self._of(text))
+        return not all(map(self._is_made_by_layout, found))
+
+    def _is_made_by_layout(self, run: tuple[str, ...]) -> bool:
+        """Return whether a run is shown words with a notice or a page's number beside them."""
+        if len(run) < RUN:
+            return False
+        if run[:-1] in self._shown and _PAGE.fullmatch(run[-1]):
+            return True
+        for cut in range(1, RUN):
+            first, second = run[:cut], run[cut:]
+            if first in self._shown and second in self._notices:
+                return True
+            if first in self._notices and second in self._shown:
+                return True
+        return False
+
+    @cached_property
+    def _shown(self) -> set[tuple[str, ...]]:
+        return _list_pieces(self._words(self._withheld.shown))
+
+    @cached_property
+    def _notices(self) -> set[tuple[str, ...]]:
+        return _list_pieces(self._words(self._withheld.notices))
 
     def _words(self, text: str) -> list[str]:
         return [word for word in spaced(plain(text)).split() if word not in self._passed]
@@ -72,6 +93,15 @@ class Runs:
     def _of(self, text: str) -> Iterator[tuple[str, ...]]:
         words = self._words(text)
         return zip(*(words[at:] for at in range(self._length)), strict=False)
+
+
+def _list_pieces(words: Sequence[str]) -> set[tuple[str, ...]]:
+    """Return every series of these words that is shorter than a run."""
+    return {
+        tuple(words[start : start + length])
+        for length in range(1, RUN)
+        for start in range(len(words))
+    }
 
 
 def _is_about_the_file(view: View) -> bool:

@@ -52,3 +52,22 @@ def test_what_any_copy_says_of_itself_is_no_withheld_passage(views_of_withheld_c
 def test_a_short_text_is_still_found(source, view):
     """On a page or in a cell however short it is, and anywhere if chance does not spell it."""
     assert Runs(Withheld(source, "", "[Withheld] Page of", "")).stand_in(view)
+
+
+@pytest.mark.parametrize(
+    ("left_out", "copy"),
+    [
+        ("The nurse rang back the same day.", "The nurse rang back\nPage 1 of the original"),
+        ("The original nurse rang twice.", "Page 1 of the original\nNurse rang back"),
+        ("The nurse rang back 2 days later.", "The nurse rang back\n2"),
+    ],
+)
+def test_shown_words_beside_the_words_of_the_layout_are_no_withheld_passage(left_out, copy):
+    """Most of a relative's record is left out, and much of that is worded like what she reads."""
+    shown = "Nurse rang back. The nurse rang back."
+    runs = Runs(
+        Withheld(f"{shown} {left_out}", shown, "[Person 1] Page of", "Page of the original")
+    )
+
+    assert not runs.stand_in(View("file/pdf-text-1", copy, page=1))
+    assert runs.stand_in(View("file/pdf-text-1", f"{copy} {left_out}", page=1))
