@@ -11,7 +11,10 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
+import pypdfium2
+
 from services.commands.demo import cast
+from services.commands.demo._passages import SECRETS, THEIRS
 from services.commands.demo.files import CUSTODY, POLICE
 from services.commands.demo.pack import arrivals
 from services.commands.demo.story import READERS, UPLOADS, Story
@@ -52,6 +55,7 @@ def check_promises(
     return [
         _nothing_leaks(out),
         _fathers_apart(out),
+        _only_chosen(story),
         _nothing_at_rest(settings),
         _second_person(story),
         *_record(account or partial(_account, settings), story),
@@ -97,6 +101,25 @@ def _fathers_apart(out: Path) -> Verdict:
         "P1 Father B reads nothing about Father A",
         report.clean and bool(files),
         f"{len(files)} files, {len(report.findings)} places",
+    )
+
+
+def _only_chosen(story: Story) -> Verdict:
+    """P1 for relatives: a father's bundle has his passages, and not the other's or a secret."""
+    every_phrase = {phrase for phrases in THEIRS.values() for phrase in phrases}.union(SECRETS)
+    found = []
+    has_own = []
+    for key, audience in READERS.items():
+        if audience in THEIRS:
+            with pypdfium2.PdfDocument(story.single_pdfs[key]["bundle.pdf"]) as bundle:
+                pages = [page.get_textpage().get_text_bounded() for page in bundle]
+            text = " ".join(" ".join(pages).split())
+            found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
+            has_own.append(any(phrase in text for phrase in THEIRS[audience]))
+    return Verdict(
+        "P1 each father reads only what was chosen for him",
+        all(has_own) and not found,
+        f"{sum(has_own)} bundles have their own passages; {len(found)} others found",
     )
 
 

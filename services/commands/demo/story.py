@@ -10,7 +10,7 @@ import hashlib
 import io
 import secrets
 import zipfile
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
 from functools import partial
@@ -18,6 +18,7 @@ from itertools import product
 from typing import Any
 
 from services.commands.demo import cast, files
+from services.commands.demo._passages import choose_passages
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.judgement import decide_page, say_who_is_meant
 from services.commands.demo.people import AGENCIES, PLAYERS
@@ -88,6 +89,8 @@ class Story:
     published: list[bytes] = field(default_factory=list)
     chronologies: dict[str, dict[str, bytes]] = field(default_factory=dict)
     single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
+    not_given: set[tuple[str, str]] = field(default_factory=set)
+    """Each document and relative for whom the officer chose nothing."""
 
     def play(self) -> None:
         """The whole story."""
@@ -387,20 +390,36 @@ class Story:
         self.told("The redaction officer may not approve, and nobody can read anything yet")
 
     def decide_paragraphs(self) -> None:
-        """The second reader goes through each relative's copies."""
+        """The officer chooses each relative's passages, and the second reader confirms them."""
+        relatives = [audience for audience in self.audiences if audience.startswith("FAMILY")]
+        copies = list(product(self.documents, relatives))
+        # A secret holds in the whole case, so she marks them all before any copy is approved.
+        for document, relative in copies:
+            wait_for("a relative's passages", partial(self._choose, document, relative))
+        self.told("The officer chose each father's passages, and marked what is secret from both")
+
         approver = self.players["approver"]
-        for document, whom in product(self.documents, self.audiences):
-            if whom.startswith("FAMILY"):
-                wait_for("a relative's paragraphs", partial(decide_page, approver, document, whom))
-        self.told("The second reader left out of each father's copies what is not his")
+        for document, relative in copies:
+            if (document, relative) not in self.not_given:
+                wait_for("their check", partial(decide_page, approver, document, relative))
+        self.told("The second reader confirmed each page as that father will read it")
+
+    def _choose(self, document: str, relative: str) -> bool:
+        if not choose_passages(self.players["redaction-officer"], document, relative):
+            self.not_given.add((document, relative))
+        return True
+
+    def _list_recipients(self, document: str) -> list[str]:
+        return [whom for whom in self.audiences if (document, whom) not in self.not_given]
 
     def approve(self) -> None:
-        """A second person approves every document for every recipient; each edition is proved."""
+        """A second person approves every document for its recipients; each edition is proved."""
         approver = self.players["approver"]
         for number, document in enumerate(self.documents, start=1):
             place = f"/redaction/api/v1/documents/{document}"
+            recipients = self._list_recipients(document)
 
-            def proved(place: str = place) -> bool:
+            def proved(place: str = place, recipients: list[str] = recipients) -> bool:
                 seen = approver.api("GET", place)
                 files_ = {item["id"] for item in seen["items"] if item["state"] == "read"}
                 done = {
@@ -411,21 +430,22 @@ class Story:
                     raise StoryError(
                         f"an edition was stopped: {stopped[0]['reason']} {stopped[0]['places']}"
                     )
-                if not seen["editions"]:
-                    self._answer_risks(approver, place)
-                    approver.api(
-                        "POST", f"{place}/approvals", json={"audiences": list(self.audiences)}
-                    )
-                return done >= {(item, audience) for item in files_ for audience in self.audiences}
+                approved_for = {edition["audience"] for edition in seen["editions"]}
+                lacking = [whom for whom in recipients if whom not in approved_for]
+                if lacking:
+                    self._answer_risks(approver, place, lacking)
+                    approver.api("POST", f"{place}/approvals", json={"audiences": lacking})
+                return done >= set(product(files_, recipients))
 
             wait_for(f"editions of document {number}", proved)
             self.told(
-                f"Document {number}: approved, built for {len(self.audiences)} recipients, proved"
+                f"Document {number}: approved, built for {len(recipients)} recipients, proved"
             )
 
-    def _answer_risks(self, approver: Player, place: str) -> None:
+    def _answer_risks(self, approver: Player, place: str, audiences: Sequence[str] = ()) -> None:
         """Say of everything that remains visible why it may stand."""
-        asked = approver.api("GET", f"{place}/risks", params={"audience": list(self.audiences)})
+        audiences = list(audiences or self.audiences)
+        asked = approver.api("GET", f"{place}/risks", params={"audience": audiences})
         waiting = [one for one in asked["risks"] if one["open_for"]]
         if waiting:
             given = [
@@ -435,7 +455,7 @@ class Story:
                 }
                 for one in waiting
             ]
-            body = {"audiences": list(self.audiences), "answers": given}
+            body = {"audiences": audiences, "answers": given}
             approver.api("POST", f"{place}/risks", json=body)
 
     # --- the readers --------------------------------------------------------------------------
@@ -449,7 +469,8 @@ class Story:
             self._read_bundle(key)
 
     def _read_bundle(self, key: str) -> None:
-        reader, wanted = self.players[key], set(self.documents)
+        reader, audience = self.players[key], READERS[key]
+        wanted = {doc for doc in self.documents if (doc, audience) not in self.not_given}
         wait_for(f"release to {key}", lambda: {i["document"] for i in self._items(key)} >= wanted)
         releases = wait_for("releases", lambda: reader.api("GET", "/library/api/v1/releases"))
         release = next(one["id"] for one in releases if one["case"] == self.case)
