@@ -7,6 +7,7 @@ import re
 from dataclasses import replace
 from datetime import date
 from typing import Any
+from urllib.parse import urlencode
 
 import lxml.html
 
@@ -17,10 +18,16 @@ from tests.builders import marked_files
 from tests.builders.intake.case_start import boxes
 from tests.security.canary.forms import PHRASE
 from tests.security.canary.pictures import save_picture
-from tests.security.canary.site import Site
+from tests.security.canary.site import Browser, Site
 from tests.security.canary.story import FATHER_A, FATHER_B, PASTED, Story
 
 _FIRST, _LAST = "Next door forwarded this message", "and begged us never to tell him"
+
+
+def _read_form(person: Browser, address: str) -> dict[str, str]:
+    """The hidden fields of a page of passages."""
+    form = lxml.html.fromstring(person.get(address).text).get_element_by_id("record")
+    return {name: value for name, value in form.form_values() if name != "csrf_token"}
 
 
 class FullStory(Story):
@@ -36,6 +43,7 @@ class FullStory(Story):
         self.ask_about_a_passage()
         self.answer_public_request()
         self.answer_subject_access(self.share_twin_scans())
+        self.choose_passages()
         self.bring_in_case()
         self.appoint_deputies()
         self.site.run_timers()
@@ -74,6 +82,27 @@ class FullStory(Story):
             )
         answer = self.fill(self.people["hospital"], f"/api/v1/requests/{sent['id']}/answer")
         self.approve(case, answer["document"], "REVIEWER")
+
+    def choose_passages(self) -> None:
+        """Father B gets one of two passages. The second reader then asks the officer for more."""
+        case = self.first
+        chosen, unchosen = self.mark("chosen passage"), self.mark("unchosen passage")
+        text = f"Routine {chosen} visit.\n\nAnother {unchosen} visit."
+        document = self._upload_file(case, "school", "txt", text)
+        case.officer.call("POST", f"/redaction/api/v1/documents/{document}/decisions/rest")
+        case.officer.call("POST", f"/redaction/api/v1/documents/{document}/submission")
+        query = urlencode({"audience": FATHER_B})
+        choosing = f"/redaction/documents/{document}/passages?{query}"
+        checking = f"/redaction/documents/{document}/passages/check?{query}"
+        for person, address, button in (
+            (case.officer, choosing, "show"),
+            (case.officer, choosing, "submit"),
+            (case.approver, checking, "confirm"),
+        ):
+            form = _read_form(person, address) | {"do": button}
+            assert person.send("POST", address, form=form).status_code == 303
+        form = _read_form(case.approver, checking) | {"do": "send-back", "note": PHRASE}
+        self.fill(case.approver, checking, **form)
 
     # --- pictures -----------------------------------------------------------------------------
     def share_report(self, text: str, *audiences: str) -> None:

@@ -3,7 +3,11 @@
 UNOPENED = {
     "It only redirects": """
         / /api-tokens /board /cases/find /session/leave /session/refresh
-        /cases/<case>/returns /cases/<case>/all-documents""",
+        /cases/<case>/returns /cases/<case>/all-documents
+        /redaction/documents/<document>/paragraphs""",
+    "Only an earlier release makes such a copy: see sequences/test_older_copies.py": """
+        /redaction/cases/<case>/unasked-copies/<edition>
+        /redaction/cases/<case>/unasked-copies/<edition>/pages/<int:page>.png""",
     "A step of signing in or of resetting an account, which shows nothing of a case": """
         /sign-in/code /sign-in/enrol /sign-in/enrol.svg /invitations/<secret>
         /cases/<case>/links/<link>""",
@@ -89,7 +93,7 @@ UNMARKED = {
 NOT_SENT_AGAIN = {
     "The story pastes secrets while the form is open": """
         decision information-answer notification questions/forward requests""",
-    "It can be sent once": "decisions/sign family-advocate",
+    "It can be sent once": "decisions/sign family-advocate redaction/documents/passages/check",
 }
 
 

@@ -47,6 +47,8 @@ READERS = {
     "passage from the public": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_PACK} {_FATHER_A} father-b",
     "passage from all outside": f"{_SOURCE} {_LEADS}",  # for pasting; not in the report
     "picture * from Father A": f"{_SOURCE} ?hospital {_LEADS} father-b",
+    "chosen passage": f"{_SOURCE} {_LEADS} father-b",
+    "unchosen passage": f"{_SOURCE} {_LEADS}",
     "Word file": f"{_SOURCE} {_LEADS} {_FATHER_A} father-b requester",
     "text of the report": _PUBLIC,
     "text of the *": f"{_SOURCE} {_LEADS} reviewer {_PACK} {_FATHER_A} father-b",
@@ -106,6 +108,7 @@ READERS = {
     # A confirmed role is in the keys of those who work on the review, and of no relative.
     "redaction/table/changes.role": f"{_REDACTORS} reviewer ?partner ?panel ?national-manager",
     "redaction/table/changes.*": _REDACTORS,
+    "redaction/documents/passages/check.note": "officer",
     "redaction/documents/risks.*": "approver ?officer",
     "*": _LEADS,
 }
