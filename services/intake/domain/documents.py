@@ -165,6 +165,11 @@ class WorkStage(StrEnum):
     QUARANTINED = "quarantined"
 
     @property
+    def is_sent_on(self) -> bool:
+        """Whether an officer has sent the document on, and nothing has stopped it since."""
+        return self in {WorkStage.SUBMITTED, WorkStage.APPROVED, WorkStage.PROVED}
+
+    @property
     def called(self) -> str:
         """The stage for people."""
         return _STAGES[self]
@@ -200,6 +205,8 @@ class DocumentProgress:
     wanted: bool | None = None
     """Whether a chosen recipient lacks it, if that was told since it was sent on or approved."""
     wanted_told_at: datetime | None = None
+    to_choose: bool | None = None
+    """Whether an officer is to choose a relative's passages. It is told with ``wanted``."""
 
 
 def adjust_stage(stage: WorkStage, *, wanted: bool | None) -> WorkStage:

@@ -81,6 +81,8 @@ class CaseNow:
     """Working days since the rapid review was sent to the Panel."""
     held_files: int = 0
     """How many files wait for the manager, because they may be about the wrong child."""
+    to_choose: int = 0
+    """How many documents that are sent on wait for an officer to choose a relative's passages."""
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -282,12 +284,14 @@ def _gathering(now: CaseNow) -> Iterator[Task]:
         (now.requests, Status.DONE, ""),
     )
     checked = f"Waiting for the redaction of {_count(now.in_hand, 'document')}"
+    choose = f"Choose a relative's passages in {_count(now.to_choose, 'document')}"
     redact = Status.OPTIONAL if past else Status.TO_DO
     yield _first(
         "redact",
         Place.DOCUMENTS,
         (now.troubled, Status.URGENT, f"Look at {_count(now.troubled, 'document')} in trouble"),
         (now.to_redact, redact, f"Redact {_count(now.to_redact, 'document')} (redaction officer)"),
+        (now.to_choose, redact, f"{choose} (redaction officer)"),
         (now.in_hand, Status.OPTIONAL if past else Status.WAITING, checked),
         (now.documents, Status.DONE, ""),
     )

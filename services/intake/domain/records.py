@@ -89,7 +89,9 @@ RECORDS: tuple[Record, ...] = (
         CaseRecord, "case_record", indexed=(("case", "record_kind"), ("record_kind", "reminded"))
     ),
     Record(Receipt, "receipt", indexed=(("case",), ("about",))),
-    Record(DocumentProgress, "document_progress", indexed=(("case", "stage", "wanted"),)),
+    Record(
+        DocumentProgress, "document_progress", indexed=(("case", "stage", "wanted", "to_choose"),)
+    ),
     Record(WrongFile, "wrong_file", indexed=(("case",),)),
     Record(TwinNote, "twin_note", indexed=(("case",), ("document",))),
     Record(EditionNote, "edition_note", indexed=(("case",), ("document",))),

@@ -100,6 +100,10 @@ class ShownDocument:
 
     def _describe_work(self) -> str:
         counted = adjust_stage(self.stage, wanted=self.progress.wanted if self.progress else None)
+        is_to_choose = self.progress and self.progress.to_choose and self.stage.is_sent_on
+        if is_to_choose and counted is not WorkStage.SUBMITTED:
+            waits = "Waits for a redaction officer to choose passages"
+            return f"{waits}. Shared with {' and '.join(self.shared)}" if self.shared else waits
         if counted is WorkStage.SUBMITTED and self.stage is not counted:
             return "Waits for approval for a recipient who lacks it"
         if counted is WorkStage.PROVED and self.shared:

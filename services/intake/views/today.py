@@ -225,6 +225,8 @@ def _list_for_officer(now: CaseNow, _: Recording) -> Iterator[Duty]:
         yield Duty(f"Look at documents in trouble ({now.troubled})", "/redaction/", Status.URGENT)
     if now.to_redact:
         yield Duty(f"Redact documents ({now.to_redact})", "/redaction/")
+    if now.to_choose:
+        yield Duty(f"Choose passages for relatives ({now.to_choose})", "/redaction/")
 
 
 def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:

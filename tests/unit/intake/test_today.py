@@ -219,3 +219,33 @@ def test_a_document_waits_for_the_second_reader_while_a_chosen_recipient_lacks_i
     tell("approved", 7)
     tell("wanted", 6)
     assert tell("proved", 8) == ("Redacted and checked", [])
+
+
+def test_a_record_waits_for_the_officer_while_a_relatives_passages_are_to_be_chosen(site):
+    """It is not finished then, and waits for the second reader only if somebody else lacks it."""
+    case = site.open_case(aware_at=START)
+    document = site.document(site.ask(case)[0]).id
+    officer = grant(site, case, Role.REDACTION_OFFICER)
+    second_reader = grant(site, case, Role.REDACTION_APPROVER)
+
+    def tell(stage, minutes, relatives=0):
+        body = {"document": document, "stage": stage, "done": 0, "total": relatives}
+        hear = projections.document_progress
+        if stage == "closed":
+            body |= {"edition": "edition-1", "audience": "PANEL", "reason": "passage-unasked"}
+            hear = projections.edition_withdrawn
+        with site.unit() as uow:
+            hear(event("x", case, body, minutes), uow)
+            [shown] = listing.documents_of(id=document, uow=uow, desk=site.desk)
+        officers_duties = select(officer.get("/today"), "//td//a")
+        return shown.stage_words, officers_duties, list_duties(second_reader)
+
+    choose, approve = ["Choose passages for relatives (1)"], ["Approve redacted documents (1)"]
+    with_officer = ("Waits for a redaction officer to choose passages", choose, [])
+    tell("submitted", 1)
+    assert tell("wanted", 2, relatives=1) == ("Waits for approval", choose, approve)
+    assert tell("not-wanted", 3, relatives=1) == with_officer
+    tell("approved", 4)
+    tell("closed", 5)
+    assert tell("not-wanted", 6, relatives=1) == with_officer
+    assert tell("wanted", 7) == ("Waits for approval", [], approve)

@@ -65,6 +65,7 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 ROWS = 25
 _LATE = frozenset({ClockState.LATE, ClockState.LATE_EXPLAINED})
 _TROUBLE = (WorkStage.BLOCKED, WorkStage.QUARANTINED)
+_TO_CHOOSE = "to-choose"
 _IN_HAND = (WorkStage.WAITING, WorkStage.READING, WorkStage.SUBMITTED, WorkStage.APPROVED)
 _SET_ASIDE = (DocumentState.WITHDRAWN, DocumentState.REPLACED)
 
@@ -309,13 +310,18 @@ def _unapproved(
 def _stages(
     ids: Sequence[str], aside: Sequence[str], uow: UnitOfWork
 ) -> Mapping[tuple[Any, ...], int]:
-    """How many documents of each case are at each stage, without those that were set aside."""
+    """How many documents of each case are at each stage, without those that were set aside.
+
+    One whose passages wait for an officer is also counted under ``_TO_CHOOSE``.
+    """
     found = Counter[tuple[Any, ...]]()
-    tallied = uow.tally(DocumentProgress, ("case", "stage", "wanted"), case=ids)
-    for (case, stage, wanted), count in tallied.items():
+    columns = ("case", "stage", "wanted", "to_choose")
+    standing = Counter(uow.tally(DocumentProgress, columns, case=ids))
+    standing.subtract(uow.tally(DocumentProgress, columns, id=aside))
+    for (case, stage, wanted, to_choose), count in standing.items():
         found[case, adjust_stage(WorkStage(stage), wanted=wanted)] += count
-    for one in uow.find(DocumentProgress, id=aside):
-        found[one.case, adjust_stage(one.stage, wanted=one.wanted)] -= 1
+        if to_choose and WorkStage(stage).is_sent_on:
+            found[case, _TO_CHOOSE] += count
     return found
 
 
@@ -357,6 +363,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         troubled=gathered.in_stage(case.id, *_TROUBLE),
         to_redact=gathered.in_stage(case.id, WorkStage.PROPOSED),
         to_approve=gathered.in_stage(case.id, WorkStage.SUBMITTED),
+        to_choose=gathered.stages.get((case.id, _TO_CHOOSE), 0),
         safety_due=gathered.progress.list_safety_dates(case.id),
         decision=_stage(decision),
         on_hold=bool(decision and decision.held_at),

@@ -61,10 +61,14 @@ def document_progress(event: Event, uow: UnitOfWork) -> None:
     elif body["stage"] not in _WANTED:
         _tell(event, uow, stage=WorkStage.READING, done=body["done"], total=body["total"])
         return
+    elif _get_progress(event, uow).stage is WorkStage.PROPOSED:
+        # A closed copy made it look open, but this is said only of a document that is sent on.
+        _tell(event, uow, stage=WorkStage.SUBMITTED)
     known = _get_progress(event, uow)
     if (known.wanted_told_at or event.occurred_at) <= event.occurred_at:
         wanted = _WANTED.get(body["stage"])
-        uow.save(replace(known, wanted=wanted, wanted_told_at=event.occurred_at))
+        told = replace(known, wanted=wanted, to_choose=bool(body["total"]))
+        uow.save(replace(told, wanted_told_at=event.occurred_at))
 
 
 def document_quarantined(event: Event, uow: UnitOfWork) -> None:

@@ -27,7 +27,6 @@ from services.redaction.handlers.approving.approvals import MAX_NOTE, NOTE
 from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.waiting_work import (
     announce_newly_waiting,
-    announce_sent_back,
 )
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.documents._selections import store_selection
@@ -168,7 +167,6 @@ def send_back(changes: Changes, note: str) -> None:
     )
     store_selection(sent_back, uow)
     announce_newly_waiting(case, before, uow)
-    announce_sent_back(record.review, uow)
     changes.log("passages-sent-back")
 
 

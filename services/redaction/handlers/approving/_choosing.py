@@ -19,16 +19,17 @@ from services.redaction.domain._selections import (
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
-from services.redaction.domain.records import Edition, Review
+from services.redaction.domain.records import Edition, Review, ReviewState
 from services.redaction.handlers.approving._relatives_record import (
     PassageState,
     Position,
     RelativesRecord,
 )
+from services.redaction.handlers.approving._told_work import tell_intake
 from services.redaction.handlers.approving.allocation import choose_recipients
 from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.waiting_work import announce_newly_waiting
-from services.redaction.handlers.approving.work_queue import list_case_work
+from services.redaction.handlers.approving.work_queue import list_case_work, work_on
 from services.redaction.handlers.documents._selections import store_selection
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._left_out import index_left_out
@@ -213,6 +214,8 @@ class Changes:
         """Store a changed selection, and close the copies that show what it now leaves out."""
         record, uow = self.record, self.uow
         review = record.review
+        is_handed_on = selection.state is not SelectionState.CHOOSING
+        is_taken_back = record.selection.state is not SelectionState.CHOOSING and not is_handed_on
         store_selection(selection, uow)
         record.use(uow.get(Selection, selection.id))
 
@@ -222,13 +225,15 @@ class Changes:
         if uow.count(Edition, document=review.id, audience=readers, state=LIVE):
             at_stake.add(review.id)
         readings = {file.item: file.reading for file in record.files}
-        is_handed_on = selection.state is not SelectionState.CHOOSING
         if is_handed_on and index_left_out(selection, readings, uow, record.vault):
             papers = uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)
             at_stake.update(paper for (paper,) in papers)
             announce_secrets(review.case, uow, own_roles=False)  # Typed text is checked again.
         if at_stake:
             reconcile_case(review.case, at_stake, uow, record.vault, announce=False)
+        if is_taken_back and review.state is ReviewState.SUBMITTED:
+            # She is at the screen, so she needs no email.
+            tell_intake(work_on(review, uow), uow)
 
     def log(self, kind: str) -> None:
         """Put on the case's log who handed the selection on, or back."""

@@ -149,7 +149,7 @@ def assign_work(
         else:
             uow.add(now)
     if to not in {"", person} and any(
-        w.given_to == to for w in list_work(reviews, recipients, uow)
+        work.waits_for(to, members[0].role) for work in list_work(reviews, recipients, uow)
     ):
         announce_waiting(members[0], uow)
     _log("work-assigned", case, [one.id for one in reviews], {"actor": person, "person": to}, vault)

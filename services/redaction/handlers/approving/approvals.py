@@ -28,12 +28,13 @@ from services.redaction.domain.records import (
 from services.redaction.domain.residual import RiskKind
 from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
 from services.redaction.handlers.approving._approved_selections import approve_selections
+from services.redaction.handlers.approving._told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
 from services.redaction.handlers.approving.recipients import note_approved
 from services.redaction.handlers.approving.second_reading import copies_of
 from services.redaction.handlers.approving.waiting_work import announce_sent_back
-from services.redaction.handlers.approving.work_queue import work_on
+from services.redaction.handlers.approving.work_queue import Stage, work_on
 from services.redaction.handlers.deciding._passage_lifting import end_stopped_passages
 from services.redaction.handlers.documents._proved_documents import announce_if_proved
 from services.redaction.handlers.documents.authorship import require_approvable
@@ -49,7 +50,6 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.withdrawals import (
     announce_approved,
     announce_submitted,
-    announce_wanted,
     withdraw_edition,
 )
 from services.redaction.handlers.rules._copy_records import (
@@ -95,10 +95,14 @@ def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None
     for asked in uow.find(SendBack, id=document, answered=False):
         uow.save(replace(asked, answered=True))
     uow.remove(Reopening, document)
-    announce_submitted(submitted, uow)
+    work = work_on(submitted, uow)
+    if work.stage is not Stage.PASSAGES:  # There only an officer can go on.
+        announce_submitted(submitted, uow)
     _tell_stage(review, "submitted", uow)
-    if not work_on(submitted, uow).waits_for_approver:
-        announce_wanted(review, uow, wanted=False)
+    if work.to_choose or not work.waits_for_approver:
+        tell_intake(work, uow)
+    if work.to_choose:
+        tell_officers([work], uow)
 
 
 def _require_main_file(review: Review, uow: UnitOfWork) -> None:
@@ -244,7 +248,7 @@ def approve(
             announce_if_proved(review, str(audience), uow)
     work = work_on(uow.get(Review, document), uow)
     if work.waits_for_approver or work.to_choose or not made:
-        announce_wanted(review, uow, wanted=work.waits_for_approver)
+        tell_intake(work, uow)
     return made
 
 

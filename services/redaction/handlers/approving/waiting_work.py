@@ -5,15 +5,15 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.redaction.domain.records import Review, ReviewState
+from services.redaction.handlers.approving._told_work import tell_intake, tell_member, tell_officers
 from services.redaction.handlers.approving.work_queue import (
     STAGE_OF,
     Work,
     list_case_work,
     work_on,
 )
-from services.redaction.handlers.documents.withdrawals import announce_submitted, announce_wanted
+from services.redaction.handlers.documents.withdrawals import announce_submitted
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.service import Consumer
 from shared.web import projection
@@ -22,34 +22,37 @@ from shared.web.projection import MembershipFact
 
 def announce_waiting(member: MembershipFact, uow: UnitOfWork) -> None:
     """Tell one officer or second reader that documents wait for them."""
-    body = {"membership": member.id, "person": member.person}
-    uow.emit("review.waiting", case=member.case, aggregate=member.case, body=body)
+    tell_member(member, uow)
 
 
 def announce_sent_back(review: Review, uow: UnitOfWork) -> None:
     """Tell the officer to whom a document was given, or else every officer, that it is back."""
-    officer = work_on(review, uow).officer
-    role = str(Role.REDACTION_OFFICER)
-    for member in uow.find(MembershipFact, case=review.case, role=role, revoked=False):
-        if officer in {"", member.person}:
-            announce_waiting(member, uow)
+    tell_officers([work_on(review, uow)], uow)
 
 
 def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -> None:
-    """Tell intake which documents began or ceased to wait for a second reader since ``before``.
+    """Tell intake which documents began or ceased to wait for somebody since ``before``.
 
-    If any began, the second readers are told too, once.
+    That is a second reader, or an officer who is to choose passages. If any began to, those people
+    are told too, once.
     """
-    waited = {one.review.id for one in before if one.waits_for_approver}
-    changed = [
-        one
-        for one in list_case_work(case, uow)
-        if one.waits_for_approver != (one.review.id in waited)
-    ]
-    for one in changed:
-        announce_wanted(one.review, uow, wanted=one.waits_for_approver)
-    if newly := [one for one in changed if one.waits_for_approver]:
-        announce_submitted(newly[0].review, uow)
+    waited = {work.review.id for work in before if work.waits_for_approver}
+    were_to_choose = {work.review.id: set(work.awaiting_choice) for work in before}
+    for_approvers, for_officers = [], []
+    for work in list_case_work(case, uow):
+        had_waited = work.review.id in waited
+        relatives_before = were_to_choose.get(work.review.id, set())
+        relatives = set(work.awaiting_choice)
+        has_changed = work.waits_for_approver != had_waited or relatives != relatives_before
+        if has_changed and not work.waits_for_officer:
+            tell_intake(work, uow)
+        if work.waits_for_approver and not had_waited:
+            for_approvers.append(work)
+        if relatives - relatives_before:
+            for_officers.append(work)
+    if for_approvers:
+        announce_submitted(for_approvers[0].review, uow)
+    tell_officers(for_officers, uow)
 
 
 def follow_recipients(consumer: Consumer) -> Consumer:

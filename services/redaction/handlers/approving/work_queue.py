@@ -94,6 +94,11 @@ class Work:
         return tuple(audience for audience in self.copies.wanted if audience in waiting)
 
     @property
+    def awaiting_choice(self) -> tuple[str, ...]:
+        """The relatives who wait for an officer although the document itself is sent on."""
+        return self.to_choose if self.review.state is ReviewState.SUBMITTED else ()
+
+    @property
     def stage(self) -> Stage:  # noqa: PLR0911 - one flat list, in the order of urgency
         """What it waits for."""
         if self.review.state is not ReviewState.SUBMITTED:
@@ -138,8 +143,7 @@ class Work:
 
     def waits_for(self, person: str, role: str) -> bool:
         """Whether it waits for somebody with this role and was not given to a colleague."""
-        is_sent_on = self.review.state is ReviewState.SUBMITTED
-        if role == Role.REDACTION_OFFICER and self.to_choose and is_sent_on:
+        if role == Role.REDACTION_OFFICER and self.awaiting_choice:
             return self.officer in {"", person}  # Professionals' copies go ahead meanwhile.
         if self.stage is Stage.QUESTION:
             return role == Role.REDACTION_APPROVER and self.second_reader in {"", person}
@@ -208,8 +212,11 @@ def _sort_relatives(
         for audience in copies[review.id].wanted:
             if not audience.startswith(AudienceKind.FAMILY):
                 continue
-            state = states.get((review.id, review.version, audience, audience in requesters))
-            is_not_begun = state is None and audience in copies[review.id].missing
+            is_requester = audience in requesters
+            state = states.get((review.id, review.version, audience, is_requester))
+            # The copy that she has as a relative does not answer her subject access request.
+            lacks_copy = is_requester or audience in copies[review.id].missing
+            is_not_begun = state is None and lacks_copy
             if is_not_begun or state == SelectionState.CHOOSING:
                 to_choose[review.id].append(audience)
             elif state == SelectionState.SUBMITTED:

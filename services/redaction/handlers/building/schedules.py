@@ -10,7 +10,8 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.redaction.domain._selections import SHOWN, parse_choices
+from services.redaction.domain._selection_records import Selection
+from services.redaction.domain._selections import parse_choices
 from services.redaction.domain.passages import concerns, is_asked_afresh
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -20,12 +21,14 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.handlers.approving._choosing import REASONS_TO_LEAVE_OUT
 from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
 from services.redaction.handlers.documents._selections import find_selection
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.requesters import is_requester
 from services.redaction.handlers.documents.reviews import current_items, current_proposals
 from services.redaction.handlers.documents.withheld_passages import passages_of
@@ -55,6 +58,10 @@ class ScheduleRow:
     taken_out: tuple[str, ...] = ()
     blurred: bool = False
     is_chosen: bool = False
+    left_out_for: tuple[str, ...] = ()
+    """Why officers left passages out. Counting those would need the document to be opened."""
+    takes_choices: bool = False
+    """Whether it is a record in which an officer can choose passages for them now."""
 
 
 def list_rows(
@@ -87,10 +94,8 @@ def _make_row(
         if concerns(passage, audience, register) and not (for_request and is_asked_afresh(passage))
     ]
     reasons = Counter(passage.reason for passage in passages)
-    if selection := find_selection(review, audience, uow, for_request=for_request):
-        verdicts = (choice.verdict for choice in parse_choices(selection.choices))
-        reasons.update(verdict for verdict in verdicts if verdict != SHOWN)
     files = current_items(review, uow)
+    is_open = review.state in UNDER_REVIEW and any(file.state == "read" for file in files)
     released = str(audience) in copies.released
     editions = uow.find(
         Edition,
@@ -119,7 +124,25 @@ def _make_row(
         and not addressee_of(review.id, uow)
         and not all(is_requesters_copy(one, uow) for one in editions),
         is_chosen=str(audience) in copies.wanted,
+        left_out_for=_list_reasons_left_out(review, audience, uow, for_request=for_request),
+        takes_choices=bool(audience.label) and is_open and not is_paper(review, uow),
     )
+
+
+def _list_reasons_left_out(
+    review: Review, audience: Audience, uow: UnitOfWork, *, for_request: bool
+) -> tuple[str, ...]:
+    """Return why passages of a record are left out of a copy. A secret counts as withheld."""
+    if audience.label:
+        own = find_selection(review, audience, uow, for_request=for_request)
+        selections = [own] if own else []
+    else:
+        # What is left out for any relative stays out of the public's copy.
+        selections = uow.find(Selection, document=review.id, version=review.version)
+    verdicts = {
+        choice.verdict for selection in selections for choice in parse_choices(selection.choices)
+    }
+    return tuple(reason for reason in REASONS_TO_LEAVE_OUT if reason in verdicts)
 
 
 def send_schedule(

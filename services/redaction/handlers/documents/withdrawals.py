@@ -151,11 +151,12 @@ def announce_submitted(review: Review, uow: UnitOfWork) -> None:
     )
 
 
-def announce_wanted(review: Review, uow: UnitOfWork, *, wanted: bool) -> None:
+def announce_wanted(review: Review, uow: UnitOfWork, *, wanted: bool, to_choose: int = 0) -> None:
     """Tell intake whether a document that was sent on waits for a second reader.
 
-    It holds until the document is next sent on or approved.
+    ``to_choose`` counts the relatives for whom it waits for an officer. Both hold until the
+    document is next sent on or approved.
     """
     stage = "wanted" if wanted else "not-wanted"
-    body = {"document": review.id, "stage": stage, "done": 0, "total": 0}
+    body = {"document": review.id, "stage": stage, "done": 0, "total": to_choose}
     uow.emit("document.progress", case=review.case, aggregate=review.id, body=body)

@@ -18,6 +18,7 @@ from typing import TypeVar
 from weakref import WeakValueDictionary
 
 from services.redaction.domain._copy_comparison import find_reason_to_close, list_newly_withheld
+from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.passages import concerns
@@ -165,11 +166,24 @@ def _close_outdated_copies(
             # Whoever withheld the passage is told which copies held it.
             edition = replace(edition, withdrawn_for=list_newly_withheld(due.copy)[0].secret)
         withdraw_edition(edition, reason, uow)
-        lost_a_copy.add(edition.document)
+        if not _is_being_chosen(edition, uow):
+            lost_a_copy.add(edition.document)
 
     # A document that is sent on waits for its second reader again. An open one is its officer's.
     for review in uow.find(Review, id=sorted(lost_a_copy), state=ReviewState.SUBMITTED):
         announce_submitted(review, uow)
+
+
+def _is_being_chosen(edition: Edition, uow: UnitOfWork) -> bool:
+    """Return whether a second reader can approve no new copy until an officer sends it on."""
+    selections = uow.count(
+        Selection,
+        document=edition.document,
+        version=edition.version,
+        audience=edition.audience,
+        state=SelectionState.CHOOSING,
+    )
+    return bool(selections)
 
 
 def _refuse_earlier_looks(documents: Collection[str], uow: UnitOfWork) -> None:
