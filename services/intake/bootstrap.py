@@ -185,7 +185,9 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
-        **dict.fromkeys(("copies.closed", "papers.altered"), projections.tell_managers),
+        **dict.fromkeys(
+            ("copies.closed", "copies.unasked", "papers.altered"), projections.tell_managers
+        ),
         "export.agreed": projections.tell_of_export,
         "file.access-changed": partial(on_file_access_changed, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,

@@ -28,6 +28,7 @@ from services.redaction.handlers.approving import (
     role_lists,
     waiting_work,
 )
+from services.redaction.handlers.approving._unasked_copies import announce_older_cases
 from services.redaction.handlers.approving.recipients import on_report_finished
 from services.redaction.handlers.approving.text_checker import Prove
 from services.redaction.handlers.approving.title_checker import TitleChecker
@@ -180,6 +181,7 @@ def build(
                 60.0,
                 partial(outdated_copies.check_older_cases, units, vault),
             ),
+            Tick("redaction.unasked-copies", 60.0, partial(announce_older_cases, units)),
             Tick(
                 "redaction.hash-passages",
                 60.0,

@@ -456,7 +456,8 @@ _event(
     confirmed=_flag(),
 )
 # Progress of reading; or, with `stage` `submitted`, `sent-back` or `approved`, what people have
-# done with the document; with `wanted` or `not-wanted`, whether a chosen recipient still lacks it.
+# done with the document; with `wanted` or `not-wanted`, whether it waits for a second reader, and
+# in `total` for how many relatives an officer is to choose passages.
 _event(
     "document.progress",
     "redaction",
@@ -556,6 +557,8 @@ _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("papers.altered", "redaction", ("intake.facts",), papers=_count())
 # Copies that show hidden words were closed by an upgrade, or after their sources were destroyed.
 _event("copies.closed", "redaction", ("intake.facts",), copies=_count())
+# An earlier release gave relatives so many copies with a passage that nobody was asked about.
+_event("copies.unasked", "redaction", ("intake.facts",), copies=_count())
 # The secrets of this or a linked case changed; documents and typed text are searched again.
 _event("secrets.changed", "redaction", ("redaction.work", "intake.facts"), version=_count())
 # The labels of up to 300 people on this version of the register, children first, and the sealed

@@ -18,6 +18,7 @@ WITHDRAWERS = {
 }
 FOR_A_CHANGE_OF_RULES = "handlers/rules/reconciling.py:_close_outdated_copies"
 EXPLICIT_ACTS = {
+    "handlers/approving/_unasked_copies.py:close_unasked_copies": "the manager closes older copies",
     "handlers/approving/allocation.py:choose_recipients": "a recipient is taken off a document",
     "handlers/approving/approvals.py:retire_earlier": "a new approval replaces the copy",
     "handlers/approving/approvals.py:send_back": "an approval is taken back before it is built",

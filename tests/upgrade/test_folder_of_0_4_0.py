@@ -6,7 +6,6 @@ test, so that the folder is built once however the tests are shared out.
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -25,7 +24,12 @@ from tests.builders.upgrade.decided_rows import (
     release_decided_note,
 )
 from tests.builders.upgrade.old_site import OldSite
-from tests.builders.upgrade.releases import extract_release, lockgate, run_site
+from tests.builders.upgrade.releases import (
+    extract_release,
+    list_documents_to_close,
+    lockgate,
+    run_site,
+)
 from tests.installations import PROJECT, fresh_settings
 
 RELEASE = "bf2a59d7"
@@ -92,7 +96,7 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
 
     lockgate(PROJECT, settings, "migrate")
     for _ in range(2):
-        assert re.findall(r"H-\d+", lockgate(PROJECT, settings, "copies-to-close")) == ["H-01"]
+        assert list_documents_to_close(settings) == ["H-01"]
     with run_site(PROJECT, settings):
         wait_for("the copy to close", lambda: leaking not in str(story._items("family-one")))
         mails = partial((settings.data_dir / "mail").glob, "*.eml")
@@ -122,6 +126,6 @@ def test_the_upgrade_closes_the_copy_of_a_photograph_that_its_twin_covers(tmp_pa
         wait_for("its release", lambda: twin in str(story._items("family-one")))
 
     lockgate(PROJECT, settings, "migrate")
-    assert re.findall(r"H-\d+", lockgate(PROJECT, settings, "copies-to-close")) == ["H-01"]
+    assert list_documents_to_close(settings) == ["H-01"]
     with run_site(PROJECT, settings):
         wait_for("the copy to close", lambda: twin not in str(story._items("family-one")))

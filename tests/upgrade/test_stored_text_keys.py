@@ -15,7 +15,12 @@ from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
-from tests.builders.upgrade.releases import extract_release, lockgate, run_site
+from tests.builders.upgrade.releases import (
+    extract_release,
+    list_documents_to_close,
+    lockgate,
+    run_site,
+)
 from tests.installations import PROJECT, fresh_settings
 
 RELEASE = "d81e7267"
@@ -136,7 +141,7 @@ def test_labels_keeps_answers_and_indexes_of_the_fifth_release_resolve(tmp_path:
     assert "informant-named" in [kind for _, kind, _ in before[mention][1]]
 
     lockgate(PROJECT, settings, "migrate")
-    assert "H-" not in lockgate(PROJECT, settings, "copies-to-close")
+    assert list_documents_to_close(settings) == []
     with run_site(PROJECT, settings):
         assert case.describe() == before
 

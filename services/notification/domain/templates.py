@@ -475,6 +475,13 @@ _TEMPLATES: dict[str, Words] = {
         "reader to approve again those whose sources are kept.",
         "/cases",
     ),
+    "copies-unasked": Words(
+        "Check the copies that relatives have",
+        "On one of your cases, an earlier version of Lockgate gave relatives passages that nobody "
+        "was asked about. Their copies are still open. Open the case, then Documents, to read "
+        "them and decide whether to close them.",
+        "/cases",
+    ),
     "copy-questioned": Words(
         "There is a new question about a copy for the Panel or the public",
         "A copy on one of your cases may show something that identifies somebody. It may have been "

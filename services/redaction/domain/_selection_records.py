@@ -46,7 +46,7 @@ class Selection:
     sealed_note: bytes = b""
     """Why a second reader sent it back, until it is submitted again."""
     has_unasked: bool = False
-    """Whether an earlier release approved a copy with a passage that nobody was asked about."""
+    """Whether it shows a passage that an earlier release approved without asking anybody."""
     revision: int = 0
 
 

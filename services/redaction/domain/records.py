@@ -103,6 +103,8 @@ class CaseRegister:
     """How often a label that was handed out has changed. A new label does not count."""
     dates_as_written: bool | None = None
     """Whether relatives read the days and ages in records. None in a case of 0.5.0 or earlier."""
+    passages_checked: bool | None = None
+    """None until staff were told what choosing passages asks of them in an older case."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -138,6 +138,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "clock.changed": ("notification.facts",),
     "papers.altered": ("intake.facts",),
     "copies.closed": ("intake.facts",),
+    "copies.unasked": ("intake.facts",),
     "deletion.agreed": ("storage.facts",),
     "deletion.stopped": ("intake.facts",),
     "document.deleted": ("redaction.work", "intake.facts"),

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from email import message_from_bytes
+from email.policy import default
 from pathlib import Path
 
 from services.commands.demo.review_story import ReviewStory
@@ -46,9 +48,11 @@ class OldSite:
         assert {who for who, _ in self.answers} >= {"manager", "panel", *whole.RECIPIENTS}
 
     @contextmanager
-    def upgrade(self) -> Iterator[None]:
+    def upgrade(self, *, with_listing: bool = False) -> Iterator[None]:
         """Migrate and run today's code. Afterwards, check the account of everything and the log."""
         lockgate(PROJECT, self._settings, "migrate")
+        if with_listing:
+            self.listing = lockgate(PROJECT, self._settings, "copies-to-close")
         with run_site(PROJECT, self._settings):
             yield
         log = self._folder / "log"
@@ -68,6 +72,12 @@ class OldSite:
         assert self._read_as_guests() == self._guests_releases
         for who, path in self._bundles:
             assert read_answer(story.players[who], path) == self.answers[who, path], (who, path)
+
+    def count_emails(self, words: str) -> int:
+        """Return how many emails with these words in their subject the site has sent."""
+        files = (self._settings.data_dir / "mail").glob("*.eml")
+        emails = (message_from_bytes(file.read_bytes(), policy=default) for file in files)
+        return sum(words in email["Subject"] for email in emails)
 
     def _read_as_guests(self) -> list[object]:
         return [whole.read_as_guest(self._story, guest) for guest in self._guests]

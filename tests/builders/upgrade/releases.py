@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import compileall
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -60,6 +61,12 @@ def lockgate(source: Path, settings: Settings, *words: str, command=COMMAND) -> 
     )  # fmt: skip
     assert done.returncode == 0, done.stdout[-3000:] + done.stderr[-3000:]
     return done.stdout
+
+
+def list_documents_to_close(settings: Settings) -> list[str]:
+    """The references in the first part of ``copies-to-close``, which the start itself closes."""
+    closing, _, _unasked = lockgate(PROJECT, settings, "copies-to-close").partition("\n\n")
+    return re.findall(r"H-\d+", closing)
 
 
 def play_whole_story(source: Path, settings: Settings) -> None:

@@ -61,7 +61,11 @@ def approve_selections(
             raise Conflict(
                 "review-changed", "The chosen passages have changed. Look at them again."
             )
-        store_selection(replace(selection, state=SelectionState.APPROVED, choices_before=None), uow)
+        approved = replace(selection, state=SelectionState.APPROVED, choices_before=None)
+        if selection.officers:
+            # Two people have now read all that it shows.
+            approved = replace(approved, has_unasked=False)
+        store_selection(approved, uow)
 
 
 def require_submitted(relative: Audience, selection: Selection) -> None:

@@ -170,6 +170,7 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
         relatives=(),
         copies_checked=True,
         rules_checked=True,
+        passages_checked=True,
         dates_as_written=True,
     )
 

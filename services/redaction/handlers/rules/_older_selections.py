@@ -16,6 +16,7 @@ from services.redaction.domain._selections import (
     write_choices,
 )
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.handlers.documents._selections import (
     find_selection,
@@ -77,12 +78,9 @@ def _shows_unasked(
     if case is None:
         return True
     item, audience = uow.get(Item, edition.item), Audience.parse(edition.audience)
-    answered = list_older_answers(uow.get(Review, edition.document), audience, uow)
-    id_source = f"{item.id} {audience}" if record.for_requester else item.id
     with pass_over(item), ignore_destroyed_key():
         reading = open_reading(item, case.vault, SEARCHER)
-        questions = list_older_questions(reading, item.id, id_source, answered)
-        asked = Covered(place for question in questions for place in question.places)
+        asked = find_asked(item, reading, audience, uow, for_request=record.for_requester)
         for passage in list_passages(reading):
             shown = list_pieces(reading.text, passage.ranges, left_out)
             if passage.kind is not PassageKind.PART_NAME and list_pieces(
@@ -91,3 +89,13 @@ def _shows_unasked(
                 return True
         return False
     return True
+
+
+def find_asked(
+    item: Item, reading: Reading, audience: Audience, uow: UnitOfWork, *, for_request: bool
+) -> Covered:
+    """Return the places of a file that a second reader answered for under an earlier release."""
+    answered = list_older_answers(uow.get(Review, item.document), audience, uow)
+    id_source = f"{item.id} {audience}" if for_request else item.id
+    questions = list_older_questions(reading, item.id, id_source, answered)
+    return Covered(place for question in questions for place in question.places)

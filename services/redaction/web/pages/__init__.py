@@ -10,6 +10,7 @@ from services.redaction.web.pages import (
     _checking,
     _choosing,
     _relatives_links,
+    _unasked_copies,
     board,
     papers,
     paragraphs,
@@ -43,6 +44,7 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     _checking.add(pages, desk)
     _relatives_links.add(pages, desk)
     paragraphs.add(pages, desk)
+    _unasked_copies.add(pages, desk)
     _case_passages.add(pages, desk)
     who.add(pages, desk)
     read_again.add(pages, desk)

@@ -11,6 +11,7 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.handlers.approving import allocation
+from services.redaction.handlers.approving._unasked_copies import list_unasked_copies
 from services.redaction.handlers.approving.board import (
     CHOSEN,
     LACKING,
@@ -21,7 +22,7 @@ from services.redaction.handlers.approving.board import (
     Row,
     load_board,
 )
-from services.redaction.handlers.approving.work_queue import STAGE_OF, Stage
+from services.redaction.handlers.approving.work_queue import STAGE_OF, Stage, Work
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import queue
 from services.redaction.web.pages._held_back import explain_held_back
@@ -162,12 +163,14 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
     rows.sort(key=lambda one: _rank(one, me, role))
     pages = max(1, -(-len(rows) // ROWS_AT_ONCE))
     number = min(max(page_number(), 1), pages)
+    manages = may(Action.CASE_MANAGE, Target(case=case))
     return render_template(
         "redaction/board.html",
         case=summary,
         role=role,
-        manages=may(Action.CASE_MANAGE, Target(case=case)),
-        following=queue.choose_next(desk, work, role),
+        manages=manages,
+        following=_link_next(desk, work, role),
+        unasked=_count_unasked(desk, case) if manages else 0,
         board=board,
         rows=rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
         matching=len(rows),
@@ -190,6 +193,24 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
         ),
         errors=errors,
     )
+
+
+def _link_next(desk: Desk, work: Sequence[Work], role: str) -> str:
+    """Return the address at which the present person goes on, or nothing if nothing waits."""
+    document = queue.choose_next(desk, work, role)
+    if document is None:
+        return ""
+    if role == Role.REDACTION_APPROVER:
+        return url_for("redaction.approval_page", document=document)
+    [relatives] = (found.awaiting_choice for found in work if found.review.id == document)
+    if relatives:
+        return url_for("redaction.choose_passages", document=document, audience=relatives[0])
+    return url_for("redaction.document_page", document=document)
+
+
+def _count_unasked(desk: Desk, case: str) -> int:
+    with desk.units() as uow:
+        return len(list_unasked_copies(case, uow))
 
 
 def _rank(row: Row, me: str, role: str) -> tuple[bool, bool, bool, int]:
@@ -233,6 +254,6 @@ def _add_up(board: Board) -> dict[str, Any]:
         released.update(work.copies.released)
         if work.waits_for_officer:
             left.update(marks=done.marks - done.decided, pages=done.pages - done.seen)
-        if work.stage in STAGE_OF.values():
+        if work.stage in {*STAGE_OF.values(), Stage.PASSAGES}:
             loads[work.given_to] += 1
     return {"pages": pages, "left": left, "chosen": chosen, "released": released, "loads": loads}

@@ -1,0 +1,189 @@
+"""A relative's copy that an earlier release made with a passage that nobody was asked about."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import lxml.html
+import pytest
+
+from services.redaction.domain._approved_copies import ApprovedCopy
+from services.redaction.domain._selection_records import Selection
+from services.redaction.domain.records import CaseRegister, Review, RiskAnswer
+from services.redaction.domain.residual import RiskKind, make_risk
+from services.redaction.domain.second_reading import PassageAnswer
+from services.redaction.handlers.approving._unasked_copies import name_unasked_copies
+from services.redaction.handlers.approving.passage_answers import name_answer
+from shared.domain._closing_reasons import TOLD_TO_READERS
+from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.screens import Checking, Choosing
+
+__all__ = ["case", "exchange"]
+
+ASKED = "The baby was weighed at the clinic."
+UNASKED = "The kitchen had been painted since the last visit."
+OTHER = "A parcel was left with the caretaker."
+FATHER = "FAMILY:Father"
+
+
+def share_as_before(case, name, paragraphs, asked=(ASKED,)):
+    """Give the father a note, stored as release 0.5.0 did: with answers only for ``asked``."""
+    case.upload(name, "\n\n".join(paragraphs))
+    case.share(name)
+    places = [case.locate(name, paragraph) for paragraph in asked]
+    document = case.make_id(name)
+    with case.exchange.units() as uow:
+        review, answer = uow.get(Review, document), uow.find(RiskAnswer, document=document)[0]
+        for kind in (ApprovedCopy, Selection, RiskAnswer):
+            for stored in uow.find(kind, document=document):
+                uow.remove(kind, stored.id)
+        for stored in uow.find(PassageAnswer, case=case.id):
+            uow.remove(PassageAnswer, stored.id)
+        for place in places:
+            kind = RiskKind.SUBJECT_UNKNOWN
+            risk = make_risk(place["item"], kind, [(place["start"], place["end"])]).id
+            key = name_answer(review, FATHER, risk)
+            uow.add(replace(answer, id=key, risk=risk, kind=str(kind), passages=None))
+        uow.save(replace(uow.get(CaseRegister, case.id), passages_checked=None))
+        uow.commit()
+
+
+def upgrade(case):
+    """Run the periodic jobs of the first start."""
+    case.exchange.said.clear()
+    case.exchange.tick("redaction.check-copies")
+    case.exchange.tick("redaction.unasked-copies")
+    case.settle()
+
+
+def open_list(case):
+    """Return the manager's page."""
+    answer = case.exchange.visit("redaction", case.make_id("manager"), list_address(case))
+    assert answer.status_code == 200
+    return lxml.html.fromstring(answer.text)
+
+
+def list_address(case):
+    """Return where the manager's page is."""
+    return f"/cases/{case.id}/unasked-copies"
+
+
+def list_rows(case):
+    """Return the reference and the relative of each listed copy."""
+    rows = open_list(case).xpath("//tbody/tr")
+    return [(row[0].text.split()[0], row[1].text) for row in rows]
+
+
+def close_all(case):
+    """Press the manager's button."""
+    [listed] = open_list(case).xpath("//input[@name='listed']/@value")
+    address = list_address(case)
+    answer = case.exchange.send_form(case.make_id("manager"), address, address, listed=listed)
+    assert answer.status_code == 303
+    case.settle()
+
+
+@pytest.fixture
+def older(case):
+    """A case after the upgrade. The father and the reviewer have a note with an unasked passage."""
+    case.exchange.clock.move(seconds=1)
+    share_as_before(case, "note", [ASKED, UNASKED])
+    case.approve("note", "reviewer")
+    upgrade(case)
+    return case
+
+
+def test_only_a_copy_with_an_unasked_passage_is_listed_and_the_manager_is_told_once(case):
+    """The administrator's listing names it beforehand, and changes nothing."""
+    share_as_before(case, "answered", [OTHER], asked=[OTHER])
+    share_as_before(case, "note", [ASKED, UNASKED])
+    listing = list(name_unasked_copies(case.exchange.units, case.exchange.vault))
+    assert listing == [("CSPR-1", "H-02 Health return (Father)")]
+
+    upgrade(case)
+    assert case.exchange.said["copies.unasked"].body == {"copies": 1}
+    assert list_rows(case) == [("H-02", "Father")]
+    assert UNASKED in case.read("note")
+    upgrade(case)
+    assert "copies.unasked" not in case.exchange.said
+
+
+def test_only_the_manager_finds_the_list_and_reads_a_copy_whose_source_she_may_read(older):
+    """A relative's copy can hold names, which she does not read in a restricted case."""
+    visit, manager = older.exchange.visit, older.make_id("manager")
+    assert "unasked-copies" in visit("redaction", manager, f"/cases/{older.id}/board").text
+    [edition] = (
+        edition["id"]
+        for edition in older.ask_about("note", "officer", "GET")["editions"]
+        if edition["audience"] == FATHER
+    )
+    address = f"{list_address(older)}/{edition}"
+    assert visit("redaction", manager, address).status_code == 404
+
+    older.announce("reading.chosen", names=True, number=1)
+    assert open_list(older).xpath(f"//a[@href='{address}']")
+    assert UNASKED in visit("redaction", manager, address).text
+    for person in ("officer", "approver", "father", "reviewer"):
+        for path in (list_address(older), address, f"{address}/pages/1.png"):
+            assert visit("redaction", older.make_id(person), path).status_code in {403, 404}
+
+
+def test_a_closed_copy_waits_for_an_officer_and_only_its_answers_count(older):
+    """It is logged, the reviewer keeps hers, and the father gets no email."""
+    close_all(older)
+
+    said = older.exchange.said
+    assert (older.read("note"), list_rows(older)) == ("", [])
+    assert UNASKED in older.read("note", "reviewer")
+    assert said["edition.withdrawn"].body["reason"] not in TOLD_TO_READERS
+    assert len(older.exchange.list_log_entries(older.id, "unasked-copy-closed")) == 1
+    assert "review.waiting" in said
+    assert "review.submitted" not in said
+    assert (said["document.progress"].body["total"]) == 1
+    [question] = older.list_questions("note", "father")
+    assert question["places"][0][0] == older.locate("note", UNASKED)["start"]
+
+    Choosing(older, "note").submit()
+    Checking(older, "note").confirm_all()
+    assert ASKED in older.read("note")
+    assert UNASKED not in older.read("note")
+
+
+def test_a_program_can_answer_for_the_unasked_passage_of_a_closed_copy(older):
+    """The same copy is then made again, and is not listed."""
+    close_all(older)
+    older.approve("note", "father")
+
+    assert UNASKED in older.read("note")
+    assert list_rows(older) == []
+
+
+def test_a_copy_is_listed_until_two_people_have_chosen_its_passages(older):
+    """Approving it again asks nobody about the passage."""
+    older.approve("note", "father")
+    Choosing(older, "note").submit()
+    assert list_rows(older) == [("H-01", "Father")]
+
+    Checking(older, "note").confirm_all()
+    assert list_rows(older) == []
+    assert UNASKED in older.read("note")
+
+
+def test_closing_takes_the_unasked_passage_from_an_officer_who_has_begun(older):
+    """She started from all that the copy showed."""
+    Choosing(older, "note").submit()
+    close_all(older)
+
+    assert "1 shown, 0 left out, 1 not chosen" in Choosing(older, "note").text
+
+
+def test_a_copy_without_its_source_is_listed_with_a_warning_and_then_waits_for_nobody(case):
+    """Nobody can tell any more which of its passages were asked about."""
+    share_as_before(case, "note", [ASKED])
+    case.destroy_sources()
+    upgrade(case)
+    assert "1 copy in this list cannot be made again" in open_list(case).text_content()
+
+    close_all(case)
+    assert case.read("note") == ""
+    assert case.exchange.said["document.progress"].body["total"] == 0
