@@ -32,6 +32,7 @@ from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replac
 from services.redaction.editions.apply import edited_blocks
 from services.redaction.editions.table_edition import shown_cell
 from services.redaction.engine import pipeline
+from shared.domain.audience import Audience, AudienceKind
 from shared.heap import collector_paused
 
 HIDDEN, BIRTH = "hidden", "birth"
@@ -150,7 +151,20 @@ def copy_of(
         Line(own if any(own) or not withheld.touches(row.start, row.end) else (), *line[1:])
         for own, row, line in zip(cells, rows, lines, strict=True)
     ]
+    shown = _drop_withheld_rows(shown, wanted.audience)
     return Copy(shown, guarded, kept, date_style(wanted.audience, wanted.register))
+
+
+def _drop_withheld_rows(lines: list[Line], audience: Audience) -> list[Line]:
+    """Return a relative's lines without cells where they only say that they are withheld.
+
+    Most rows are left out for her, and their marks would bury the few that she can read.
+    """
+    if audience.kind is not AudienceKind.FAMILY:
+        return lines
+    return [
+        line._replace(cells=()) if set(line.cells) - {""} == {WITHHELD} else line for line in lines
+    ]
 
 
 def _is_century_wrong(cell: str) -> bool:

@@ -19,7 +19,7 @@ from tests.security.sequences import papers
 from tests.security.sequences.case import read_answer
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.notes import case
-from tests.security.sequences.screens import Checking, Choosing
+from tests.security.sequences.screens import Checking, Choosing, give
 from tests.security.sequences.shapes import SHAPES, Writer
 from tests.security.sequences.ways_out import WAYS, Copy
 
@@ -182,3 +182,17 @@ def test_the_property_fails_if_what_nobody_chose_is_not_left_out(case, monkeypat
 
     for way in ("download", "reader", "bundle", "search", "chronology"):
         assert found[way] - allowed, way
+
+
+def test_his_chronology_has_no_row_for_what_was_left_out(case):
+    """An undated row that says only "[Withheld]" tells him nothing but that there is more."""
+    events = ["The kettle broke.", "The fence fell.", "The gate stuck.", "The shed leaked."]
+    rows = [f"0{day}/03/2024,{event}" for day, event in enumerate(events, 1)]
+    case.upload("record", "\n".join(["Date,Event", *rows]), kind="csv")
+    _decide_for_professionals(case)
+    give(case, "record", "kettle", "gate")
+
+    chronology = repr(case.ask("father", "GET", f"/cases/{case.id}/chronology"))
+    assert "kettle" in chronology
+    assert "gate" in chronology
+    assert "Withheld" not in chronology
