@@ -94,7 +94,10 @@ class RecordFile:
             return []  # Its words are only guesses, and do not say where its ink is.
         text = self.reading.text
         parts: list[Range] = []
-        for start, end in self.list_readable(index):
+        # A row's last cell and the next row's first have only a line break between them.
+        rows = [block for block in self.passages[index].blocks if block.cells]
+        row_ends = Covered((row.end, row.end + 1) for row in rows if row.end < len(text))
+        for start, end in list_pieces(text, self.list_readable(index), row_ends):
             parts += split_sentences(text, start, end) if start < len(text) else [(start, end)]
         if not self.passages[index].pictures:
             return parts
