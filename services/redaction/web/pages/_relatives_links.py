@@ -37,12 +37,13 @@ def add(pages: Blueprint, desk: Desk) -> None:
 def _list_links(desk: Desk, review: Review) -> list[RelativesLink]:
     if review.state not in UNDER_REVIEW:
         return []
+    family = desk.family(review.case)
     with desk.units() as uow:
         recipients = CaseRecipients(review.case, uow, document=review.id)
         offered = [
-            text for text in recipients.relatives or () if recipients.is_offered(review.id, text)
+            relative for relative in family if recipients.is_offered(review.id, str(relative))
         ]
-        selections = load_selections(review, map(Audience.parse, offered), uow)
+        selections = load_selections(review, offered, uow)
     return [_make_link(review, relative, chosen) for relative, chosen in selections.items()]
 
 
