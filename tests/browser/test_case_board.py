@@ -34,7 +34,7 @@ def test_recipients_and_work_are_given_out_on_the_board(served):
     press(f"[name=audience][value='{MOTHER}']")
     with page.expect_navigation():
         press("[name=do][value=give]", "Enter")
-    officer.reads("To approve for Mother")
+    officer.reads("Choose passages for Mother")
     page.get_by_label("Select H-01").check()
     officer.press("Give out the work")
     officer.refuses("to", says="Choose who")

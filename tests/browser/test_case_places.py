@@ -45,11 +45,12 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
 
     site.decide_all("doc-2")
     site.submit("doc-2")
+    site.answer_passages("doc-2", "FAMILY:Father A")
     approver = served.visit(APPROVER, "/documents/doc-2/approval")
     approval_steps.tick(approver.page, ["FAMILY:Father A"])
-    approver.page.get_by_text("3 questions to answer", exact=True).last.click()
+    approver.page.get_by_text("2 questions to answer", exact=True).last.click()
     approver.page.get_by_role("button", name="This is like a withheld passage").click()
     approver.look("withheld elsewhere")
-    assert approval_steps.answer_and_approve(approver.page, keyboard=True) == 3
+    assert approval_steps.answer_and_approve(approver.page, keyboard=True) == 2
     assert len(site.editions("doc-2")) == 1
     assert served.faults == []

@@ -22,7 +22,7 @@ from tests.browser.review_steps import give_all
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import report, work_through
 from tests.builders.browser.redaction import BOARD, TELLING, Served, served
-from tests.builders.redaction.site import APPROVER, OFFICER, submitted
+from tests.builders.redaction.site import APPROVER, OFFICER, submitted, submitted_paper
 from tests.builders.redaction.withholding import text_of
 
 __all__ = ["served"]
@@ -51,18 +51,8 @@ def another_report(number: int) -> bytes:
     return out.getvalue()
 
 
-def _pass_paragraphs(site, document):
-    """Those without speech. They are decided on a page of their own, which is not counted here."""
-    looked = site.look(document, *RECIPIENTS)
-    quiet = (
-        one.risk for one in looked.risks if one.risk.kind in BY_PARAGRAPH - {"reported-speech"}
-    )
-    given = [Answered(one.id, "reasonable-to-disclose") for one in quiet]
-    site.do(answer_risks, looked, given, person=APPROVER, vault=site.vault, clock=site.clock)
-
-
 def _count_telling(site, document):
-    """The open questions on the telling sentences. Shuffled paragraphs have their own."""
+    """The open questions on the telling sentences."""
     start = text_of(site, site.items(document)[0]).index(TELLING[0])
     asked = (one.risk for one in site.look(document, *RECIPIENTS).risks if one.open_for)
     return sum(one.places[-1][0] >= start for one in asked)
@@ -89,11 +79,11 @@ def test_a_report_of_nine_pages_is_redacted(served, keyboard, record_property):
 @pytest.mark.long
 @by_hand
 def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
-    """From the board to the board; each has the same two telling sentences, which are asked once."""
+    """From the board to the board; each has the same mention of the press, which is asked once."""
     documents = [f"doc-{number}" for number in range(DOCUMENTS)]
     for number, document in enumerate(documents):
         submitted(served.site, document, another_report(number))
-        _pass_paragraphs(served.site, document)
+        served.site.answer_passages(document, *RECIPIENTS)  # Other screens choose them.
     give_all(served.visit(OFFICER, BOARD), RECIPIENTS)
     approver = served.visit(APPROVER, BOARD)
     page, questions = approver.page, []
@@ -118,8 +108,8 @@ def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
     for document in documents:
         ordered = served.site.editions(document, EditionState.APPROVED)
         assert sorted(one.audience for one in ordered) == sorted(RECIPIENTS)
-    assert questions[0] >= len(TELLING)
-    assert telling == [len(TELLING)] + [0] * (DOCUMENTS - 1)
+    assert questions[0] >= 1
+    assert telling == [1] + [0] * (DOCUMENTS - 1)
     assert not (keyboard and clicks)
     assert served.faults == []
     assert sum(questions) + DOCUMENTS <= clicks + keys, "an answer also approved"
@@ -130,7 +120,7 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     """No page is loaded and no answer lost on the way; each page passes the look."""
     site = served.site
     told = "\n\n".join(["Liam Doyle came on 4 March 2026.", *TELLING])
-    submitted(site, "doc-0", told.encode())
+    submitted_paper(site, "doc-0", told.encode())
     submitted(site, "doc-1", b"Nothing happened.")
     approver = served.visit(APPROVER, BOARD)
     page = approver.page

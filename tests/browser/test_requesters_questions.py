@@ -23,11 +23,11 @@ __all__ = ["opened", "site"]
 
 
 def test_one_key_answers_for_a_whole_document(site, opened):
-    """One paragraph has an answer of its own, and the schedule then lists what was taken out."""
+    """In a paper. One sentence has an answer of its own, and the schedule then lists what was taken out."""
     site.register(make_register())
     set_request(site, is_open=True)
     site.hear("deadline.changed", clock="ask-1.C13", code="C13", due_on="2027-01-29")
-    reader = opened(RECORD.replace(". He saw", ".\n\nHe saw").encode())
+    reader = opened(RECORD.replace(". He saw", ".\n\nHe saw").encode(), is_paper=True)
     reader.page.goto("about:blank")
     site.decide_all("doc-1")
     site.submit("doc-1")

@@ -14,7 +14,7 @@ from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import offered, saved, settle
 from tests.builders.browser.redaction import TELLING, served
 from tests.builders.files import pdf_text, zip_of
-from tests.builders.redaction.site import APPROVER, OFFICER, Site, submitted
+from tests.builders.redaction.site import APPROVER, OFFICER, Site, submitted, submitted_paper
 
 __all__ = ["served"]
 pytestmark = [pytest.mark.server, pytest.mark.slow]
@@ -80,20 +80,18 @@ def answer_by_keys(approver: Visitor, site: Site) -> None:
     page, card = approver.page, approval_steps.find_card(approver.page)
     press = partial(approval_steps.press_keys, page)
     press("n")
-    expect(card).to_contain_text("1 of 4")
-    expect(page.locator("#approval-status")).to_contain_text("Question 1 of 4")
+    expect(card).to_contain_text("1 of 3")
+    expect(page.locator("#approval-status")).to_contain_text("Question 1 of 3")
     approver.look("a question")
     with page.expect_response(lambda one: "risk" in (one.request.post_data or "")):
         press("1")
     assert sum(bool(one.answers) for one in site.look("doc-1", FATHER).risks) == 2
-    expect(card).to_contain_text("2 of 4")
+    expect(card).to_contain_text("2 of 3")
     page.route("**/second-reading", lambda route: route.fulfill(status=401))
     press("p", "2")
     approver.reads("You were signed out")
     page.unroute("**/second-reading")
     expect(card).to_be_visible(timeout=60_000)
-    press("3")
-    approval_steps.go_to_question(page).get_by_text("3 of 4").wait_for()
     press("3")
     approval_steps.go_to_question(page).get_by_text("A neighbour reported").wait_for()
     press("w")
@@ -138,9 +136,9 @@ def test_a_case_is_read_by_keys_without_a_page_load(served):
     site = served.site
     filler = [f"Paragraph {number} has nothing of note about Liam Doyle." for number in range(45)]
     lines = [*TELLING, *filler, "A neighbour reported shouting on most weekends.", TELLING[0]]
-    submitted(site, "doc-1", "\n\n".join(lines).encode())
-    submitted(site, "doc-2", f"Liam Doyle came.\n\n{TELLING[0]}".encode())
-    submitted(site, "doc-3", b"Tilly said that the big red bus was late.")
+    submitted_paper(site, "doc-1", "\n\n".join(lines).encode())
+    submitted_paper(site, "doc-2", f"Liam Doyle came.\n\n{TELLING[0]}".encode())
+    submitted_paper(site, "doc-3", b"Tilly said that the big red bus was late.")
     approver = served.visit(APPROVER, PAGE)
     page, loads = approver.page, []
     approval_steps.tick(page, [FATHER])

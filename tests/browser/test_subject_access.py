@@ -9,7 +9,7 @@ import pytest
 
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
-from tests.browser import approval_steps, workbench_steps
+from tests.browser import approval_steps, passage_steps, workbench_steps
 from tests.browser.guest_steps import come_in
 from tests.browser.review_steps import open_board
 from tests.browser.visitor import Visitor, arrive
@@ -118,8 +118,16 @@ def _prepare(officer: Visitor, approver: Visitor) -> None:
             workbench_steps.saved(page)
         workbench_steps.work_through(officer)
         workbench_steps.go_to_board(officer)
+        _open_documents(officer)
+        officer.follow(title)
+        officer.follow("Choose passages for Mother")
+        passage_steps.show_all(page)
         _open_documents(approver)
-        _approve(approver, title)
+        approver.follow(title)
+        if "/passages/check" not in approver.page.url:  # Other recipients wait too.
+            approver.follow("Check the passages for Mother")
+        passage_steps.confirm_and_approve(approver.page)
+        approver.reads("was approved for Mother")
     _open_documents(approver)
     approver.reload_until(re.compile(r"(An informant \(1\)\s*Ready to give[\s\S]*){2}"))
     approver.press("Send the schedule")

@@ -1,4 +1,4 @@
-"""Saying who is meant, and deciding a relative's paragraphs, in a browser."""
+"""Saying who is meant, and seeing a genogram, in a browser."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from services.redaction.domain.passages import Passage
-from tests.browser import approval_steps
+from tests.browser import passage_steps
 from tests.builders import files, word_report
 from tests.builders.browser.redaction import served
 from tests.builders.redaction.site import APPROVER, OFFICER, submitted
@@ -14,12 +14,6 @@ from tests.builders.redaction.site import APPROVER, OFFICER, submitted
 pytestmark = [pytest.mark.server, pytest.mark.slow]
 __all__ = ["served"]
 
-PARAGRAPHS = (
-    "Liam Doyle said that he had lost his job.",
-    "Rebecca Ashworth has been drinking since the spring. She missed two reviews.",
-    "The core group will meet every four weeks.",
-    "A neighbour rang about the noise.",
-)
 _READ_LABEL = "one => getComputedStyle(one, '::before').content"
 
 
@@ -51,27 +45,6 @@ def test_an_officer_says_who_is_meant_in_each_place(served):
     assert served.faults == []
 
 
-def test_one_key_changes_a_paragraph_and_another_answers_the_page(served):
-    """The second reader comes back to the recipients whom she had ticked."""
-    submitted(served.site, "doc-1", "\n\n".join(PARAGRAPHS).encode())
-    reader = served.visit(APPROVER, "/documents/doc-1/approval")
-    page = reader.page
-    approval_steps.tick(page, ["FAMILY:Father B"])
-    approval_steps.go_to_question(page)
-    reader.look("a question about a paragraph")
-    page.keyboard.press("e")
-    page.wait_for_url("**/paragraphs?*")
-    reader.look("paragraphs")
-    page.locator("#paragraphs").focus()
-    approval_steps.press_keys(page, "3", "End", "Enter")
-    reader.reads("Every paragraph is decided for Father B")
-    assert approval_steps.answer_and_approve(page, keyboard=True) == 0
-    with served.site.units() as uow:
-        out = sorted(one.end - one.start for one in uow.find(Passage))
-    assert out == sorted(map(len, PARAGRAPHS[1::2]))
-    assert served.faults == []
-
-
 def test_both_readers_see_a_genograms_lines_before_a_relative_does(served):
     """Its words alone read as a list."""
     shapes = word_report._draw_shapes(word_report.Family("Tilly Doyle", "wife", "husband"))
@@ -81,8 +54,12 @@ def test_both_readers_see_a_genograms_lines_before_a_relative_does(served):
     assert officer.page.request.get(picture.get_attribute("src")).ok
     officer.reads("Only the lines")
     officer.look("a genogram's preview")
-    reader = served.visit(APPROVER, f"{path}/paragraphs?audience=FAMILY:Father A")
-    expect(reader.page.locator(".paragraph svg")).to_contain_text("[Child A]")
-    assert reader.page.locator(".paragraph polyline").count()
-    reader.look("a genogram as a question")
+    page = officer.page
+    page.goto(f"/redaction{path}/passages?audience=FAMILY:Father A")
+    assert page.locator(".record-words polyline").count()
+    passage_steps.show_all(page)
+    reader = served.visit(APPROVER, f"{path}/passages/check?audience=FAMILY:Father A")
+    expect(reader.page.locator(".record-words--copy")).to_contain_text("[Child A]")
+    assert reader.page.locator(".record-pair polyline").count()
+    reader.look("a genogram to check")
     assert served.faults == []

@@ -27,7 +27,7 @@ REPORT = (
 def test_the_officer_and_the_second_reader_each_withhold_a_passage(served):
     """Both pages pass axe, wide and narrow, and the document can then be approved."""
     site = served.site
-    site.accept("doc-1", REPORT)
+    site.accept_paper("doc-1", REPORT)
     site.decide_all("doc-1")
     officer = served.visit(OFFICER, "/documents/doc-1/withhold")
     page = officer.page

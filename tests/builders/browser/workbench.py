@@ -36,8 +36,9 @@ def opened(site, browser):
     """Gives the officer at the workbench of a new document; any fault of a page fails the test."""
     faults = []
 
-    def open_document(data, **how):
-        site.accept("doc-1", data)
+    def open_document(data, *, is_paper=False, **how):
+        accept = site.accept_paper if is_paper else site.accept
+        accept("doc-1", data)
         size = {"width": 1280, "height": 800}
         page = browser.new_context(base_url=site.base, viewport=size, **how).new_page()
         officer = Visitor(page, "officer", "", "", faults)

@@ -302,6 +302,12 @@ class Room:
             person="per-upload", replaces=replaces,
         )  # fmt: skip
 
+    def accept_paper(self, document: str, data: bytes, version: int = 1) -> None:
+        """Let a paper that the partnership wrote be accepted and read."""
+        event = self.accepted(document, data, version)
+        self.again(replace(event, body={**event.body, "agency": "partnership"}))
+        self.hear("document.written", document=document, people=["per-writer"], audience="")
+
     def accept(self, document: str, data: bytes, version: int = 1, replaces: str = "") -> Event:
         """Let a document be accepted and read."""
         event = self.accepted(document, data, version, replaces)
@@ -414,6 +420,16 @@ class Room:
         ]
         return self.do(
             clearance.answer_risks, looked, given, person=person, vault=self.vault,
+            clock=self.clock,
+        )  # fmt: skip
+
+    def answer_passages(self, document: str, *audiences: str) -> int:
+        """Choose every passage of a record as a program does, and leave other questions open."""
+        looked = self.look(document, *audiences)
+        passages = [asked.risk for asked in looked.risks if asked.risk.chooses]
+        given = [Answered(risk.id, "needed-for-learning") for risk in passages]
+        return self.do(
+            clearance.answer_risks, looked, given, person=APPROVER, vault=self.vault,
             clock=self.clock,
         )  # fmt: skip
 

@@ -136,6 +136,14 @@ def submitted(site: Site, document: str, data: bytes) -> str:
     return f"/documents/{document}"
 
 
+def submitted_paper(site: Site, document: str, data: bytes) -> str:
+    """The same for a paper of the partnership's, about whose sentences pages ask questions."""
+    site.accept_paper(document, data)
+    site.decide_all(document)
+    site.submit(document)
+    return f"/documents/{document}"
+
+
 def ask(site: Site, person: str, method: str, path: str, status: int, body: object = None):
     """One request with a bearer token."""
     answer = site.app.test_client().open(

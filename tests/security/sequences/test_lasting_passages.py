@@ -12,6 +12,7 @@ from services.redaction.domain.passages import Passage
 from services.redaction.domain.secret_records import SealedPassage, SealedSecret, SecretsVersion
 from shared.domain.errors import Refused
 from tests.security.sequences.notes import Notes, case, exchange
+from tests.security.sequences.screens import give
 
 __all__ = ["case", "exchange"]
 
@@ -83,7 +84,7 @@ def test_stopping_undoing_and_stopping_again_is_not_two_people(case):
 
 
 def mark_secret(case):
-    """On the father's page, the second reader chooses "Withhold it from the report too"."""
+    """On the father's screen, the officer marks the call as a secret."""
     case.upload("note", f"{CALL}\n\n{VISIT}")
     case.submit("note")
     case.mark_secret("note")
@@ -106,7 +107,7 @@ def test_a_secret_on_one_relatives_page_holds_for_every_relative(case, relative)
 def test_the_second_reader_cannot_take_back_alone_a_secret_that_she_approved(case):
     """Otherwise she would answer her own question, and nobody else would have looked."""
     mark_secret(case)
-    case.approve("note", "father")
+    give(case, "note", VISIT)
     passage = next(row for row in case.list_withheld("note") if row["reason"] == "informant")
     page = f"/documents/{case.make_id('note')}/withhold"
     sent = case.exchange.send_form(

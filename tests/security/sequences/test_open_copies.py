@@ -8,7 +8,7 @@ import pytest
 
 from services.redaction._cache import Cache
 from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.residual import RiskKind
+from services.redaction.domain.residual import RiskKind, make_risk
 from services.redaction.handlers.rules import file_questions
 from tests.plain_words import said
 from tests.security.sequences.case import AUDIENCES
@@ -148,7 +148,7 @@ def test_a_keep_in_a_reopened_document_closes_no_copy(case):
 
 
 def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch):
-    """The new release would ask about every paragraph. What is hidden afterwards still closes it."""
+    """The new release would ask one more question. What is hidden afterwards still closes it."""
     _share(case, "note", f"{HIS} {UNNOTICED}", "father")
     with case.exchange.units() as uow:
         for record in uow.find(ApprovedCopy, case=case.id):
@@ -158,8 +158,8 @@ def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch)
     monkeypatch.setattr(Cache, "get", lambda _cache, _key, make: make())
     monkeypatch.setattr(
         file_questions,
-        "judge_paragraphs",
-        lambda reading, *_: [((0, len(reading.text)), RiskKind.GUARDED)],
+        "residual_risks",
+        lambda item, text, *_, **__: [make_risk(item, RiskKind.EVENT, [(0, len(text))])],
     )
 
     case.register(label="Cousin", role="relative", names=["Bryn Tudor"])

@@ -114,17 +114,18 @@ def test_the_partnerships_papers_go_to_whom_they_were_written_for(site: Site):
 
 
 def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site):
-    """The officer is not needed, the other copy stands, and it is finished once all have it."""
+    """A relative waits for her passages, the other copy stands, and in the end it is finished."""
     site.accept("a", write("a"))
     site.through("a", "PANEL")
     [panels], told = site.editions("a"), len(site.sent("review.submitted"))
     assert row(site, "a")["stage"] == "finished"
     choose(site, "a", MOTHER, by=MANAGER)
-    assert len(site.sent("review.submitted")) == told + 1
+    assert len(site.sent("review.submitted")) == told, "a second reader can do nothing yet"
     assert (row(site, "a")["stage"], row(site, "a")["waiting"]) == ("second-reader", [MOTHER])
-    approver = site.browser(APPROVER)
-    assert "Released to 1 of 2 To approve for Mother" in said(approver.get(BOARD))
-    assert "1 document waits for you. 0 of 1 finished" in said(approver.get("/"))
+    officer, approver = site.browser(OFFICER), site.browser(APPROVER)
+    assert re.search("Released to 1 of 2.* Choose passages for Mother", said(officer.get(BOARD)))
+    assert "1 document waits for you. 0 of 1 finished" in said(officer.get("/"))
+    assert "waits for you" not in said(approver.get("/"))
     site.answer("a", MOTHER)
     assert len(site.approve("a", MOTHER)) == 1
     site.work()
@@ -132,8 +133,10 @@ def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site
     join(site, "per-r", "reviewer")
     assert (row(site, "a")["waiting"], len(site.sent("review.submitted"))) == (
         ["REVIEWER"],
-        told + 2,
+        told + 1,
     )
+    assert "Released to 2 of 3 To approve for" in said(approver.get(BOARD))
+    assert "1 document waits for you. 0 of 1 finished" in said(approver.get("/"))
     assert site.review("a").state is ReviewState.SUBMITTED
     assert panels in site.editions("a", EditionState.PROVED)
     [entry] = site.vault.logged("recipient-chosen")
@@ -309,14 +312,14 @@ def test_intake_is_told_whenever_a_recipient_begins_or_ceases_to_wait(site: Site
         return [one["stage"] for one in site.sent("document.progress") if one["stage"] != "reading"]
 
     site.accept("a", write("a"))
-    choose(site, "a", MOTHER)
+    choose(site, "a", "PARTNER")
     site.through("a", "PANEL")
     assert list_told() == ["submitted", "approved", "wanted"]
-    choose(site, "a", MOTHER, give=False)
     choose(site, "a", "PARTNER", give=False)
+    choose(site, "a", MOTHER, give=False)
     join(site, "per-r", "reviewer")
     site.hear("membership.revoked", membership="mem-per-r", person="per-r")
-    choose(site, "a", MOTHER)
+    choose(site, "a", "PARTNER")
     assert list_told()[3:] == ["not-wanted", "wanted", "not-wanted", "wanted"]
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gc
 import weakref
 from dataclasses import replace
+from unittest.mock import Mock
 
 import pytest
 
@@ -13,7 +14,7 @@ from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
 from services.redaction.handlers.released import load_taken
-from services.redaction.handlers.rules import file_questions
+from services.redaction.handlers.rules import _passage_questions, file_questions
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.errors import Refused
 from tests.builders.redaction.case_table import table
@@ -138,17 +139,17 @@ def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
 
 def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, monkeypatch):
     """The reading and the register are opened on the log each time."""
-    computed, judge = [], file_questions.judge_paragraphs
-    monkeypatch.setattr(
-        file_questions, "judge_paragraphs", lambda *a: computed.append(1) or judge(*a)
-    )
+    about_words = Mock(wraps=file_questions.residual_risks)
+    about_passages = Mock(wraps=_passage_questions._list_scopes)
+    monkeypatch.setattr(file_questions, "residual_risks", about_words)
+    monkeypatch.setattr(_passage_questions, "_list_scopes", about_passages)
     for step in (site.look, site.answer, site.approve):
         before = len(site.vault.entries)
         step("asked", MOTHER)
         logged = " ".join(str(one.entry.facts) for one in site.vault.entries[before:])
         assert site.items("asked")[0].reading in logged
         assert f"register.{CASE}" in logged
-    assert computed == [1]
+    assert (about_words.call_count, about_passages.call_count) == (1, 1)
 
 
 def test_only_a_changed_document_is_loaded_again(site):

@@ -284,7 +284,7 @@ def test_an_informant_and_speech_without_a_verb_are_asked_about(site):
     reading = open_reading(site.items("doc-3")[0], site.vault, Actor("test", "review"))
     speech = reported(reading, site.proposals("doc-3"), Register(""))
     said = {reading.text[slice(*at)].rstrip("."): "reported-speech" for at in speech}
-    whole = {reading.text.rstrip("."): "reported-speech"}
+    whole = {reading.text.rstrip("."): "other-person"}  # The record is one passage.
     assert ask(site, "doc-3", FATHER) | said == wanted | whole
     assert Bench(site, "doc-3").view["doubts"] == 1
 

@@ -4,6 +4,7 @@ import pytest
 
 from services.redaction.domain import copies
 from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.handlers.documents._selections import DocumentOmissions
 from tests.builders.redaction import repeated_pages as twins
 from tests.builders.redaction import withheld_files as parts
 from tests.builders.redaction.older_cases import upgrade_after
@@ -73,7 +74,8 @@ def test_a_picture_inside_a_passage_and_its_twin_are_withdrawn(make_database, cl
     """The mother keeps her copies."""
     site = make_site(make_database, clock)
     site.open_case(REGISTER)
-    with upgrade_after(site):
+    with upgrade_after(site), pytest.MonkeyPatch.context() as old:
+        old.setattr(DocumentOmissions, "find_holder", lambda *_: None)
         site.accept("doc-1", parts.make_note(parts.make_photo(1), parts.make_photo(2)))
         site.accept("doc-2", parts.make_photo(2))
         parts.withhold_words(site, "doc-1", parts.BEGINS, parts.ENDS)

@@ -14,7 +14,7 @@ from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict
 from tests.builders.redaction.room import REGISTER
 from tests.builders.redaction.second_reading import send
-from tests.builders.redaction.site import APPROVER, Site, reading_site, submitted
+from tests.builders.redaction.site import APPROVER, Site, reading_site, submitted, submitted_paper
 from tests.plain_words import jargon_in, said
 
 MOTHER, FATHER, OTHER = "FAMILY:Mother", "FAMILY:Father", "per-other"
@@ -57,8 +57,8 @@ def list_rows(site: Site, document: str) -> list[RiskAnswer]:
 
 def test_an_answer_carries_to_another_document_and_is_stored_there_at_approval(site: Site):
     """It keeps its author and note, is in the certificate's hash, and can be changed."""
-    submitted(site, "doc-1", f"Becky came.\n{TOLD}".encode())
-    submitted(site, "doc-2", f"Becky attended.\n{TOLD}\nBecky left.".encode())
+    submitted_paper(site, "doc-1", f"Becky came.\n{TOLD}".encode())
+    submitted_paper(site, "doc-2", f"Becky attended.\n{TOLD}\nBecky left.".encode())
     give(site, "doc-1", MOTHER, KNOWN, OTHER)
     assert (list_open(site, "doc-2", MOTHER), list_rows(site, "doc-2")) == ([], [])
     page = site.browser(APPROVER).get(f"/documents/doc-2/release?audience={MOTHER}")
@@ -71,14 +71,14 @@ def test_an_answer_carries_to_another_document_and_is_stored_there_at_approval(s
     assert clearance.open_note(row, site.vault) == "She was there"
     assert site.editions("doc-2")[0].answers == clearance.answers_hash([row])
     assert give(site, "doc-2", MOTHER, "already-public") == 1
-    submitted(site, "doc-3", TOLD.encode())
+    submitted_paper(site, "doc-3", TOLD.encode())
     held = [site.look(f"doc-{n}", MOTHER).risks[0].answers[MOTHER].answer for n in (1, 2, 3)]
     assert held == [KNOWN, "already-public", "already-public"]
 
 
 def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
     """The list names the question whose answer the repeat will take."""
-    submitted(site, "doc-1", f"{TOLD}\nBecky came.\n{TOLD}".encode())
+    submitted_paper(site, "doc-1", f"{TOLD}\nBecky came.\n{TOLD}".encode())
     looked = site.look("doc-1", MOTHER)
     first, second = looked.risks
     assert (first.same_as, second.same_as) == ("", first.risk.id)
@@ -87,7 +87,8 @@ def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
         vault=site.vault, clock=site.clock,
     )  # fmt: skip
     assert site.approve("doc-1", MOTHER)
-    site.accept("doc-1", f"Becky left.\n{TOLD}\nAmelia said that it was damp.".encode(), version=2)
+    second_version = f"Becky left.\n{TOLD}\nAmelia said that it was damp."
+    site.accept_paper("doc-1", second_version.encode(), version=2)
     assert len(site.look("doc-1", MOTHER).risks) == 2
     assert len(list_open(site, "doc-1", MOTHER)) == 1
 
@@ -95,7 +96,7 @@ def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
 def test_no_answer_passes_to_another_recipient_or_to_a_requester(site: Site):
     """A later recipient's answer leaves the first one's alone, and is not ticked for them."""
     for document in ("doc-1", "doc-2"):
-        submitted(site, document, f"{TOLD} A journalist rang the school.".encode())
+        submitted_paper(site, document, f"{TOLD} A journalist rang the school.".encode())
     give(site, "doc-1", MOTHER, KNOWN)
     asked = list_open(site, "doc-2", MOTHER, FATHER, "PUBLIC")
     assert [one.open_for for one in asked] == [(FATHER, "PUBLIC"), (FATHER,)]
@@ -121,8 +122,8 @@ def test_no_answer_passes_to_another_recipient_or_to_a_requester(site: Site):
 )
 def test_other_words_or_another_speaker_are_asked_again(site: Site, first: str, second: str):
     """Also where only a pronoun says who spoke."""
-    submitted(site, "doc-1", first.encode())
-    submitted(site, "doc-2", second.encode())
+    submitted_paper(site, "doc-1", first.encode())
+    submitted_paper(site, "doc-2", second.encode())
     assert give(site, "doc-1", MOTHER, KNOWN) == 1
     assert len(list_open(site, "doc-2", MOTHER)) == 1
 
@@ -187,7 +188,7 @@ def test_a_carried_reason_for_a_kept_name_lets_the_copy_be_built(site: Site):
 
 def test_withholding_that_leaves_a_question_open_is_one_notice(site: Site):
     """The page never says that there is a problem and a success."""
-    path = submitted(site, "doc-1", f"{TOLD}\nNoah said that he was hungry.".encode())
+    path = submitted_paper(site, "doc-1", f"{TOLD}\nNoah said that he was hungry.".encode())
     key = site.look("doc-1", MOTHER).risks[0].risk.id
     form = {f"withhold-{key}": MOTHER, f"why-{key}": "disclosure"}
     page = said(send(site.browser(APPROVER), path, "approve", 409, audience=MOTHER, **form))

@@ -43,7 +43,7 @@ def test_approval_for_a_family_waits_for_an_answer_to_every_residual_risk_by_api
     assert problem["code"] == "risks-unanswered"
     query = f"{path}/risks?audience=FAMILY:Mother&audience=PANEL"
     seen = ask(site, OFFICER, "GET", query, 200)
-    assert [one["kind"] for one in seen["risks"]] == ["quote", "subject-unknown", "about-a-child"]
+    assert [one["kind"] for one in seen["risks"]] == ["quote", *["subject-unknown"] * 2]
     assert seen["risks"][0]["open_for"] == ["FAMILY:Mother"]
     assert "Examiner" not in str(seen)
     first, *rest = (one["id"] for one in seen["risks"])

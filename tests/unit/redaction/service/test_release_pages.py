@@ -45,6 +45,7 @@ def site(make_database, clock) -> Site:
 def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     """Approve leads to the list, the list asks for every answer, and the answers stay to be read."""
     submitted(site, "doc-1", TELLING)
+    site.answer_passages("doc-1", "FAMILY:Mother")
     approver = site.browser(APPROVER)
     text = approver.post(PATH, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "What remains visible in Document 1" in text
@@ -56,12 +57,12 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     there = f"{PATH}/release?audience=FAMILY:Mother&audience=PANEL"
     names = ANSWER.findall(text)
     wrong = approver.post(there, there, 422, **dict.fromkeys(names, ""))
-    assert wrong.count("Choose a reason: ") == 6, "on top and at each field"
+    assert wrong.count("Choose a reason: ") == 2, "on top and at each field"
     notes = {name.replace("reason", "note"): "Said by Becky" for name in names}
     given = dict.fromkeys(names, "already-public")
     text = approver.post(there, there, **given, **notes)
     assert "Your answers are on the record" in text
-    assert text.count("It is public already</strong>. Said by Becky") == 3
+    assert text.count("It is public already</strong>. Said by Becky") == 1
     site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "2 copies are being built" in done

@@ -13,7 +13,15 @@ from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict
-from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site, submitted
+from tests.builders.redaction.site import (
+    APPROVER,
+    OFFICER,
+    Site,
+    ask,
+    make_site,
+    submitted,
+    submitted_paper,
+)
 from tests.builders.redaction.subject_access import (
     HER,
     HERS,
@@ -153,7 +161,7 @@ def test_approval_waits_for_those_answers_and_for_each_professional(site: Site):
 
 
 def answer_on_page(site: Site, status: int = 303, **by_kind: str) -> str:
-    """Approve for her on the page, with answers for all questions of a kind, or for one by id."""
+    """Approve a paper for her, with answers for all questions of a kind, or for one by id."""
     site.see_pages("doc-1")
     approver = site.browser(APPROVER)
     page = approver.post(PATH, f"{PATH}/approval", 200, audience=HER)
@@ -170,7 +178,7 @@ def answer_on_page(site: Site, status: int = 303, **by_kind: str) -> str:
 @pytest.mark.usefixtures("without_ocr")
 def test_all_of_them_are_withheld_from_her_at_once(site: Site):
     """Neighbouring sentences become one passage of third-party information."""
-    submitted(site, "doc-1", RECORD.encode())
+    submitted_paper(site, "doc-1", RECORD.encode())
     answer_on_page(site, about_another="withhold", professional_named="reasonable-to-disclose")
     site.work()
     read = read_copy(site)
@@ -183,7 +191,7 @@ def test_all_of_them_are_withheld_from_her_at_once(site: Site):
 @pytest.mark.usefixtures("without_ocr")
 def test_an_answer_of_its_own_comes_before_the_answer_for_all(site: Site):
     """Without either, nothing is approved."""
-    submitted(site, "doc-1", HIS.replace(". He", ".\n\nHe").encode())
+    submitted_paper(site, "doc-1", HIS.replace(". He", ".\n\nHe").encode())
     assert "Choose a reason" in answer_on_page(site, 422)
     _, second = (one.risk.id for one in site.look("doc-1", HER).risks)
     answer_on_page(site, about_another="withhold", **{second: "known-to-recipient"})
@@ -192,8 +200,8 @@ def test_an_answer_of_its_own_comes_before_the_answer_for_all(site: Site):
 
 
 def test_all_of_them_are_disclosed_with_one_reason(site: Site):
-    """More than a page lists; each paragraph has the reason on the record."""
-    submitted(site, "doc-1", ("Liam Quarrie came." + "\n\nHe left." * 120).encode())
+    """More than a page lists; each sentence has the reason on the record."""
+    submitted_paper(site, "doc-1", ("Liam Quarrie came." + "\n\nHe left." * 120).encode())
     answer_on_page(site, about_another="consent-given")
     risks = site.look("doc-1", HER).risks
     assert [one.answers[HER].answer for one in risks] == ["consent-given"] * 121

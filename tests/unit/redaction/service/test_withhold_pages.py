@@ -6,16 +6,18 @@ import pytest
 
 from services.redaction.handlers.deciding import withholding
 from tests.builders.redaction.room import APPROVER, OFFICER
-from tests.builders.redaction.withholding import FATHER, MOTHER, SECRET, TEXT, opened
+from tests.builders.redaction.site import make_site, submitted_paper
+from tests.builders.redaction.withholding import FATHER, MOTHER, REGISTER, SECRET, TEXT, opened
 
 PAGE = "/documents/doc-1/withhold"
 RELEASE = f"/documents/doc-1/release?audience={FATHER}&audience={MOTHER}"
+NOTE = TEXT + b"\n\nA neighbour rang about <b>noise</b>."
 
 
 @pytest.fixture
 def site(make_database, clock):
     """A document with a disclosure and a neighbour's report."""
-    return opened(make_database, clock, TEXT + b"\n\nA neighbour rang about <b>noise</b>.")
+    return opened(make_database, clock, NOTE)
 
 
 def passages(site):
@@ -41,9 +43,11 @@ def test_an_officer_withholds_by_first_and_last_words_and_gives_it_back(site):
     assert "The whole document</h3>" in officer.post(PAGE, PAGE, **form | {"what": "whole"})
 
 
-def test_the_second_reader_withholds_one_passage_and_answers_for_the_other(site):
-    """Half an answer keeps nothing; who withheld at approval still approves."""
-    site.submit("doc-1")
+def test_the_second_reader_withholds_one_passage_and_answers_for_the_other(make_database, clock):
+    """In a paper. Half an answer keeps nothing; who withheld at approval still approves."""
+    site = make_site(make_database, clock)
+    site.open_case(REGISTER)
+    submitted_paper(site, "doc-1", NOTE)
     approver = site.browser(APPROVER)
     page = approver.get(RELEASE)
     assert "[Sibling 1] told a teaching assistant" in page
