@@ -162,7 +162,6 @@ WAYS_TO_HIDE = WAYS_TO_HIDE_WORDS | WAYS_TO_HIDE_A_PASSAGE
 CONFIRMED = {
     "a confirmed row",
     "a passage at approval",
-    "a secret on a relative's page",
     "an approved passage",
 }
 
