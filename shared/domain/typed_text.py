@@ -223,6 +223,7 @@ _INPUTS = {
         redaction/WordsSchema words
         redaction/_questions note-
         redaction/approval note
+        redaction/checking note
         redaction/document words
         redaction/entry addresses emails handles identifiers names phones
         redaction/import register
