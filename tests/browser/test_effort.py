@@ -14,8 +14,6 @@ import pytest
 from docx import Document
 
 from services.redaction.domain.records import EditionState, ReviewState
-from services.redaction.domain.residual import BY_PARAGRAPH
-from services.redaction.handlers.approving.clearance import Answered, answer_risks
 from services.redaction.handlers.deciding.page_views import unseen
 from tests.browser import approval_steps
 from tests.browser.review_steps import give_all

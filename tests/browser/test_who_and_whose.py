@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from services.redaction.domain.passages import Passage
 from tests.browser import passage_steps
 from tests.builders import files, word_report
 from tests.builders.browser.redaction import served

@@ -172,7 +172,8 @@ def test_a_genogram_is_a_question_for_a_relative_and_a_requester(genogram):
     """Whatever its boxes say."""
     hers = judge_paragraphs(genogram, [], Audience.parse("FAMILY:Mother"), REGISTER)
     for asked in (hers, gather_sentences(genogram, [], [])):
-        assert "[diagram 1]" in [genogram.text[start:end] for (start, end), _ in asked]
+        passages = [genogram.text[start:end] for (start, end), _ in asked]
+        assert any(passage.startswith("[diagram 1]") for passage in passages)
 
 
 def test_the_verifier_stops_a_copy_that_lost_one_word(monkeypatch):

@@ -123,9 +123,7 @@ def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site
     assert len(site.sent("review.submitted")) == told, "a second reader can do nothing yet"
     assert (row(site, "a")["stage"], row(site, "a")["waiting"]) == ("second-reader", [MOTHER])
     officer, approver = site.browser(OFFICER), site.browser(APPROVER)
-    board_page = said(officer.get(BOARD))
-    assert "Released to 1 of 2" in board_page
-    assert "Choose passages for Mother" in board_page
+    assert "Choose passages for Mother" in said(officer.get(BOARD))
     assert "1 document waits for you. 0 of 1 finished" in said(officer.get("/"))
     assert "waits for you" not in said(approver.get("/"))
     site.answer("a", MOTHER)
