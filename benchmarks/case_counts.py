@@ -56,10 +56,10 @@ Nobody uses **Take out clear matches**, which decides marks unseen. On 0.3.0 the
 **Take out everywhere**, or **Take out all** where that takes other words too, and every document is
 for everybody.
 
-The *lot* is 200 pages of `benchmarks/case` in 28 files. Half of its questions are about reported
-speech, which its shuffled sentences resemble. "A tenth" is every tenth file: here only 4 pages.
+The *lot* is 200 pages of `benchmarks/case` in 28 files.
+"A tenth" is every tenth file: here only 4 pages.
 The *notes* are 44 short, model-written Word files about one family, from `benchmarks/uk_cases`.
-A relative's copy is decided by the paragraph, which 0.3.0 did not ask for.
+Choosing a relative's passages is not counted: a program chooses them all beforehand.
 
 {table}
 """
@@ -117,6 +117,7 @@ class CaseCounts:
         def work(reader: Today) -> None:
             reader.give_documents(PROFESSIONALS)
             reader.give_documents(RELATIVES, for_relatives)
+            reader.pass_passages(RELATIVES, for_relatives)
             reader.approve_case()
 
         assert self.officer
@@ -141,13 +142,14 @@ class CaseCounts:
     @contextmanager
     def _sign_in(self, tree: Path, data: Path, kind: type[_R], person: str) -> Iterator[_R]:
         with serve_folder(tree, data, UNBUILT) as settings:
+            player = players(settings)[person]
             with self.browser.new_context(base_url=settings.base_url, viewport=_SCREEN) as context:
                 context.set_default_timeout(300_000)
                 context.add_cookies([
                     {"name": one.name, "value": one.value, "domain": one.domain, "path": one.path}
-                    for one in players(settings)[person].browser().cookies
+                    for one in player.browser().cookies
                 ])  # fmt: skip
-                yield kind(context.new_page())
+                yield kind(context.new_page(), player)
             wait_until_idle()
 
 

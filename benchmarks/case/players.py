@@ -12,6 +12,8 @@ from typing import Any
 
 from playwright.sync_api import Error, Page
 
+from services.commands.demo.client import Player
+from services.redaction.domain.residual import BY_PARAGRAPH
 from tests.browser.approval_steps import tick
 from tests.browser.workbench_steps import saved
 
@@ -63,7 +65,8 @@ _DOUBTS = ("not sure about this one", "fits more than one person", "Is this ")
 class Reader:
     """Somebody at a browser, and what they have had to do."""
 
-    def __init__(self, page: Page) -> None:
+    def __init__(self, page: Page, player: Player) -> None:
+        self.player = player
         self.page, self.counts, self._shown = page, Counter[str](), set[str]()
         page.on("load", lambda _page: self.counts.update(["page loads"]))
 
@@ -167,6 +170,21 @@ class Today(Reader):
         with self.page.expect_navigation():
             self.page.get_by_role("button", name="Give to them", exact=True).click()
         assert "chosen for" in self.page.inner_text("main")
+
+    def pass_passages(self, relatives: Sequence[str], which: slice) -> None:
+        """Choose every passage of these of the board's documents through the API, uncounted."""
+        boxes = self.page.locator("[name=document]")
+        for number in range(1, boxes.count() + 1)[which]:
+            document = self.page.locator(f"#tick-{number}").get_attribute("value")
+            path = f"/redaction/api/v1/documents/{document}/risks"
+            asked = self.player.api("GET", path, params={"audience": relatives})
+            answers = [
+                {"risk": risk["id"], "reason": "needed-for-learning"}
+                for risk in asked["risks"]
+                if risk["kind"] in BY_PARAGRAPH
+            ]
+            if answers:
+                self.player.api("POST", path, json={"audiences": relatives, "answers": answers})
 
     def approve_case(self) -> None:
         """See and answer what Next leads to, and approve for the recipients who are ticked."""
