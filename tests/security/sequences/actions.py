@@ -280,6 +280,8 @@ def _approve(case: Case, name: str, recipient: str) -> None:
         model.answered.update(*(places[m] for m in _find_asked(case, name, registered, risks)))
         for mark in _find_asked(case, name, NEIGHBOURS, risks):
             model.shown |= document.file.find_passages(mark)
+    if recipient not in document.left_out:  # Without an officer, the answers choose.
+        model.ever_chosen.update(product([recipient], document.file.marks))
     case.ask_about(name, "approver", "POST", "/approvals", json={"audiences": audiences})
     shown = [one for one in asked["risks"] if one["kind"] == "secret-shown"]
     document.approvals[recipient] = Approval(

@@ -90,6 +90,10 @@ class Case:
         """Say something about the case as intake or notification."""
         self.exchange.announce(event_type, self.id, **body)
 
+    def settle(self) -> None:
+        """Deliver the events of a step. Reading and building wait for steps of their own."""
+        self.exchange.deliver()
+
     def _admit(self, name: str) -> None:
         person, role = self.make_id(name), _ROLES.get(name, "family")
         self.announce("person.access-changed", person=person, revision=1, active=True)

@@ -6,13 +6,12 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random
 
-from tests.security.sequences import actions, passage_actions
+from tests.security.sequences import actions, passage_actions, selection_actions
 from tests.security.sequences.actions import Choices, list_readers
 from tests.security.sequences.case import LATER_RELATIVES, Case
 from tests.security.sequences.papers import KINDS
 
-ACTIONS = actions.ACTIONS | passage_actions.ACTIONS
-_TURNS = 12
+ACTIONS = actions.ACTIONS | passage_actions.ACTIONS | selection_actions.ACTIONS
 _FOLLOWING = 0.5  # how often a step concerns the document of the step before
 
 
@@ -28,6 +27,7 @@ class Theme:
     kinds: Sequence[str] = tuple(one for one in KINDS if one != "letter")
     sharing: float = 0.3
     opening: Sequence[str] = ()
+    turns: int = 12
 
 
 _ON_PAGES = (
@@ -49,7 +49,15 @@ _IN_TABLE = Theme(
     0.6,
     ("read A", "keep-row edith", "agree edith"),
 )
-THEMES = (*_ON_PAGES, *_ON_PAGES[:4], _IN_TABLE, _IN_TABLE)
+_BY_PASSAGE = Theme(
+    {"choose-passage": 12, "leave-out": 20, "approve": 2, "withhold": 2, "correct": 2, "twin": 2},
+    ("note", "word", "email", "bundle"),
+    opening=(
+        "read A", "submit A", "choose-passage A father A1", "approve A father", "build A father",
+    ),
+    turns=9,  # The opening takes the time of the others.
+)  # fmt: skip
+THEMES = (*_ON_PAGES, *_ON_PAGES[:3], _BY_PASSAGE, _IN_TABLE, _IN_TABLE)
 """Seeds take them in turn. Faults lie where actions meet, which even weights seldom bring about."""
 
 
@@ -60,7 +68,7 @@ def draw_steps(seed: int, case: Case) -> Iterator[str]:
     last = _draw_arguments(random, theme, "upload", case, "")
     yield " ".join(("upload", *last))
     yield from theme.opening
-    for turn in range(_TURNS):
+    for turn in range(theme.turns):
         fresh = [name for name, one in documents.items() if not (one.approvals or one.replaced)]
         if fresh and random.random() < theme.sharing * (1 if turn else 2):
             steps = _share(random.choice(fresh), random.choice(list_readers(case)))
@@ -81,6 +89,8 @@ def _draw_action(
     random: Random, theme: Theme, case: Case, last: str
 ) -> tuple[str, tuple[str, ...]]:
     drawn = {n: one for n, one in ACTIONS.items() if "letter" in theme.kinds or not one.for_letters}
+    for name in selection_actions.ACTIONS.keys() - theme.favoured.keys():
+        del drawn[name]
     weights = [one.weight * theme.favoured.get(name, 1) for name, one in drawn.items()]
     while True:
         [name] = random.choices(list(drawn), weights)

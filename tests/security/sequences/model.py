@@ -12,6 +12,7 @@ It is written from these promises:
   sentences that a reader was shown. Disagree takes the words out.
 - Nobody opens a withdrawn wrong child's file, and that includes the staff. Nor do they open the
   same bytes anywhere else in the case, unless another agency sent them and the manager releases them.
+- Once an officer has chosen in a record, the relative opens only the passages that were chosen.
 """
 
 from __future__ import annotations
@@ -118,6 +119,8 @@ class Document:
     agency: str = ""
     is_open_to_staff: bool = False
     """Whether it was withdrawn only for another reason than being the wrong child's."""
+    left_out: dict[str, set[str]] = field(default_factory=dict)
+    """For each relative for whom an officer has worked on its passages, the marks not chosen."""
 
     def list_spared(self) -> list[frozenset[str]]:
         """The marks of each page that no officer saw in this document."""
@@ -195,6 +198,27 @@ class Model:
     """During a hold, the relatives and documents that had been opened before it."""
     wrong_files: dict[tuple[File, str], str] = field(default_factory=dict)
     """By file and agency, whether it is ``CLOSED`` or ``RELEASED``."""
+    ever_chosen: set[tuple[str, str]] = field(default_factory=set)
+    """Each recipient with the marks that an officer or an answer chose for them in any document."""
+
+    def choose_passage(self, name: str, whom: str, mark: str) -> None:
+        """Show a relative a passage of a document, with its picture."""
+        left_out = self._start_choosing(name, whom)
+        for passage in self.documents[name].file.find_passages(mark):
+            left_out -= passage.marks
+            self.ever_chosen.update(product([whom], passage.marks))
+
+    def leave_out(self, name: str, whom: str, mark: str) -> None:
+        """Leave a passage of a document out for a relative, with its picture."""
+        left_out = self._start_choosing(name, whom)
+        for passage in self.documents[name].file.find_passages(mark):
+            left_out |= passage.marks
+
+    def _start_choosing(self, name: str, whom: str) -> set[str]:
+        """Return what is left out. At first that is all but what an earlier choice may carry."""
+        document = self.documents[name]
+        unchosen = {mark for mark in document.file.marks if (whom, mark) not in self.ever_chosen}
+        return document.left_out.setdefault(whom, unchosen)
 
     def judge_file(self, file: File, agency: str) -> str:
         """Return what was decided for an agency's file, or HELD, or nothing if it is no twin."""
@@ -294,6 +318,7 @@ class Model:
             "held": held and (recipient, name) not in (self.had_at_hold or ()),
             "in no pack": recipient == "panel" and name not in self.packed,
             **self._find_withholdings(recipient, document, mark),
+            "left out": mark in document.left_out.get(recipient, ()),
             "taken out": any(mark in one.taken_out for one in document.list_versions()),
             "covered": mark in document.covered,
             "taken out everywhere": mark in self.out_everywhere,

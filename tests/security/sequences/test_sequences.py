@@ -155,6 +155,7 @@ EVERY_ACTION = (
     "build A panel; pack A; pack; recall father; reopen father; add-relative aunt; hold; "
     "approve A aunt; build A aunt; lift; withhold A A1 aunt; register red1; "
     f"upload B word green; read B; {share('B')}; twin C B; read C; withhold C green1 father; "
+    "choose-passage B mother B2; approve B mother; build B mother; leave-out B mother B2; "
     f"approve B reviewer; build B reviewer; take-out C B1 everywhere; {share('C', 'mother')}; "
     f"send-back C; withdraw C; upload D photo red; read D; {share('D')}; correct E D; finish; "
     "cover E; withhold E whole mother; stop-withholding E; "
@@ -206,7 +207,7 @@ def test_drawn_sequences_open_only_what_the_model_allows(exchange):
 
     steps = (
         "upload twin correct withdraw take-out submit send-back withhold register add-relative "
-        "hold approve recall correct-without destroy write-report"
+        "hold approve recall correct-without destroy write-report choose-passage"
     ).split()
     closed = [f"closed: {rule}" for rule in ("replaced", "withheld", "taken out")]
     assert [one for one in (*steps, *closed, *_OPENED) if not counts[one]] == []
@@ -260,7 +261,7 @@ def test_every_action_takes_effect(exchange, monkeypatch):
     assert_no_leak(exchange, {"every action": outcome})
     rules = (
         "in no pack", "recalled", "withheld", "withheld elsewhere", "registered",
-        "taken out everywhere", "withdrawn", "replaced", "not kept",
+        "taken out everywhere", "withdrawn", "replaced", "not kept", "left out",
     )  # fmt: skip
     wanted = (*ACTIONS, *(f"closed: {rule}" for rule in rules), *_OPENED)
     assert [one for one in wanted if not outcome.counts[one]] == []
