@@ -23,3 +23,14 @@ def confirm_and_approve(page: Page) -> None:
     """Confirm the one page of a relative's copy, which must fit on the screen."""
     with page.expect_navigation():
         page.get_by_role("button", name="Confirm this page and approve").click()
+
+
+def confirm_all(page: Page) -> None:
+    """Press the button that scrolls on and confirms, until the copy is approved."""
+    for _ in range(_MOST_PRESSES):
+        page.wait_for_load_state("networkidle")
+        if "/passages/check" not in page.url:
+            return
+        page.locator("[data-confirms]").click()
+        page.wait_for_timeout(500)  # The page scrolls, or the next one is on its way.
+    raise AssertionError("A page stays unconfirmed")

@@ -11,7 +11,7 @@ from tests.browser.visitor import Visitor
 def read_bundle(reader: Visitor, reference: str, count: int) -> bytes:
     """Wait for the whole bundle, read one document of it, and download everything."""
     reader.navigate("Your documents")
-    reader.reload_until(f"{count} documents.")
+    reader.reload_until("1 document." if count == 1 else f"{count} documents.")
     reader.look("bundles")
     reader.follow(f"Case {reference}", "a bundle")
     reader.follow(" from ", "a document in the browser")

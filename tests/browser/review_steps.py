@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from tests.browser import approval_steps, workbench_steps
+from tests.browser import approval_steps, passage_steps, workbench_steps
 from tests.browser.visitor import Visitor
 
-RECIPIENTS = ("REVIEWER", "PANEL", "FAMILY:Father A", "FAMILY:Father B")
+PROFESSIONALS = ("REVIEWER", "PANEL")
+RECIPIENTS = (*PROFESSIONALS, "FAMILY:Father A", "FAMILY:Father B")
 EXTRA = "health visitor"
 """Words of the police report that no rule proposes."""
 
@@ -144,7 +145,7 @@ def try_own_approval(officer: Visitor) -> None:
 
 
 def approve_all(approver: Visitor, count: int) -> None:
-    """Approve each document for each recipient; one leads to the next, the last to the queue."""
+    """Approve each document for the professionals; one leads to the next, the last to the queue."""
     open_board(approver)
     give_all(approver, RECIPIENTS)
     links = approver.page.locator("main tr", has_text="Waits for approval").get_by_role("link")
@@ -157,12 +158,24 @@ def approve_all(approver: Visitor, count: int) -> None:
         approval_steps.settle(approver.page)
     approval_steps.press(approver.page, "Approve")
     approver.refuses("audience", says="Choose at least one recipient")
-    approval_steps.tick(approver.page, RECIPIENTS)
+    approval_steps.tick(approver.page, PROFESSIONALS)
     for _ in range(count):
         _answer_risks(approver)
-        approver.reads(f"was approved. {len(RECIPIENTS)}")
+        approver.reads(f"was approved. {len(PROFESSIONALS)}")
     approver.look("approved and being built")
     assert not approver.page.get_by_text("Waits for approval", exact=True).count()
+
+
+def give_first_page(officer: Visitor, approver: Visitor, relative: str) -> None:
+    """Both readers give a relative the first page of the first record that waits for them."""
+    open_board(officer)
+    officer.follow(f"Choose passages for {relative}", f"choosing for {relative}")
+    address = officer.page.url.replace("/passages?", "/passages/check?")
+    passage_steps.show_all(officer.page)
+    approver.page.goto(address)
+    approver.look(f"checking for {relative}")
+    passage_steps.confirm_all(approver.page)
+    approver.reads(f"was approved for {relative}")
 
 
 def _answer_risks(approver: Visitor) -> None:

@@ -66,8 +66,8 @@ def test_the_story_by_hand(people, paths, tmp_path):
     count = len(file_steps.SENT)
     _redact(people, count)
     bundles = {
-        key: reading_steps.read_bundle(people(key), reference, count)
-        for key in ("reviewer", "family-one", "family-two")
+        key: reading_steps.read_bundle(people(key), reference, documents)
+        for key, documents in {"reviewer": count, "family-one": 1, "family-two": 1}.items()
     }
     _is_clean(bundles["family-two"], "Father A", tmp_path / "two")
     _is_clean(bundles["family-one"], "Father B", tmp_path / "one")
@@ -128,6 +128,8 @@ def _redact(people: Cast, count: int) -> None:
     review_steps.try_own_approval(officer)
     reading_steps.has_nothing_yet(people("reviewer"))
     review_steps.approve_all(people("approver"), count)
+    for father in ("Father A", "Father B"):
+        review_steps.give_first_page(officer, people("approver"), father)
 
 
 def _decide(people: Cast, reference: str) -> None:
