@@ -35,6 +35,8 @@ class ContentsEntry:
     order: str = ""
     original_pages: int | None = None
     typeset: bool = False
+    is_empty: bool = False
+    """Whether nothing of its file was chosen for its relative, who is then not given it."""
 
 
 def seal_title(

@@ -31,6 +31,7 @@ _MOST_FIELDS = 8  # a longer table of fields is a form, whose rows are passages 
 def list_joined(reading: Reading, body: Sequence[Block], pagination: Pagination) -> Iterator[Pair]:
     """Yield pairs of blocks that belong to one passage. ``body`` has no headers and footers."""
     yield from _join_over_page_breaks(reading, body, pagination)
+    yield from _join_broken_sentences(reading.text, body)
     yield from _join_lists(reading.text, body)
     yield from _join_notes_in_tables(reading.text, body)
     yield from _join_notes_in_lines(reading.text, body)
@@ -70,6 +71,15 @@ def _join_over_page_breaks(
         elif before.kind in _PROSE and after.kind is BlockKind.PARAGRAPH:
             is_cut_off = not ends_sentence(_get_words(text, before), _get_words(text, after))
             if is_cut_off or _ends_with_full_line(reading, before, page):
+                yield before, after
+
+
+def _join_broken_sentences(text: str, body: Sequence[Block]) -> Iterator[Pair]:
+    """Join the halves of a sentence that a column's end, or a drawing beside it, has parted."""
+    for before, after in pairwise(body):
+        if before.kind in _PROSE and after.kind is BlockKind.PARAGRAPH:
+            goes_on = _get_words(text, after)[:1].islower()
+            if goes_on and not _is_finished(_get_words(text, before)):
                 yield before, after
 
 

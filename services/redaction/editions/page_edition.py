@@ -59,6 +59,7 @@ def build_page_edition(
     on_page: Callable[[PageChanges], None] | None = None,
     is_figure: bool = False,
     cache: BuildCache | None = None,
+    chosen_areas: Sequence[Region] | None = None,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
@@ -67,7 +68,8 @@ def build_page_edition(
     and the document's comments follow on closing pages. ``on_page`` is told what was changed on
     each page of the source, and what is written on each closing page. ``is_figure`` makes labels
     larger, for a picture that a paper shows smaller than it is. A page that is in ``cache`` is not
-    painted again, and a function that stands for its pixels is not called.
+    painted again, and a function that stands for its pixels is not called. With
+    ``chosen_areas``, all outside them is erased.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -85,7 +87,14 @@ def build_page_edition(
     file = PagePdf(out, title=title)
     try:
         for page, built in _build_pages(
-            reading, replacements, pages, segmenter, regions, cache, is_figure=is_figure
+            reading,
+            replacements,
+            pages,
+            segmenter,
+            regions,
+            cache,
+            chosen_areas,
+            is_figure=is_figure,
         ):
             if on_page is not None:
                 on_page(built.changes)
@@ -109,17 +118,28 @@ def _build_pages(
     segmenter: Segmenter,
     regions: Sequence[Region],
     cache: BuildCache | None,
+    chosen_areas: Sequence[Region] | None,
     *,
     is_figure: bool,
 ) -> Iterator[tuple[Page, BuiltPage]]:
     from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
 
+    if chosen_areas is not None:
+        cache = None  # Such pages are one relative's alone.
     keys = (
         hash_pages(reading, replacements, segmenter, regions, is_figure=is_figure) if cache else {}
     )
     fetched = cache.fetch(keys.values()) if cache else ()
     skipped = {number for number, key in keys.items() if key in fetched}
-    painted = paint_pages(reading, pages, segmenter, regions, is_figure=is_figure, skipped=skipped)
+    painted = paint_pages(
+        reading,
+        pages,
+        segmenter,
+        regions,
+        is_figure=is_figure,
+        skipped=skipped,
+        chosen_areas=chosen_areas,
+    )
     for page in reading.pages:
         if cache and page.number in skipped:
             yield page, BuiltPage.load(cache.get(keys[page.number]))

@@ -15,6 +15,7 @@ from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.guesses import HANDWRITING
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Reading
+from services.redaction.editions._chosen_areas import erase_outside
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import ChipKey, Chips
 from services.redaction.editions.content import bracketed
@@ -51,6 +52,7 @@ def paint_pages(
     *,
     is_figure: bool = False,
     skipped: Collection[int] = (),
+    chosen_areas: Sequence[Region] | None = None,
 ) -> Iterator[tuple[Page, Canvas, list[list[Placed]]]]:
     """Each page but the ``skipped`` with its finished picture, and its text layer by paragraph.
 
@@ -70,6 +72,9 @@ def paint_pages(
                 break
         else:
             _refuse_lost_writing(painter)
+        if chosen_areas is not None:
+            areas = [area for area in chosen_areas if area.page == painter.page.number]
+            erase_outside(painter.canvas, [_to_pixels(area, painter.dpi) for area in areas])
         placed.sort(key=attrgetter("at"))
         said = placed[:1] + [b for a, b in pairwise(placed) if not a.text == b.text == HANDWRITING]
         paragraphs = groupby(said, lambda one: bisect_right(starts, one.at))

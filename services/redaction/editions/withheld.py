@@ -46,8 +46,7 @@ def with_covers(
 ) -> list[Region]:
     """The boxes that people drew, and covers over the passages; a box under one loses its label.
 
-    With ``chosen_pictures``, nobody chose the room around a withheld passage either. Its cover then
-    reaches up to the nearest word that stays, or to one of those pictures.
+    A cover over a passage keeps clear of the ``chosen_pictures``.
     """
     covers = [
         box
@@ -88,7 +87,7 @@ def _covers(
         else:
             runs.append(line)
     for run in runs:
-        yield from _fitted(run, page, passage, staying, takes_room=chosen_pictures is not None)
+        yield from _fitted(run, page, passage, staying)
 
 
 def _around(page: Page, parts: Sequence[Word], label: str) -> Region:
@@ -110,13 +109,11 @@ def _fitted(
     page: Page,
     passage: Replacement,
     staying: Sequence[Word],
-    *,
-    takes_room: bool,
 ) -> Iterator[Region]:
     """From edge to edge where no word stays beside it, and clear of the lines above and below.
 
     A passage that began before these lines, or goes on after, takes all up to the nearest word:
-    an answer may be written by hand there. With ``takes_room``, every cover from edge to edge does.
+    an answer may be written by hand there.
     """
     close = _around(page, run, passage.text)
     wide = replace(close, x0=0, x1=page.width)
@@ -126,8 +123,7 @@ def _fitted(
     above = max((w.y1 + _CLEAR for w in near if w.y0 + w.y1 < 2 * middle), default=0)
     below = min((w.y0 - _CLEAR for w in near if w.y0 + w.y1 >= 2 * middle), default=page.height)
     first, last = min(word.start for word in run), max(word.end for word in run)
-    is_widest = takes_room and box is wide
-    top = above if is_widest or passage.start < first - 1 else max(above, box.y0 - _CLEAR)
-    bottom = below if is_widest or last + 1 < passage.end else min(below, box.y1 + _CLEAR)
+    top = above if passage.start < first - 1 else max(above, box.y0 - _CLEAR)
+    bottom = below if last + 1 < passage.end else min(below, box.y1 + _CLEAR)
     if top < bottom and box.x0 < box.x1:
         yield replace(box, y0=top, y1=bottom)

@@ -32,7 +32,7 @@ _PICTURE_NOTE = re.compile(r"\[(?:picture(?! left out)|diagram|drawing)")
 
 
 class Hint(StrEnum):
-    """Why a passage needs a closer look. The last four depend on other choices, and on secrets."""
+    """Why a passage needs a closer look. The last five depend on other choices, and on secrets."""
 
     OTHER_PERSON = "other-person"
     OTHER_CHILD = "other-child"
@@ -45,6 +45,7 @@ class Hint(StrEnum):
     LIKE_SECRET = "like-secret"  # noqa: S105 - no password
     REPEAT = "repeat"
     AFTER_LEFT_OUT = "after-left-out"
+    WITHOUT_HEADING = "without-heading"
 
 
 def list_hints(

@@ -60,6 +60,10 @@ _WORK_ON = frozenset((AudienceKind.REVIEWER, AudienceKind.PARTNER))
 _PAGE_NUMBER = "Page of"  # an edition numbers its pages in the words that a source may use
 _MOST_LISTED = 10
 _HELD_BACK = "Files attached to the original, or packed in it, that could not be read or shared"
+_ONLY_CHOSEN = (
+    "This copy has only some passages of the original. Words that follow a gap may belong to "
+    "another date, heading or writer than those before it."
+)
 PROOF_SECONDS = SECONDS
 _WORTH_KEEPING = 20_000  # characters: a shorter text costs less to typeset again than to seal
 _LARGE = 4 * 1024 * 1024  # bytes of an edition that are worth the time to hand memory back
@@ -96,6 +100,10 @@ class Wanted:
     is_figure: bool = False
     chosen_pictures: Sequence[Region] | None = None
     """Given for printed pages of which an officer chose the passages; see ``with_covers``."""
+    chosen_areas: Sequence[Region] | None = None
+    """With those, the outlines of the passages that are shown. All else of the pages is erased."""
+    is_chosen: bool = False
+    """Whether it has only the passages that an officer chose."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -183,6 +191,7 @@ def build(
             on_page=witness.hear if witness else None,
             is_figure=wanted.is_figure,
             cache=built,
+            chosen_areas=wanted.chosen_areas,
         )
         if out.tell() >= _LARGE:
             give_back()  # what the pages and their chips held
@@ -207,13 +216,14 @@ def _typeset(
 
 
 def _notes(wanted: Wanted) -> list[str]:
-    """What a recipient must be told of the files that came with this one."""
+    """What a recipient must be told of what is missing, here and in the files that came with it."""
+    notes = [_ONLY_CHOSEN] if wanted.is_chosen and wanted.withheld else []
     if not wanted.held_back:
-        return []
+        return notes
     # Numbers with only commas between them could spell an identifier.
     listed = ", ".join(f"file {number}" for number in wanted.held_back[:_MOST_LISTED])
     more = " and others" if len(wanted.held_back) > _MOST_LISTED else ""
-    return [f"{_HELD_BACK}: {listed}{more}."]
+    return [*notes, f"{_HELD_BACK}: {listed}{more}."]
 
 
 def kept(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[KeptMention]:

@@ -122,6 +122,10 @@ def on_edition_proved(
     if known and known[0].object:
         return
     _check_object(event, objects.find(uow, body["object"]))
+    state = known[0].state if known else EditionState.PROVED
+    if copied.entry.is_empty:
+        # Her list would fill with files that say only that they are withheld.
+        state = EditionState.WITHDRAWN
     fact = EditionFact(
         id=body["edition"],
         case=event.case,
@@ -132,7 +136,7 @@ def on_edition_proved(
         certificate=body["certificate"],
         sha256=body["sha256"],
         file_type=body["file_type"],
-        state=known[0].state if known else EditionState.PROVED,
+        state=state,
         proved_at=event.occurred_at,
         revision=known[0].revision if known else 0,
         sealed_title=copied.sealed_title,

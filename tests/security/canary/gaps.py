@@ -77,7 +77,6 @@ UNMARKED = {
         seats.body-icb,body-la,body-police library/bundles/read/pages/note.text
         library/bundles/read/pages/passages.quotation,text
         redaction/chronology/row.note redaction/documents/words.words
-        redaction/documents/release.note
         redaction/documents/approval.note redaction/documents/second-reading.answers
         redaction/people.names,role,stranger redaction/register/forecast.register
         redaction/register/import.register redaction/register/table.addresses,dob,names,nhs
@@ -93,7 +92,7 @@ UNMARKED = {
 NOT_SENT_AGAIN = {
     "The story pastes secrets while the form is open": """
         decision information-answer notification questions/forward requests""",
-    "It can be sent once": "decisions/sign family-advocate redaction/documents/passages/check",
+    "It can be sent once": "decisions/sign family-advocate",
 }
 
 

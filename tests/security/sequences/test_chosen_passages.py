@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import io
+
+import docx
 import pytest
 
 from services.redaction.domain.records import Edition
@@ -85,7 +88,7 @@ def test_a_run_holds_only_what_was_on_the_screen(note):
 def test_what_follows_a_passage_that_is_left_out_has_a_hint(note):
     """Its speaker may have been in that one."""
     officer = Choosing(note, "note")
-    assert officer.press("leave-out").hints == ["Follows something that is left out"]
+    assert officer.press("leave-out").hints == ["Follows something that is not chosen"]
     assert officer.press("show").status == 422
     assert officer.press("undo").words == MEETING
     assert officer.press("show").hints == []
@@ -295,3 +298,47 @@ def test_ticked_parts_become_a_secret_and_are_never_shown_by_mistake(note):
     give(note, "note", "depot")
     assert "[Withheld] The rent is paid up to date." in note.read("note")
     assert "depot" not in note.read("note")
+
+
+def _upload_sections(case):
+    word = docx.Document()
+    word.add_heading("Visit to the beekeeper", 1)
+    word.add_paragraph("The kettle was mended.")
+    word.add_page_break()
+    word.add_paragraph("The fence was painted.")
+    word.save(out := io.BytesIO())
+    case.upload("record", out.getvalue(), kind="docx")
+    case.submit("record")
+
+
+def test_the_officer_is_told_which_headings_go_with_a_passage(case):
+    """What is a heading is a guess, and it may stand pages earlier."""
+    _upload_sections(case)
+    officer = Choosing(case, "record").go_to("fence")
+
+    assert "beekeeper" in officer.page.get_element_by_id("card").text_content()
+
+
+def test_leaving_out_a_page_leaves_out_its_heading_too(case):
+    """A passage that is then shown without it has a warning for both readers."""
+    _upload_sections(case)
+    officer = Choosing(case, "record")
+    officer.press("leave-out-rest:page")
+    assert any("heading" in hint for hint in officer.go_to("fence").hints)
+    officer.show("fence").submit()
+
+    reader = Checking(case, "record")
+    assert "may be misread" in reader.text
+    reader.confirm_all()
+    assert "fence" in case.read("record")
+    assert "beekeeper" not in case.read("record")
+
+
+def test_undo_takes_back_a_secret_that_was_marked_by_mistake(case):
+    """Its key is beside the others, and it binds the whole case."""
+    _upload_sections(case)
+    officer = Choosing(case, "record").go_to("kettle").press("secret:police")
+    assert case.list_withheld("record")
+
+    officer.press("undo")
+    assert not case.list_withheld("record")

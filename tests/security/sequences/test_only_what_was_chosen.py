@@ -11,10 +11,13 @@ from contextlib import closing
 from dataclasses import replace
 from random import Random
 
+import pypdfium2
 import pytest
 from PIL import Image
+from reportlab.pdfgen.canvas import Canvas
 
 from services.redaction.handlers.documents import _selections
+from tests.builders import files
 from tests.security.sequences import papers
 from tests.security.sequences.case import read_answer
 from tests.security.sequences.exchange import Exchange
@@ -196,3 +199,40 @@ def test_his_chronology_has_no_row_for_what_was_left_out(case):
     assert "kettle" in chronology
     assert "gate" in chronology
     assert "Withheld" not in chronology
+
+
+def test_a_drawing_beside_a_chosen_paragraph_is_not_in_his_copy(case):
+    """A sketch map in the margin has no words, and no machine offers it as a picture."""
+    page = Canvas(out := io.BytesIO(), invariant=True)
+    page.drawString(60, 760, "The kettle was mended.")
+    page.drawString(60, 700, "The fence was painted.")
+    page.rect(60, 600, 300, 40)
+    page.drawString(66, 616, "A note in a frame keeps the layout of the page.")
+    page.setStrokeColorRGB(*(part / 255 for part in papers.COLOURS["red"]))
+    page.setLineWidth(2)
+    page.lines([(470, 775, 500, 750), (500, 750, 520, 772), (480, 715, 510, 690)])
+    page.save()
+    case.upload("record", out.getvalue(), kind="pdf")
+    _decide_for_professionals(case)
+    give(case, "record", "kettle", "fence")
+
+    [release] = read_answer(case.ask_storage("father", "GET", "/releases"))
+    path = f"/releases/{release['id']}/files/{release['items'][0]['id']}"
+    with pypdfium2.PdfDocument(case.ask_storage("father", "GET", path).data) as copy:
+        drawn = copy[0].render(scale=2).to_pil().convert("RGB")
+        assert "kettle" in copy[0].get_textpage().get_text_bounded()
+        assert copy[0].get_textpage().get_text_bounded().count("Page 1 of") == 0
+    reddest = max(red - green for _, (red, green, _) in drawn.getcolors(2**24))
+    assert reddest < 60
+
+
+def test_he_is_given_no_file_of_which_nothing_was_chosen(case):
+    """Each would be a document in his list that says only that it is withheld."""
+    packed = {"a.txt": b"The kettle was mended.", "b.txt": b"The fence was painted."}
+    case.upload("record", files.zip_of(packed), kind="zip")
+    _decide_for_professionals(case)
+    give(case, "record", "kettle")
+
+    [release] = read_answer(case.ask_storage("father", "GET", "/releases"))
+    assert len(release["items"]) == 1
+    assert "kettle" in case.read("record")

@@ -134,13 +134,17 @@ def leave_out(position: Position, verdict: str) -> list[Choice]:
 
 
 def leave_out_undecided(positions: Iterable[Position], verdict: str) -> list[Choice]:
-    """Return the choices that leave out what nobody has decided of some passages."""
-    return [
-        choice
-        for position in positions
-        if not position.is_heading
-        for choice in choose(position, position.file.list_undecided(position.number), verdict)
-    ]
+    """Return the choices that leave out what nobody has decided of some passages.
+
+    A heading among them goes too, unless it is in her copy already.
+    """
+    choices = []
+    for position in positions:
+        if not position.is_heading:
+            choices += choose(position, position.file.list_undecided(position.number), verdict)
+        elif position.state is PassageState.UNDECIDED:
+            choices += leave_out(position, LEFT_OUT)
+    return choices
 
 
 @dataclass(frozen=True, slots=True)

@@ -50,6 +50,7 @@ from shared.ports.vault import Vault
 from shared.text.sentences import split_sentences
 
 Range = tuple[int, int]
+_FEWEST_COLUMNS = 3  # a table of two is a form, whose rows name their own fields
 
 
 class PassageState(StrEnum):
@@ -108,6 +109,15 @@ class RecordFile:
     def states(self) -> list[PassageState]:
         """The state of each passage."""
         return [self._find_state(index) for index in range(len(self.passages))]
+
+    @cached_property
+    def first_rows(self) -> dict[int, int]:
+        """By table, the index of the passage that has its first row."""
+        first_rows: dict[int, int] = {}
+        for index, passage in enumerate(self.passages):
+            for block in passage.blocks:
+                first_rows.setdefault(block.table, index)
+        return first_rows
 
     @cached_property
     def _unchosen(self) -> Covered:
@@ -281,10 +291,12 @@ class RelativesRecord:
 
     def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:
         """Return all of a passage's hints, for an officer who has come as far as ``current``."""
-        hints = self.list_own_hints(position)
+        hints = set(self.list_own_hints(position))
         if position.passage.kind is PassageKind.BODY and _follows_gap(position, current):
-            return hints | {Hint.AFTER_LEFT_OUT}
-        return hints
+            hints.add(Hint.AFTER_LEFT_OUT)
+        if lacks_heading(position, current):
+            hints.add(Hint.WITHOUT_HEADING)
+        return frozenset(hints)
 
     def list_secret_ranges(self, position: Position) -> list[Range]:
         """Return the words that become the secret if a passage is marked as one."""
@@ -314,6 +326,25 @@ class RelativesRecord:
         with self.units() as uow:
             versions = list_versions(self.review, uow)
             return load_left_out(self.review.case, self.audience, uow, self.vault, but=versions)
+
+
+def lacks_heading(position: Position, current: Position) -> bool:
+    """Return whether her copy lacks a heading above a passage, or the first row of its table.
+
+    Many tables do not mark their heading row. Without it, "Father | Not known" says something else.
+    """
+    file, passage = position.file, position.passage
+    if passage.kind is not PassageKind.BODY or position.state is PassageState.WITHHELD:
+        return False
+    if any(file.states[heading] is PassageState.LEFT_OUT for heading in passage.headings):
+        return True
+    row = passage.blocks[0] if passage.blocks else None
+    if row is None or len(row.cells) < _FEWEST_COLUMNS:
+        return False
+    first = file.first_rows[row.table]
+    if first >= current.number or file.passages[first].kind is not PassageKind.BODY:
+        return False
+    return file.states[first] not in {PassageState.SHOWN, PassageState.PART}
 
 
 def _follows_gap(position: Position, current: Position) -> bool:

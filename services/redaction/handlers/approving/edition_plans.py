@@ -7,10 +7,12 @@ from functools import partial
 from operator import attrgetter
 from typing import Any
 
+from services.redaction.domain._outlines import list_outlines
 from services.redaction.domain._record_passages import Picture
+from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
-from services.redaction.domain.decisions import accepted_spans, span_of
+from services.redaction.domain.decisions import Covered, accepted_spans, span_of
 from services.redaction.domain.passages import WITHHELD, concerns
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
@@ -31,7 +33,11 @@ from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.action_dates import drop_action_dates
 from services.redaction.handlers.approving.subject_access import open_to_requester
 from services.redaction.handlers.documents._record_dates import apply_to_file
-from services.redaction.handlers.documents._selections import DocumentOmissions, Omissions
+from services.redaction.handlers.documents._selections import (
+    DocumentOmissions,
+    Omissions,
+    list_passages,
+)
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.decision_hashes import is_for_requester
@@ -152,8 +158,11 @@ class FilePlans:
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
         if self._regions:
             wanted = self._add_boxes(wanted)
-        if omissions.is_by_officer and pipeline.is_paged(reading, wanted):
-            wanted = _cover_unchosen_pictures(wanted, omissions)
+        if omissions.is_by_officer:
+            wanted = replace(wanted, is_chosen=True)
+            # A picture in another file's text is chosen there, and as a whole.
+            if pipeline.is_paged(reading, wanted) and not self._omissions.find_holder(item):
+                wanted = _show_only_chosen(wanted, reading, omissions)
         return wanted
 
     def _is_for_requester(self, audience: Audience) -> bool:
@@ -204,11 +213,30 @@ class FilePlans:
         return self._readings[file.id]
 
 
-def _cover_unchosen_pictures(wanted: pipeline.Wanted, omissions: Omissions) -> pipeline.Wanted:
-    """Return the plan of a copy of printed pages that shows only the chosen pictures."""
+def _show_only_chosen(
+    wanted: pipeline.Wanted, reading: Reading, omissions: Omissions
+) -> pipeline.Wanted:
+    """Return the plan of a copy of printed pages that shows only the chosen passages' areas."""
+    gone = Covered([*omissions.unchosen, *((place.start, place.end) for place in wanted.withheld)])
+    areas = [
+        Box(
+            outline.page,
+            outline.x,
+            outline.y,
+            outline.x + outline.width,
+            outline.y + outline.height,
+        )
+        for passage in list_passages(reading)
+        if list_pieces(reading.text, passage.ranges, gone)
+        for outline in list_outlines(reading, passage)
+    ]
     covers = [_make_box(picture, _NOT_CHOSEN) for picture in omissions.hidden_pictures]
-    chosen = [_make_box(picture, "") for picture in omissions.shown_pictures]
-    return replace(wanted, regions=[*wanted.regions, *covers], chosen_pictures=chosen)
+    return replace(
+        wanted,
+        regions=[*wanted.regions, *covers],
+        chosen_pictures=[_make_box(picture, "") for picture in omissions.shown_pictures],
+        chosen_areas=areas,
+    )
 
 
 def _make_box(picture: Picture, label: str) -> Box:

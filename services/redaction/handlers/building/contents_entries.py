@@ -14,6 +14,7 @@ from services.redaction.domain.records import Edition, Review
 from services.redaction.engine import pipeline
 from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_title
 from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
+from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.reviews import current_items
 from shared.edition_titles import ATTACHED, ContentsEntry
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -47,11 +48,15 @@ def make_entry(
         order = find_order(day, Dating(wanted.audience, wanted.register))
     with units() as uow:
         items = current_items(review, uow)
+        # A subject access requester has a right to know of each file.
+        is_for_relative = bool(wanted.audience.label) and not is_requesters_copy(edition, uow)
     if any(one.id == edition.item and is_attached(one, items) for one in items):
         order = ATTACHED
     pages = len(reading.pages) or len(reading.page_starts) + bool(reading.page_starts)
     shown = 0 if is_everything(wanted.withheld) else pages
-    return title, typed, ContentsEntry(order, shown, not pipeline.is_paged(reading, wanted))
+    is_empty = is_for_relative and wanted.is_chosen and is_everything(wanted.withheld)
+    is_typeset = not pipeline.is_paged(reading, wanted)
+    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty)
 
 
 def write_edition_title(reading: Reading, wanted: pipeline.Wanted, labeller: Labeller) -> OwnTitle:

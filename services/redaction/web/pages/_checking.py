@@ -45,7 +45,9 @@ _POINTED_OUT = frozenset(
     {RiskKind.BIRTH_DATE, RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.NUMBER_KEPT}
 )
 """What is said beside a passage. Confirming its page answers for it."""
-_NOT_REPEATED = frozenset({Hint.HEADING, Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET})
+_NOT_REPEATED = frozenset(
+    {Hint.HEADING, Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET, Hint.AFTER_LEFT_OUT}
+)
 """The officer's hints that the page shows in other ways."""
 _LONGEST_QUOTE = 60  # characters
 
@@ -263,7 +265,9 @@ def _list_rows(
             if places and not (risk.kind is RiskKind.INFORMANT and risk.id in said):
                 said.add(risk.id)
                 notes.append(_write_note(risk, position.file.reading.text[slice(*places[0])]))
-        hints = record.list_own_hints(position) - _NOT_REPEATED if is_in_copy else frozenset()
+        if position.state is PassageState.PART:
+            notes.append("Only a part is shown. Check that it still means the same")
+        hints = record.list_hints(position, position) - _NOT_REPEATED if is_in_copy else frozenset()
         pictures = record_pages.list_picture_files(record, position, shown)
         yield _Row(
             source=record_pages.describe_passage(record, position, hints),

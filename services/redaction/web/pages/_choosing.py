@@ -16,7 +16,7 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain._selection_records import SelectionState
-from services.redaction.domain._selections import EVERYTHING, list_pieces
+from services.redaction.domain._selections import EVERYTHING, list_pieces, parse_choices
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS
 from services.redaction.domain.records import ReviewState
@@ -201,24 +201,48 @@ def _take_back(
     """Undo her last change, or stop a secret that she marked. Return where that was."""
     person, review = identity().actor, record.review
     states_before = {position.id: position.state for position in record.positions}
+    secrets: list[str] = []
     with desk.units() as uow:
         if action == "undo":
+            secrets = _list_last_secrets(record)
             choosing.Changes(record, person, uow).undo(as_officer=True)
+            for secret in secrets:
+                withholding.unwithhold(review.id, secret, person=person, uow=uow, at_approval=True)
         elif action == "stop-secret":
             for passage in passage_id.split():
                 withholding.unwithhold(review.id, passage, person=person, uow=uow, at_approval=True)
         else:
             raise Invalid("action-unknown", "Press one of the buttons")
         uow.commit()
-    if action == "stop-secret":
+    if action == "stop-secret" or secrets:
         catch_up_passages(review.case, desk.units, desk.vault)
-        return current.id
+        flash("It is no secret now. A copy that it closed needs approving again.", "success")
+        record = _open(desk, review.id)
     changed = [
         position
         for position in record.positions
         if position.state != states_before[position.id] and not position.is_heading
     ]
     return (changed[0] if changed else current).id
+
+
+def _list_last_secrets(record: RelativesRecord) -> list[str]:
+    """Return the ids of the withheld passages that the last change of her choices made."""
+    before = parse_choices(record.selection.choices_before or ())
+    secrets = []
+    for passage in record.omissions.passages:
+        marked_before, marked_now = (
+            Covered(
+                (choice.start, choice.end)
+                for choice in choices
+                if choice.item == passage.item and choice.verdict == passage.reason
+            ).touches(passage.start, passage.end)
+            for choices in (before, record.choices)
+        )
+        is_secret = passage.reason in choosing.SECRET_REASONS and not passage.repeat
+        if is_secret and marked_now and not marked_before:
+            secrets.append(passage.id)
+    return secrets
 
 
 def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
@@ -295,6 +319,7 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
         "item": file.item,
         "file_name": name_file(file.item) if len(record.files) > 1 else "",
         "above": record_pages.list_headings_above(pages[page_index][0]),
+        "goes_with": record_pages.list_headings_above(current, but_left_out=True),
         "parts_of_passage": parts if len(parts) > 1 and not current.is_heading else [],
         "own_secrets": _list_own_secrets(desk, record, current),
         "number": page_index + 1,

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from flask import request, url_for
 
+from services.redaction.domain._outlines import Outline, list_outlines
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.formatting import DrawnShape
@@ -39,7 +40,8 @@ HINTS = {
     Hint.PARTLY_WITHHELD: "A part of it is withheld",
     Hint.LIKE_SECRET: "Is like a secret, or names somebody from an informant's passage",
     Hint.REPEAT: "Repeats what was left out of another record",
-    Hint.AFTER_LEFT_OUT: "Follows something that is left out",
+    Hint.AFTER_LEFT_OUT: "Follows something that is not chosen",
+    Hint.WITHOUT_HEADING: "Lacks a heading or its table's first row, so it may be misread",
 }
 _STATES = {
     PassageState.UNDECIDED: "Not chosen",
@@ -48,8 +50,8 @@ _STATES = {
     PassageState.LEFT_OUT: "Left out",
     PassageState.WITHHELD: "Withheld",
 }
+_GONE = frozenset({PassageState.LEFT_OUT, PassageState.WITHHELD})
 REASON_WORDS = {reason: REASONS[reason] for reason in REASONS_TO_LEAVE_OUT}
-_PADDING = 2.0  # points around a passage on a printed page
 
 
 def open_record(desk: Desk, document: str) -> RelativesRecord:
@@ -90,16 +92,6 @@ class Line(NamedTuple):
 
     kind: str
     cells: list[list[Piece]]
-
-
-class Outline(NamedTuple):
-    """Where a passage is on a printed page, in points."""
-
-    page: int
-    x: float
-    y: float
-    width: float
-    height: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,7 +142,7 @@ def describe_passage(
         lines=list(_list_lines(position)),
         pictures=pictures,
         diagrams=diagrams,
-        outlines=list(_list_outlines(position)),
+        outlines=list(list_outlines(reading, passage)),
         part_name=reading.text[slice(*before.text_ranges[0])] if before and is_named else "",
     )
 
@@ -183,34 +175,22 @@ def _list_lines(position: Position) -> Iterator[Line]:
         yield Line(str(block.kind), cells)
 
 
-def _list_outlines(position: Position) -> Iterator[Outline]:
-    passage = position.passage
-    within = Covered(passage.text_ranges)
-    for page in position.file.reading.pages:
-        boxes = [(p.x0, p.y0, p.x1, p.y1) for p in passage.pictures if p.page == page.number]
-        if within.touches(page.start, page.end):
-            boxes += [
-                (w.x0, w.y0, w.x1, w.y1) for w in page.words if within.touches(w.start, w.end)
-            ]
-        if boxes:
-            lefts, tops, rights, bottoms = zip(*boxes, strict=True)
-            left, top = max(0.0, min(lefts) - _PADDING), max(0.0, min(tops) - _PADDING)
-            right = min(page.width, max(rights) + _PADDING)
-            bottom = min(page.height, max(bottoms) + _PADDING)
-            yield Outline(page.number, left, top, right - left, bottom - top)
-
-
 def list_printed_pages(shown: Sequence[ShownPassage]) -> list[Page]:
     """Return the printed pages on which some passages of one file stand."""
     numbers = {outline.page for passage in shown for outline in passage.outlines}
     return [page for page in shown[0].position.file.reading.pages if page.number in numbers]
 
 
-def list_headings_above(position: Position) -> list[str]:
+def list_headings_above(position: Position, *, but_left_out: bool = False) -> list[str]:
     """Return the words of the headings that a passage is under."""
     file = position.file
-    headings = (file.passages[index] for index in position.passage.headings)
+    headings = [
+        file.passages[index]
+        for index in position.passage.headings
+        if not but_left_out or file.states[index] not in _GONE
+    ]
     return [
-        " ".join(file.reading.text[slice(*heading.text_ranges[0])].replace("\t", " | ").split())
+        " ".join(words.replace("\t", " | ").split())
         for heading in headings
+        for words in (file.reading.text[start:end] for start, end in heading.text_ranges)
     ]

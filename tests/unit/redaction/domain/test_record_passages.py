@@ -55,6 +55,7 @@ def _count_blocks(reading):
     ("lines", "sizes"),
     [
         (["She came.", "He left."], [1, 1]),
+        (["She came to the", "clinic on time.", "He left."], [2, 1]),
         (["Tilly said:", "*He shouts.", "*He hits.", "She went home."], [3, 1]),
         (["Tilly said:", "He shouts at night.", "She went home."], [2, 1]),
         (["#Findings", "*It rained.", "*It snowed.", "**Heavily.", "*It froze."], [1, 1, 2, 1]),
