@@ -389,9 +389,7 @@ _IMPORTED_NAMES = {
         "collections.abc:Iterator",
         "typing:Any",
     ),
-    "services.redaction.handlers.rules.name_search": (
-        "operator:itemgetter",
-    ),
+    "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
     "services.redaction.handlers.rules.secret_origins": (
         "services.redaction.domain.records:Item",
         "services.redaction.domain.records:ReviewState",
