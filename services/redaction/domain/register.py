@@ -77,6 +77,9 @@ class Entry:
     keep_for: tuple[Audience, ...] = ()
     name_for: tuple[Audience, ...] = ()
     """The relatives who may read this child's names, and nothing else of the entry."""
+    report_name: str = ""
+    """What the review's report calls this person or place, such as "Alfie". It is no secret."""
+    died: date | None = None
 
     @property
     def is_child(self) -> bool:
@@ -124,7 +127,7 @@ class Register:
 _TOP_KEYS = ("case", "entries", "incident", "dates")
 _ENTRY_KEYS = (
     "label", "kind", "role", "names", "dob", "addresses", "phones", "emails", "handles",
-    "identifiers", "keep_for", "name_for",
+    "identifiers", "keep_for", "name_for", "report_name", "died",
 )  # fmt: skip
 _LABEL = re.compile(r"(?=.*[^\W\d_])[\w][\w '’()/.&+-]*")  # noqa: RUF001 - a typed apostrophe
 _KEY_SHOWN = re.compile(r"[A-Za-z_][A-Za-z0-9_-]{0,29}")
@@ -226,6 +229,10 @@ def _plain(entry: Entry) -> dict[str, Any]:
             plain[key] = list(values)
     if entry.dob:
         plain["dob"] = entry.dob.isoformat()
+    if entry.died:
+        plain["died"] = entry.died.isoformat()
+    if entry.report_name:
+        plain["report_name"] = entry.report_name
     if entry.identifiers:
         plain["identifiers"] = [{"type": i.type, "value": i.value} for i in entry.identifiers]
     for key in ("keep_for", "name_for"):
@@ -253,6 +260,10 @@ def _entry(raw: object, place: str) -> Entry:
         identifiers=_identifiers(item.get("identifiers", []), f"{place}.identifiers"),
         keep_for=_audiences(item.get("keep_for", []), f"{place}.keep_for"),
         name_for=_audiences(item.get("name_for", []), f"{place}.name_for"),
+        report_name=_label(item["report_name"], f"{place}.report_name")
+        if "report_name" in item
+        else "",
+        died=_date(item["died"], f"{place}.died") if "died" in item else None,
     )
     if not all(entry.is_child and one.kind is AudienceKind.FAMILY for one in entry.name_for):
         raise _wrong(f"{place}.name_for", "relatives such as FAMILY:Mother, on a child or sibling")
