@@ -16,7 +16,8 @@ from services.redaction.proof.fold import word_set
 from shared.domain.errors import Invalid
 
 _KEYS = word_set(
-    "label kind role names dob addresses phones emails handles identifiers keep_for name_for"
+    "label kind role names dob addresses phones emails handles identifiers keep_for name_for "
+    "report_name died"
 )
 _TOP = frozenset({"case", "entries", "incident", "dates"})
 
