@@ -63,7 +63,7 @@ from services.redaction.web import (
     workbench_api,
 )
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import chronology, file_titles
+from services.redaction.web.pages import _paper_check, chronology, file_titles
 from services.redaction.web.wrong_child import close_wrong_files
 from shared.contracts.envelope import Event
 from shared.cores import count_cores
@@ -148,6 +148,7 @@ def build(
             file_titles.blueprint(
                 desk, TitleChecker(units, vault, detect_in_requests or detect, prove)
             ),
+            _paper_check.blueprint(desk, detect_in_requests or detect),
             api.blueprint(desk),
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),
@@ -238,7 +239,12 @@ def _consumers(
 
     def read_again(event: Event) -> None:
         rereading.read_again(
-            event, units=units, vault=vault, detect=detect, verifier=workshop.verifier
+            event,
+            units=units,
+            vault=vault,
+            detect=detect,
+            verifier=workshop.verifier,
+            publisher=workshop.publisher.name,
         )
         follow_rules(event)
 
@@ -275,6 +281,7 @@ def _consumers(
                 ocr=ocr,
                 detect=detect,
                 certain=CERTAIN,
+                publisher=workshop.publisher.name,
                 verifier=workshop.verifier,
             ),
         ),

@@ -55,6 +55,7 @@ DOCUMENT = TypedText("document", "the audiences for whom a second person approve
 FILE_TITLE = TypedText(
     "file-title", "each audience of its file, once approved and checked for them"
 )
+WORDING = TypedText("wording", "each audience of its paper, once approved and checked for them")
 LABEL = TypedText("label", "every audience; one that holds a registered name is refused")
 ROLE = TypedText(
     "role", "the reviewer, the partners and the Panel, once confirmed and checked for them"
@@ -189,6 +190,8 @@ _INPUTS = {
         redaction/table role""",
     FILE_TITLE: """
         redaction/titles title-""",
+    WORDING: """
+        redaction/paper_check wording-""",
     FOR_STAFF: """
         intake/AdvocateSchema email mobile
         intake/ExtendSchema reason

@@ -47,6 +47,7 @@ SEALED_TEXT = {
     "person.sealed_name": "person-name",
     "request.sealed_asked": "request-asked",
     "request_details.sealed_contact": "request-contact",
+    "rewording.sealed": "redaction-rewording",
     "risk_answer.sealed_note": "redaction-risk-note",
     "selection.sealed_note": "redaction-sent-back-note",
     "send_back.sealed_note": "redaction-sent-back-note",

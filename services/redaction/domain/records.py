@@ -14,6 +14,7 @@ from datetime import datetime
 from enum import StrEnum
 
 from services.redaction.domain._approved_copies import APPROVED_COPY
+from services.redaction.domain._paper_records import PAPER_RECORDS
 from services.redaction.domain._selection_records import SELECTION_RECORDS
 from services.redaction.domain.authorship import Authorship
 from services.redaction.domain.case_reading import CaseReading
@@ -389,6 +390,7 @@ RECORDS = (
     *FINDINGS_RECORDS,
     *TERM_RECORDS,
     *SELECTION_RECORDS,
+    *PAPER_RECORDS,
     APPROVED_COPY,
     Record(
         Edition,

@@ -109,6 +109,7 @@ class Register:
 
     It follows from the case and the file, so it is no part of the register's JSON.
     """
+    linked_incidents: tuple[date, ...] = ()
 
     def entry(self, label: str) -> Entry | None:
         """The entry with this label, or None."""

@@ -19,6 +19,7 @@ from enum import StrEnum
 from functools import partial
 
 from services.redaction.domain.decisions import Covered, as_answered, span_of
+from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
 from services.redaction.domain.records import Proposal, ProposalState
@@ -61,6 +62,7 @@ class RiskKind(StrEnum):
     GUARDED = "sensitive-matter"
     SUBJECT_UNKNOWN = "subject-unknown"
     CHILD = "about-a-child"
+    MUST_CHANGE = "must-change"
 
 
 BY_PARAGRAPH = frozenset({
@@ -227,7 +229,9 @@ def residual_risks(
     proposals = [
         one
         for one in proposals
-        if not gone.touches(one.start, one.end) and not is_kept_by_rule(one)
+        if not gone.touches(one.start, one.end)
+        # A paper's months, ages and rare facts still count in combination.
+        if not is_kept_by_rule(one) or one.category in READ_BY_SOME
     ]
     visible = [
         replace(one, whole=True) if (one.start, one.end) in own else one

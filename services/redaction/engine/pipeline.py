@@ -12,6 +12,7 @@ from dataclasses import asdict, dataclass, replace
 from functools import partial
 from typing import Any
 
+from services.redaction.domain._paper_wording import Reworded, reword
 from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR, list_replacements
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.papers import Paper
@@ -104,6 +105,8 @@ class Wanted:
     """With those, the outlines of the passages that are shown. All else of the pages is erased."""
     is_chosen: bool = False
     """Whether it has only the passages that an officer chose."""
+    wordings: Sequence[Replacement] | None = None
+    """Given for a file of the partnership's own papers: what officers typed for some places."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -153,8 +156,9 @@ def build(
     made = written(reading, wanted, labeller)
     if wanted.paper and not is_paged(reading, wanted):
         logo = pictures.make_logo(wanted.paper.publisher.logo) if pictures else None
+        names = list_names(wanted.spans, made) | _reword(reading, wanted, labeller).plain
         return build_paper(
-            reading, made, wanted.paper, names=list_names(wanted.spans, made), kept=wanted.kept,
+            reading, made, wanted.paper, names=names, kept=wanted.kept,
             pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
             notes=_notes(wanted),
         )  # fmt: skip
@@ -275,7 +279,16 @@ def _without(text: str, ranges: Sequence[Replacement]) -> str:
 
 
 def _replaced(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
-    return list_replacements(reading, wanted.spans, wanted.audience, wanted.register, labeller)
+    return _reword(reading, wanted, labeller).written
+
+
+def _reword(reading: Reading, wanted: Wanted, labeller: Labeller) -> Reworded:
+    """A record has the policy's labels. A paper has plain words for some of them."""
+    labels = list_replacements(reading, wanted.spans, wanted.audience, wanted.register, labeller)
+    if wanted.wordings is None:
+        return Reworded(labels, set())
+    typed = {(wording.start, wording.end): wording.text for wording in wanted.wordings}
+    return reword(reading, labels, wanted.spans, typed, wanted.audience, wanted.register)
 
 
 def _by_hand(wanted: Wanted) -> bool:

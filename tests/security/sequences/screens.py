@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from urllib.parse import urlencode
 
 import lxml.html
@@ -137,3 +138,72 @@ def give(case, name, *passages, whom="father"):
     """Both readers give a relative the passages of a submitted record that have these words."""
     Choosing(case, name, whom).show(*passages).submit()
     Checking(case, name, whom).confirm_all()
+
+
+class PaperCheck:
+    """Either reader at the page of one of the partnership's own papers."""
+
+    def __init__(self, case, name, person="officer"):
+        self.case, self.person = case, case.make_id(person)
+        self.address = f"/documents/{case.make_id(name)}/check"
+        self.open(self.address)
+
+    def open(self, address):
+        """Follow a link."""
+        answer = self.case.exchange.visit("redaction", self.person, address)
+        assert answer.status_code == 200, answer.text[-2000:]
+        self.page, self.status = lxml.html.fromstring(answer.text), 200
+
+    @property
+    def text(self):
+        """All that the page says."""
+        return _read(self.page.get_element_by_id("main-content"))
+
+    @property
+    def lines(self):
+        """By the words of each line, the heading that it stands under."""
+        return {
+            line.find("h3").text.strip(): _read(line.xpath("preceding-sibling::h2")[-1]).rpartition(
+                " ("
+            )[0]
+            for line in self.page.xpath("//*[@data-line]")
+        }
+
+    def find_line(self, words):
+        """The line about these words."""
+        lines = self.page.xpath("//*[@data-line]")
+        return next(line for line in lines if line.find("h3").text.strip() == words)
+
+    def answer(self, answers, do="save"):
+        """Give each line "offer", "pass" or typed words, and press a button."""
+        fields = {}
+        for words, answer in answers.items():
+            line = self.find_line(words)
+            is_typed = answer not in {"offer", "pass"}
+            fields[line.xpath(".//input[@type='radio']")[0].name] = "own" if is_typed else answer
+            for box in line.xpath(".//input[@type='text']") if is_typed else ():
+                fields[box.name] = answer
+        return self.press(do, **fields)
+
+    def press(self, action, **fields):
+        """Send the form as its button with this value would."""
+        form = self.page.get_element_by_id("paper")
+        sent = defaultdict(list)
+        for name, value in form.form_values():
+            sent[name].append(value)
+        sent.pop("csrf_token")
+        exchange = self.case.exchange
+        answer = exchange.send_form(
+            self.person, self.address, form.action, **sent | fields | {"do": action}
+        )
+        self.status = answer.status_code
+        self.case.settle()
+        if answer.location:
+            answer = exchange.follow(self.person, answer)
+        self.page = lxml.html.fromstring(answer.text)
+        return self
+
+    def approve(self, *recipients, **fields):
+        """Tick these recipients, read the page for them, confirm any rare facts, and agree."""
+        self.press("show", audience=[AUDIENCES[whom] for whom in recipients])
+        assert self.press("approve", **{"rare-facts": "read"} | fields).status == 303, self.text

@@ -156,12 +156,21 @@ def _play(case, shape, seed):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "seed", [1, *(pytest.param(n, marks=pytest.mark.long) for n in range(2, 9))]
-)
 @pytest.mark.parametrize("shape", SHAPES)
-def test_a_copy_its_title_the_chronology_and_search_hold_only_what_was_chosen(case, shape, seed):
+def test_a_copy_its_title_the_chronology_and_search_hold_only_what_was_chosen(case, shape):
     """And the copy holds all of that."""
+    _check(case, shape, seed=1)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", range(2, 9))
+@pytest.mark.parametrize("shape", SHAPES)
+def test_the_same_holds_for_more_seeds(case, shape, seed):
+    """Each draws other words, another order and other choices."""
+    _check(case, shape, seed)
+
+
+def _check(case, shape, seed):
     allowed, chosen, found = _play(case, shape, seed)
 
     for way, marks in found.items():

@@ -1,4 +1,4 @@
-"""In the partnership's own papers only people change a date or an age."""
+"""In the partnership's own papers only people change the author's words."""
 
 from __future__ import annotations
 
@@ -15,21 +15,13 @@ from services.redaction.editions import paper_content
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.reading.outdated_copies import check_older_cases
-from tests.plain_words import said
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]
 
 NAME = "paper-report"
-AS_WRITTEN = (
-    "Every child aged under 5 years with a bruise must see a paediatrician.",
-    "A child aged under 13 cannot consent.",
-    "The training must be finished by 30 June 2029.",
-    "Mr X and Child Q were not known to Ofsted.",
-    "The bruising protocol was revised in May 2022.",
-    "We would like to meet you and your family on 14 January 2027 at 2pm.",
-)
+LIMIT = "Every child aged under 5 years with a bruise must see a paediatrician."
 STORY = "Concerns were raised in April 2019 and again in May 2024. She was then 7 years old."
 
 
@@ -42,57 +34,19 @@ def _visit(case, person, path):
     return case.exchange.visit("redaction", case.make_id(person), path).text
 
 
-def test_limits_deadlines_and_policies_stay_without_a_decision(case):
-    """Nor is the second reader asked."""
-    case.upload(NAME, text := "\n\n".join(AS_WRITTEN))
-    assert _list_open(case, text) == []
-    case.share(NAME)
-
-    assert case.list_questions(NAME, "public") == []
-    assert " ".join(AS_WRITTEN) in case.read(NAME)
-
-
-@pytest.mark.parametrize(
-    ("text", "asked"),
-    [
-        ("The child died on 3 February 2026.", "3 February 2026"),
-        ("The trial is listed for 4 May 2029.", "4 May 2029"),
-        ("The protocol was not followed in June 2024.", "June 2024"),
-        ("Her care plan, under the policy, was revised in June 2024.", "June 2024"),
-        ("An order under the Children Act was issued in June 2024.", "June 2024"),
-        ("Safe sleep guidance was issued on 3 June 2024.", "3 June 2024"),
-        ("A neighbour, Edith Crabtree, rang.", "Edith Crabtree"),
-        ("They lived at 14 Alder Close.", "14 Alder Close"),
-        ("She went to Brindlewick Primary School.", "Brindlewick Primary School"),
-    ],
-)
-def test_the_familys_story_is_asked_about(case, text, asked):
-    """A change in the case's table does not answer for the officer."""
-    case.upload("note", "Harold Pickering, a lodger, left.")
-    case.upload(NAME, text)
-    case.send_row("officer", "take-out", "Pickering")
-
-    assert asked in _list_open(case, text)
-
-
-def test_dates_are_decided_as_a_list_and_the_manager_sees_each_change(case):
-    """What is changed keeps its brackets."""
+def test_the_manager_sees_each_change(case):
+    """Nobody else does, and she only where she may read names."""
     case.upload(NAME, f"{STORY} Tilly Doyle liked school.")
-    page = f"/documents/{case.make_id(NAME)}/dates"
-    shown = _visit(case, "officer", page)
-    assert "May 2024 becomes [Year 6, spring]" in said(shown)
-    listed = re.findall(r'name="listed" value="([^"]+)"', shown)
-    case.exchange.send_form(case.make_id("officer"), page, page, listed=listed, change=listed[1:])
     case.share(NAME)
+    page = f"/documents/{case.make_id(NAME)}/wording"
 
-    assert "then [age 5 to 9]. Child A liked" in case.read(NAME)
-    assert "Tilly" not in _visit(case, "manager", page.replace("/dates", "/wording"))
+    assert "Tilly" not in _visit(case, "manager", page)
     case.announce("reading.chosen", names=True, number=1)
-    sides = _visit(case, "manager", page.replace("/dates", "/wording"))
-    assert re.findall("<mark>(.*?)</mark>", sides) == [
-        *("May 2024", "[Year 1, spring]", "7 years old", "[age 5 to 9]", "Tilly Doyle", "[Child A]")
+    assert re.findall("<mark>(.*?)</mark>", _visit(case, "manager", page)) == [
+        "Tilly Doyle",
+        "[Child A]",
     ]
-    assert "Tilly" not in _visit(case, "reviewer", page.replace("/dates", "/wording"))
+    assert "Tilly" not in _visit(case, "reviewer", page)
 
 
 @pytest.mark.parametrize("changed", ["must see", "must not see", "see", "may see"])
@@ -105,7 +59,7 @@ def test_the_verifier_stops_a_difference_that_nobody_chose(case, monkeypatch, ch
 
     monkeypatch.setattr(services, "FakeProof", lambda: pipeline.prove)
     monkeypatch.setattr(paper_content, "write_labels", write_wrongly)
-    case.upload(NAME, f"{AS_WRITTEN[0]}\n\n{STORY}")
+    case.upload(NAME, f"{LIMIT}\n\n{STORY}")
     case.share(NAME)
 
     [edition] = case.ask_about(NAME, "officer", "GET")["editions"]
@@ -154,8 +108,8 @@ def test_an_older_papers_unchosen_changes_are_listed_and_never_made_again(case):
     case.upload(NAME, STORY)
     case.share(NAME)
     with case.exchange.units() as uow:
-        for one in uow.find(Proposal, case=case.id, state=ProposalState.ACCEPTED):
-            uow.save(replace(one, decided_by=""))
+        for one in uow.find(Proposal, case=case.id):
+            uow.save(replace(one, state=ProposalState.ACCEPTED, decided_by=""))
         uow.save(replace(uow.get(CaseRegister, case.id), rules_checked=None))
         uow.commit()
     check_older_cases(case.exchange.units, case.exchange.vault)

@@ -9,10 +9,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from services.redaction.domain.likeness import Compared, Seen, Visible, visible_elsewhere
+from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving._opened_readings import OpenedReadings
@@ -84,7 +85,12 @@ def _list_shown_in(
 ) -> list[Clash]:
     reading = readings.open(hidden_in.item)
     hiding = make_compared(hidden_in, reading)
-    showing = make_compared(shown_in, readings.open(shown_in.item))
+    # A paper's months and ages stay as written, whatever a record does with the same ones.
+    marks = tuple(
+        replace(mark, state=ProposalState.ACCEPTED) if is_kept_by_rule(mark) else mark
+        for mark in shown_in.proposals
+    )
+    showing = make_compared(replace(shown_in, proposals=marks), readings.open(shown_in.item))
     clashes = []
     for visible in compute_once(_find_visible, reading, hiding, showing):
         mark = visible.proposal
@@ -130,7 +136,7 @@ def find_opposite_decisions(
     own_decisions = set()
     for file in own_files:
         for mark in file.proposals:
-            if mark.state in _OPPOSITE:
+            if mark.state in _OPPOSITE and not is_kept_by_rule(mark):
                 own_decisions.add(Decision(mark.fingerprint, mark.state))
 
     opposed = {}
@@ -147,11 +153,12 @@ def _load_files_by_decision(case: str, uow: UnitOfWork) -> Mapping[Decision, lis
     """Return the ids of the files of a case in which each decision was made, in order."""
 
     def load(documents: Sequence[str]) -> dict[str, list[tuple[str, Decision]]]:
-        columns = ("document", "item", "fingerprint", "state")
+        columns = ("document", "item", "fingerprint", "state", "decided_by")
         rows = uow.tally(Proposal, columns, document=documents, state=tuple(_OPPOSITE))
         by_document = defaultdict(list)
-        for document, item_id, fingerprint, state in rows:
-            by_document[document].append((item_id, Decision(fingerprint, state)))
+        for document, item_id, fingerprint, state, decided_by in rows:
+            if decided_by or state != ProposalState.REJECTED:  # Nobody kept a paper's months.
+                by_document[document].append((item_id, Decision(fingerprint, state)))
         return by_document
 
     def join(by_document: Mapping[str, list[tuple[str, Decision]]]) -> dict[Decision, list[str]]:

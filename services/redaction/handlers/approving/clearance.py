@@ -426,6 +426,8 @@ def _seal_note(typed: str, case: str, vault: Vault) -> tuple[str, bytes]:
 
 def _check_reason(risk: Risk, reason: Answer) -> Answer:
     """Return the reason to store. Raises Invalid ``risk-answer`` if it does not fit the risk."""
+    if risk.kind is RiskKind.MUST_CHANGE:
+        raise Invalid("risk-answer", "This day must be reworded. Send the document back.")
     if risk.page:
         if reason is not Answer.CONFIRMED:
             raise Invalid("risk-answer", _CONFIRM)

@@ -13,6 +13,7 @@ from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import Covered, accepted_spans, span_of
+from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.passages import WITHHELD, concerns
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
@@ -45,6 +46,7 @@ from services.redaction.handlers.documents.labels import REMOVED, reserving
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules._typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
@@ -149,12 +151,16 @@ class FilePlans:
                 (p.start, p.end)
                 for p in proposals
                 if p.state is ProposalState.REJECTED and p.detector != BY_SENDER
+                if not is_kept_by_rule(p)
             ],
             withheld=withheld,
             held_back=[one.path[2:] for one in self._files.values() if one.state == "quarantined"],
             secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
             passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in self._decided],
         )
+        if not self._omissions.is_record(item):
+            wordings = list_readable_wordings(item, audience, register, units, vault)
+            wanted = replace(wanted, wordings=wordings)
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
         if self._regions:
             wanted = self._add_boxes(wanted)

@@ -13,6 +13,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, cast
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.boxes import is_handwritten
 from services.redaction.domain.decisions import (
@@ -155,6 +156,7 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
         _spread(work, change, log, uow)
         also = None if work.renamed else ()
         followed = finish_change(review.case, log, by.clock.now(), uow, by.vault, also)
+        _refuse_kept_key_days(work, change, uow)
         if change.get("ask_first"):
             closings.refuse_any()
         closed = closings.list_ids()
@@ -169,6 +171,20 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     if log.list_written(Passage):  # a worker does it too, but the officer waits to see the places
         catch_up_passages(review.case, units, by.vault)
     return applied
+
+
+def _refuse_kept_key_days(work: _Work, change: Change, uow: UnitOfWork) -> None:
+    """Raise Invalid ``must-change`` for a Keep that a paper's rules have taken back at once."""
+    is_keep = change["op"] == "decide" and change["state"] == ProposalState.REJECTED
+    if not is_keep or work.review.agency != PARTNERSHIP:
+        return
+    named = [mark for mark in change["marks"] if mark not in work.conflicts]
+    if uow.count(Proposal, id=named, state=ProposalState.OPEN):
+        raise Invalid(
+            "must-change",
+            "The day of a birth, a death or the incident cannot be kept in the partnership's own "
+            "paper. Reword it.",
+        )
 
 
 def _find_review(document: str, op: str, uow: UnitOfWork) -> Review:

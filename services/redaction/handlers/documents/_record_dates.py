@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.redaction.domain.records import CaseRegister, Item, Review
+from services.redaction.domain.records import CaseRegister, Item
 from services.redaction.domain.register import Register
-from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents.own_papers import is_paper_file
 from shared.ports.unit_of_work import UnitOfWork
 
 
@@ -21,6 +21,6 @@ def apply_to_records(register: Register, case_record: CaseRegister) -> Register:
 
 def apply_to_file(register: Register, item: Item, uow: UnitOfWork) -> Register:
     """Return the register as it applies to one file, which may be a paper of the partnership."""
-    if item.path == "0" and is_paper(uow.get(Review, item.document), uow):
+    if is_paper_file(item, uow):
         return replace(register, dates_as_written=False)
     return apply_to_records(register, uow.get(CaseRegister, item.case))

@@ -19,7 +19,7 @@ from services.redaction.handlers.documents._selections import hash_selections
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.requesters import is_requester
-from services.redaction.handlers.documents.reviews import find_typed_titles
+from services.redaction.handlers.documents.reviews import find_rewordings, find_typed_titles
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.documents.withheld_passages import withheld_hash
 from shared.domain.audience import AudienceKind
@@ -51,12 +51,22 @@ def hash_decisions(
     withheld += hash_selections(review, audience, uow, for_request=for_request)
     # Of every file: a new title has them all made again, in order, so they keep their citations.
     titles = [f"title-{one.digest}" for one in find_typed_titles(review, uow)]
+    wordings = [
+        f"wording-{wording.id}-{hashlib.sha256(wording.sealed).hexdigest()}"
+        for wording in find_rewordings(review, uow)
+    ]
     decisions = decisions_hash(
         item,
         find_proposals(item, uow),
         uow.find(Region, item=item.id),
         uow.find(PageCheck, document=review.id, item=item.id),
-        (f"register-{review.register_version}", f"policy-{policy_version}", *withheld, *titles),
+        (
+            f"register-{review.register_version}",
+            f"policy-{policy_version}",
+            *withheld,
+            *titles,
+            *wordings,
+        ),
     )
     return mark_for_requester(decisions) if for_request else decisions
 

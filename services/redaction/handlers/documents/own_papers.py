@@ -1,4 +1,4 @@
-"""The partnership's own papers, in which only people change a date or an age."""
+"""The partnership's own papers, in which only people change the author's words."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import BY_RULES
 from services.redaction.domain.paper_dates import is_unchosen
 from services.redaction.domain.papers import OPENINGS
-from services.redaction.domain.records import Edition, Proposal, ProposalState, Review
+from services.redaction.domain.records import Edition, Item, Proposal, ProposalState, Review
 from services.redaction.handlers.documents.reviews import current_items
 from shared.domain.audience import AudienceKind
+from shared.domain.filetypes import PICTURES
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.titles import titles_of
 
@@ -20,6 +21,12 @@ def is_paper(review: Review, uow: UnitOfWork) -> bool:
     if review.agency != PARTNERSHIP:
         return False
     return is_paper_for(review, titles_of([review.id], uow)[review.id].purpose)
+
+
+def is_paper_file(item: Item, uow: UnitOfWork) -> bool:
+    """Whether a file is a paper or a picture in one. Any other file in it may be a record."""
+    is_own_part = item.path == "0" or item.file_type in PICTURES
+    return is_own_part and is_paper(uow.get(Review, item.document), uow)
 
 
 def is_paper_for(review: Review, purpose: str) -> bool:

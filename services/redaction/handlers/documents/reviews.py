@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from operator import attrgetter
 
+from services.redaction.domain._paper_records import Rewording
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import authors
 from services.redaction.domain.file_titles import FileTitle
 from services.redaction.domain.passages import Passage
@@ -53,6 +55,14 @@ def find_typed_titles(review: Review, uow: UnitOfWork) -> list[FileTitle]:
     return uow.find(FileTitle, document=review.id, version=review.version, order_by="id")
 
 
+def find_rewordings(review: Review, uow: UnitOfWork) -> list[Rewording]:
+    """The wordings that officers typed for the version under review of a paper."""
+    if review.agency != PARTNERSHIP:
+        return []
+    items = [item.id for item in current_items(review, uow)]
+    return uow.find(Rewording, document=review.id, item=items, order_by="id")
+
+
 def name_documents(case: str, uow: UnitOfWork) -> dict[str, str]:
     """By id, ``H-03 Health return``; ``Document 3`` until intake has told its name."""
     numbered = {
@@ -86,6 +96,7 @@ def document_authors(review: Review, uow: UnitOfWork) -> set[str]:
     others = {one.withheld_by for one in withheld if not one.at_approval and not one.repeat}
     others |= {person for one in withheld for person in (one.lifted or {}).values()}
     others |= {one.typed_by for one in find_typed_titles(review, uow)}
+    others |= {wording.typed_by for wording in find_rewordings(review, uow)}
     copies = uow.find(PageCopy, document=review.id, same=True)
     others |= {one.checked_by for one in copies if one.checked_by and one.item in items}
     return others | authors(

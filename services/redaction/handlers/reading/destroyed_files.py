@@ -10,6 +10,7 @@ from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain._closed_items import ClosedItem
+from services.redaction.domain._paper_records import Rewording
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
 from services.redaction.domain.file_titles import FileTitle
@@ -126,7 +127,7 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
                 item, [w for w in own if rules.decisions.find_binding(w.term)], uow, vault
             )
             forget_hashes(item, uow, vault)
-        for kind in (Proposal, FileTitle, RiskAnswer, AppliedChange, Selection):
+        for kind in (Proposal, FileTitle, RiskAnswer, AppliedChange, Selection, Rewording):
             for (key,) in uow.tally(kind, ("id",), document=document):
                 uow.remove(kind, key)
         uow.remove(SendBack, document)

@@ -19,17 +19,13 @@ from functools import partial
 
 from services.redaction.chronology.lines import row_blocks
 from services.redaction.domain._selection_records import Selection
-from services.redaction.domain.action_dates import find_due_dates
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
-    Covered,
     carry_forward,
-    span_of,
     taken_out_if_certain,
 )
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.paper_dates import start_paper_dates
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import (
     CaseRegister,
@@ -41,7 +37,6 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Detect
 from services.redaction.domain.workbench_records import PageViews
-from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import unreadable
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import withdraw_editions
@@ -56,6 +51,7 @@ from services.redaction.handlers.reading._file_tree import (
     ReadItem,
     TreeReader,
 )
+from services.redaction.handlers.reading._paper_answers import carry_answers, prepare_marks
 from services.redaction.handlers.reading._proposing import (
     Detected,
     add_findings,
@@ -90,12 +86,10 @@ from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.secret_search import search_files
 from shared.contracts.envelope import Event
-from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.errors import Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.web.titles import titles_of
 
 __all__ = [
     "MAX_DEPTH",
@@ -131,9 +125,8 @@ class _ReadDocument:
     selections: list[Selection]
     comparison: Comparison
     store_secret_places: Callable[[UnitOfWork], None]
-    is_own_paper: bool
-    purpose: str
     has_chronology_rows: bool
+    publisher: str = ""
 
 
 def on_document_accepted(
@@ -149,6 +142,7 @@ def on_document_accepted(
     verifier: VerifierReadings | None = None,
     read_paper: ReadFile | None = None,
     ocr: bool = True,
+    publisher: str = "",
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -160,6 +154,7 @@ def on_document_accepted(
     ``read_paper`` reads the partnership's own documents, with their diagrams and alt text.
     ``ocr`` says whether they recognise text: a reading made without is not reused for one with it.
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
+    ``publisher`` is the partnership's name, which is not proposed in its own papers.
     It also takes ``reading.requested``, by which an officer has the same original read again.
     """
     review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
@@ -181,6 +176,7 @@ def on_document_accepted(
     added_by_hand = list_added_by_hand(review, units, vault)
     detected = detect_in_files(files, secrets, detect, added_by_hand, verifier, units, vault)
     document = _compare_with_case(review, detected, secrets, units, vault)
+    document = replace(document, publisher=publisher)
     commit_with_retry(partial(_store, document, event, certain, uow, vault), uow)
 
 
@@ -323,8 +319,6 @@ def _compare_with_case(
     with units() as uow:
         case_passages = list_withheld(review.case, uow)
         other_files = list_printed_files(review.case, uow)
-        purpose = titles_of([review.id], uow)[review.id].purpose
-        is_own_paper = is_paper(review, uow)
 
     printed_files = [
         ((file.item, detected.prints[file.item.id]), file.reading)
@@ -354,8 +348,6 @@ def _compare_with_case(
         selections=carry_selections(review, detected.files, units, vault),
         comparison=comparison,
         store_secret_places=store_secret_places,
-        is_own_paper=is_own_paper,
-        purpose=purpose,
         has_chronology_rows=_has_chronology_rows(review, files),
     )
 
@@ -424,29 +416,10 @@ def _start_proposals(
         decided_before = uow.find(Proposal, item=tuple(item.id for item in earlier))
     register = document.secrets.register
     proposals = identify_proposals(document.proposals, document.texts, register, uow, vault)
+    proposals = prepare_marks(proposals, document.texts, document.publisher, uow)
     proposals = carry_forward(proposals, decided_before)
     proposals = [taken_out_if_certain(proposal, certain, now) for proposal in proposals]
-    if document.is_own_paper:
-        return _start_dates_of_paper(proposals, document)
-    return proposals
-
-
-def _start_dates_of_paper(proposals: Sequence[Proposal], document: _ReadDocument) -> list[Proposal]:
-    """Return the proposals of one of the partnership's papers, with its dates as they start."""
-    incident = document.secrets.register.incident
-    received_at = document.review.received_at
-    started = []
-    for file in document.files:
-        if not file.reading:
-            continue
-        marks = [proposal for proposal in proposals if proposal.item == file.item.id]
-        due_dates = {}
-        if document.purpose == RAPID_REVIEW:
-            # Its due dates are always asked about. One that an annex counts would tell Day 0.
-            due_dates = find_due_dates(file.reading, map(span_of, marks))
-        always_asked = Covered((span.start, span.end) for span in due_dates)
-        started += start_paper_dates(marks, file.reading.text, incident, received_at, always_asked)
-    return started
+    return carry_answers(proposals, document.texts, earlier, uow, vault)
 
 
 def _finish_waiting(

@@ -48,6 +48,7 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
 from services.redaction.handlers.documents.wrong_child import list_twin_items
+from services.redaction.handlers.reading._paper_answers import prepare_marks
 from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.verifier_readings import (
@@ -88,6 +89,7 @@ def read_again(
     vault: Vault,
     detect: Detect,
     verifier: VerifierReadings | None = None,
+    publisher: str = "",
 ) -> None:
     """Read every document of the case against the newest register again.
 
@@ -95,7 +97,8 @@ def read_again(
     an attempt that is made again goes on with those that are left. Where a plug-in or the model
     failed, the file is held back and the document is among them: Unavailable ``plug-in-failed``
     after all others.
-    With ``verifier``, its own reading of scanned pages is searched too.
+    With ``verifier``, its own reading of scanned pages is searched too. ``publisher`` is the
+    partnership's name, which is not proposed in its own papers.
     """
     with units() as early:
         record = early.get(CaseRegister, event.case)
@@ -122,7 +125,8 @@ def read_again(
                 raise Unavailable("twins-changed", "A file was closed or released meanwhile.")
             record_older_copies(event.case, uow, vault)
             as_decided = _list_as_decided(review, uow)
-            _propose_again(review, changed, found, version, uow, vault)
+            marks = prepare_marks(found.proposals, found.texts, publisher, uow)
+            _propose_again(review, changed, replace(found, proposals=marks), version, uow, vault)
             renew_findings(found.findings, uow)
             twins = uow.tally(PageCopy, ("source_document",), document=review.id)
             documents, is_last = {review.id}.union(*twins), review is stale[-1]

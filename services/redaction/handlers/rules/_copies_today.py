@@ -47,7 +47,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind
-from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.domain.spans import BY_HAND, Category, Reason, Replacement, Span
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine._hints import Hint
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
@@ -64,6 +64,7 @@ from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules._document_questions import DocumentQuestions
 from services.redaction.handlers.rules._passage_questions import find_hints
+from services.redaction.handlers.rules._typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.case_rules import list_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.name_search import pass_over
@@ -287,16 +288,31 @@ class DocumentToday:
             (span.start, span.end) for span in spans if self._shows_broader(span, audience)
         )
         reading = self._open_reading(item)
+        typed = self._list_typed(item, audience)
         for place in list_replacements(reading, spans, audience, register, self._case.labeller):
             if gone.touches(place.start, place.end):
                 # A label that a passage touches goes with it.
                 replaced.append(Replaced(place.start, place.end, Shows.NOTHING, ""))
-            elif broader.touches(place.start, place.end):
-                replaced.append(Replaced(place.start, place.end, Shows.BROADER, ""))
-            else:
-                label_hash = self._hash_label(place.text)
-                replaced.append(Replaced(place.start, place.end, Shows.LABEL, label_hash))
+                continue
+            is_broader = broader.touches(place.start, place.end)
+            label = "" if is_broader else place.text
+            if typed is not None:
+                # An offer is known by the label that it stands for, as in copies of release 0.5.0.
+                own = [words.text for words in typed if place.start <= words.start < place.end]
+                label = " ".join(own) or label or "the offer"
+            shows = Shows.BROADER if is_broader else Shows.LABEL
+            replaced.append(
+                Replaced(place.start, place.end, shows, label and self._hash_label(label))
+            )
         return replaced
+
+    def _list_typed(self, item: Item, audience: Audience) -> list[Replacement] | None:
+        """Return the wordings that officers typed for a paper, or None for a record."""
+        assert self._case is not None
+        if self.omissions.is_record(item):
+            return None
+        units = join_transaction(self._uow)
+        return list_readable_wordings(item, audience, self._register, units, self._case.vault)
 
     def _replace_without_text(
         self,
@@ -395,7 +411,7 @@ class DocumentToday:
             id=risk.id,
             keys={place: _derive_key(risk.kind, place, risk.about) for place in risk.places},
             is_answered=(risk.id, str(audience)) in self._answered,
-            matches_register=risk.kind is RiskKind.REGISTERED_KEPT,
+            matches_register=risk.kind in {RiskKind.REGISTERED_KEPT, RiskKind.MUST_CHANGE},
             # Keeping "Friday", which only might be Ann Friday, makes the match no more certain.
             is_unsure=unsure.issuperset(risk.places),
         )

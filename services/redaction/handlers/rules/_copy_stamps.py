@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 
+from services.redaction.domain._paper_records import Rewording
 from services.redaction.domain._selection_records import LeftOutSentences, Selection
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.passages import Passage
@@ -61,6 +62,9 @@ def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> d
         facts[document].append(fact)
 
     secrets = {secret.id: secret for secret in list_withheld(case, uow)}
+    for document, *wording in uow.tally(Rewording, ("document", "id", "revision"), document=ids):
+        # A typed wording is held to all the words and passages that the case hides.
+        facts[document].append((wording, tokens.get(case), sorted(map(repr, secrets.values()))))
     for hit in uow.find(SecretHit, item=items):
         facts[hit.document].append((hit.found, secrets.get(hit.secret)))
     # The people whom an informant's passage names are asked about wherever they are mentioned.

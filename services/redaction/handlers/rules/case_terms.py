@@ -13,6 +13,7 @@ from functools import cached_property, partial
 from itertools import chain
 from typing import Any, NamedTuple
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.birth_dates import QUESTIONS
 from services.redaction.domain.case_table import Decisions, Row, RowState, list_rows
 from services.redaction.domain.decisions import fingerprint, span_of
@@ -28,7 +29,7 @@ from services.redaction.domain.records import (
     ReviewState,
     Spot,
 )
-from services.redaction.domain.term_records import FileTerms
+from services.redaction.domain.term_records import FOR_CASE, FileTerms
 from services.redaction.domain.terms import (
     IN_PLACE,
     LISTED,
@@ -52,6 +53,7 @@ from services.redaction.handlers.documents.by_document import (
 )
 from services.redaction.handlers.documents.case_files import find_files, list_documents, open_text
 from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.sealed_pieces import open_pieces, seal_pieces
 from services.redaction.handlers.documents.stored_register import SALT, open_salt
 from services.redaction.handlers.documents.wrong_child import list_twin_items
@@ -282,6 +284,12 @@ def _load_files(
     files = [(review, item) for review, item in chain(*found.values()) if item.case == case]
     items = {item.id: item for _review, item in files}
     marks_by_file = _count_marks(items, tuple(found), uow)
+    for review, item in files:
+        if review.agency == PARTNERSHIP and item.id in marks_by_file and is_paper_file(item, uow):
+            # A paper's marks are answered on its own page, and follow no row. Only what a person
+            # took out there tells the case anything.
+            marks_by_file[item.id] = list(filter(_is_taken_by_person, marks_by_file[item.id]))
+    marks_by_file = {item_id: marks for item_id, marks in marks_by_file.items() if marks}
     keys_by_file = {}
     for item_id, file_marks in marks_by_file.items():
         keys_by_file[items[item_id]] = [marks.key for marks in file_marks]
@@ -292,6 +300,10 @@ def _load_files(
         file = NotedFile(review, item, marks_by_file.get(item.id, ()), words_by_file.get(item.id))
         by_document[review.id].append(file)
     return by_document
+
+
+def _is_taken_by_person(marks: Marks) -> bool:
+    return marks.state is ProposalState.ACCEPTED and marks.decided_by not in {"", FOR_CASE}
 
 
 def _join_files(by_document: Mapping[str, list[NotedFile]]) -> list[NotedFile]:

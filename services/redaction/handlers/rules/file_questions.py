@@ -10,7 +10,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import cast
 
+from services.redaction.domain._paper_questions import ask_about_paper
 from services.redaction.domain.comparison import under_boxes
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, Region
@@ -123,6 +125,9 @@ def _ask(
         others = [r for r in (*others, *recipient.sentences) if r.kind not in _WITHIN_PASSAGE]
     else:
         others += [one for one in recipient.sentences if one.places not in covered]
+    if not file.is_record:
+        gone = Covered([*withheld, *recipient.own])
+        others = ask_about_paper(item, text, proposals, others, audience, file.register, gone)
     return (*recipient.about_secrets, *others, *hidden_elsewhere)
 
 

@@ -55,6 +55,7 @@ from services.redaction.handlers.rules._live_copies import (
     list_changed_documents,
     list_due_copies,
 )
+from services.redaction.handlers.rules._paper_marks import settle_papers
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_secrets import store_wordings
 from services.redaction.handlers.rules.checked_pages import reopen_twins
@@ -224,6 +225,7 @@ def _apply_rules(
         changed_marks += new_marks
         pending = {mark.document for mark in new_marks}
 
+    changed_marks += settle_papers(case, touched, uow, vault)
     touched.update(_search_passages(case, touched, uow, vault))
     if have_rules_changed:
         replace_telling_labels(CaseRules(case, join_transaction(uow), vault), uow, vault)

@@ -23,6 +23,7 @@ from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.second_reading import Change, Copies
 from services.redaction.handlers.deciding.page_views import list_checked_elsewhere, unseen
 from services.redaction.handlers.documents._selections import list_answered_passages
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import question_cards, release, sides
@@ -186,6 +187,11 @@ def _lead_to_next(desk: Desk, document: str, happened: str) -> Redirect:
     approves = may(Action.REDACTION_APPROVE, Target(case=review.case))
     if approves and (following := next_document(desk, review, approving=True)):
         if address := find_only_check(desk, following):
+            return redirect(address, 204 if _IN_PLACE in request.headers else 303)
+        with desk.units() as uow:
+            is_own_paper = is_paper(uow.get(Review, following), uow)
+        if is_own_paper:
+            address = url_for("paper_check.show", document=following)
             return redirect(address, 204 if _IN_PLACE in request.headers else 303)
         return redirect(url_for("redaction.approval_page", document=following), 303)
     # A script is only told where to go, so that the banner is still there when it arrives.

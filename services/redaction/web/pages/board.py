@@ -10,6 +10,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 
 from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.records import UNDER_REVIEW, Review
 from services.redaction.handlers.approving import allocation
 from services.redaction.handlers.approving._unasked_copies import list_unasked_copies
 from services.redaction.handlers.approving.board import (
@@ -23,6 +24,7 @@ from services.redaction.handlers.approving.board import (
     load_board,
 )
 from services.redaction.handlers.approving.work_queue import STAGE_OF, Stage, Work
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import queue
 from services.redaction.web.pages._held_back import explain_held_back
@@ -200,6 +202,10 @@ def _link_next(desk: Desk, work: Sequence[Work], role: str) -> str:
     document = queue.choose_next(desk, work, role)
     if document is None:
         return ""
+    with desk.units() as uow:
+        review = uow.get(Review, document)
+        if review.state in UNDER_REVIEW and is_paper(review, uow):
+            return url_for("paper_check.show", document=document)
     if role == Role.REDACTION_APPROVER:
         return url_for("redaction.approval_page", document=document)
     [relatives] = (found.awaiting_choice for found in work if found.review.id == document)

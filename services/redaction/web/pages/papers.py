@@ -1,4 +1,4 @@
-"""The partnership's own papers: their dates to decide, and what each copy changes."""
+"""The partnership's own papers: what each copy changes, and the addresses of older pages."""
 
 from __future__ import annotations
 
@@ -8,9 +8,8 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import BY_RULES
 from services.redaction.domain.guesses import replace_guesses
-from services.redaction.domain.records import UNDER_REVIEW, Proposal, ProposalState, Review
+from services.redaction.domain.records import UNDER_REVIEW, ProposalState, Review
 from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.building import reader
 from services.redaction.handlers.documents.own_papers import is_paper, list_altered_papers
@@ -25,7 +24,6 @@ from shared.web.guard import get_case_target, guarded
 from shared.web.titles import titles_of
 
 _AROUND = 120  # characters
-_MOST_DATES = 300  # on one form
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -72,28 +70,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
 
     @pages.get("/documents/<document>/dates")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
-    def show_dates(document: str) -> str:
-        shown, item = _describe_paper(desk, document), desk.file(document)
-        reading = desk.reading(item)
-        made = desk.preview(item, reading, Audience.parse(shown["audience"]))
-        with desk.units() as uow:
-            marks = uow.find(
-                Proposal,
-                item=item.id,
-                category=tuple(BY_RULES),
-                state=ProposalState.OPEN,
-                order_by="start",
-                limit=_MOST_DATES,
-            )
-        rows = [
-            (
-                one.id,
-                views.around_of(reading, one.start, one.end, (), _AROUND),
-                next((x.text for x in made if x.start < one.end and one.start < x.end), ""),
-            )
-            for one in marks
-        ]
-        return render_template("redaction/paper_dates.html", rows=rows, **shown)
+    def show_dates(document: str) -> ResponseReturnValue:
+        return redirect(url_for("paper_check.show", document=document), 303)
 
     @pages.post("/documents/<document>/dates")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)

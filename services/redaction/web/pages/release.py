@@ -72,6 +72,7 @@ RISKS = {
     RiskKind.OTHER_PERSON: "This mentions another private person",
     RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
     RiskKind.SUBJECT_UNKNOWN: "It is not clear whom this is about",
+    RiskKind.MUST_CHANGE: "The day of a birth, a death or the incident must be reworded",
     RiskKind.CHILD: "This may be more than a child's ordinary care",
 }
 _WHOLE_FILE = {

@@ -1,0 +1,166 @@
+"""What a copy of one of the partnership's own papers says in place of reworded words. No I/O here.
+
+It starts from the labels of an agency's record, and puts a typed wording or plain words in their
+place. Each is returned in brackets as labels are. The layout of a publication drops those.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from services.redaction.domain._paper_days import gives_day
+from services.redaction.domain.date_labels import DateLabels
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.reading import Reading
+from services.redaction.domain.recognised import list_guesses, overlaps
+from services.redaction.domain.register import DateStyle, Register
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement, Span
+from shared.domain.audience import Audience, AudienceKind
+from shared.text.date_lists import read_dates
+from shared.text.sentences import find_sentence
+
+Range = tuple[int, int]
+
+_DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
+_READ_MONTHS = frozenset({AudienceKind.FAMILY, AudienceKind.PUBLIC})
+_WORD_BEFORE = re.compile(r"(?<!\w)(\w+) \Z")
+_NEED_A_DAY = frozenset({"after", "before", "by", "of"})
+"""After these a month alone is false: what came before 12 June need not have come before June."""
+_OPEN_A_RANGE = frozenset({"between", "from"})
+_PARAGRAPH_NUMBER = re.compile(r"[\d.\s(\"'\u2018\u201c]*")
+_REACH = 400  # characters of a sentence that are looked at
+
+
+class Reworded(NamedTuple):
+    """A paper's replacements, and the ``plain`` texts among them, which read as the author's."""
+
+    written: list[Replacement]
+    plain: set[str]
+
+
+def reword(
+    reading: Reading,
+    labels: Sequence[Replacement],
+    spans: Sequence[Span],
+    typed: Mapping[Range, str],
+    audience: Audience,
+    register: Register,
+) -> Reworded:
+    """Return a paper's ``labels`` with what was ``typed`` for their places, or else the offer."""
+    offers = _Offers(reading, spans, audience, register)
+    reworded = Reworded([], set())
+    for label in labels:
+        for start, end in _split_at_typed(reading.text, label, typed):
+            first, words = offers.choose(
+                Replacement(start, end, label.text), typed.get((start, end))
+            )
+            if reworded.written and first < reworded.written[-1].end:
+                first = start
+            if words:
+                reworded.plain.add(f"[{words}]")
+            reworded.written.append(
+                Replacement(first, end, f"[{words}]" if words else offers.write_label(label))
+            )
+    return reworded
+
+
+def _split_at_typed(text: str, label: Replacement, typed: Mapping[Range, str]) -> Iterator[Range]:
+    """Yield a label's range, in pieces if it stands for several places and one has typed words."""
+    reached = label.start
+    for start, end in sorted(typed):
+        if reached <= start and end <= label.end:
+            if any(map(str.isalnum, text[reached:start])):
+                yield reached, start
+            yield start, end
+            reached = end
+    if reached == label.start or any(map(str.isalnum, text[reached : label.end])):
+        yield reached, label.end
+
+
+def find_start(text: str, start: int, category: str) -> int:
+    """Return where the words begin that a typed wording replaces: a date takes its "on" along."""
+    before = _WORD_BEFORE.search(text, max(0, start - _REACH), start)
+    if category in _DATES and before and before[1].lower() == "on":
+        return before.start()
+    return start
+
+
+class _Offers:
+    """The wordings for one reader's copy of one file."""
+
+    def __init__(
+        self, reading: Reading, spans: Sequence[Span], audience: Audience, register: Register
+    ) -> None:
+        self._text, self._audience, self._register = reading.text, audience, register
+        self._guesses = list_guesses(reading)
+        # Of several that begin together, the longest is the one that was replaced.
+        self._spans = {span.start: span for span in sorted(spans)}
+        places = [(span.start, span.end) for span in spans if span.category is Category.DATE]
+        self._dates = DateLabels(reading.text, places, register)
+
+    def choose(self, label: Replacement, typed: str | None) -> tuple[int, str]:
+        """Return where the plain words for a label begin, and those words; none if it stays."""
+        span = self._spans.get(label.start)
+        if typed:
+            start = find_start(self._text, label.start, span.category) if span else label.start
+            return start, self._fit_case(typed, start)
+        if span is None or span.detector == BY_SENDER:
+            return label.start, ""
+        if span.category in NAMED:
+            return label.start, self._find_report_name(span, label)
+        is_readable = span.detector != BY_HAND and not overlaps(self._guesses, span.start, span.end)
+        if span.category in _DATES and is_readable and self._audience.kind in _READ_MONTHS:
+            return self._write_date(span, label)
+        return label.start, ""
+
+    @staticmethod
+    def write_label(label: Replacement) -> str:
+        """Return a label that stays. Counted years are for records: a paper cites real ones."""
+        return "[date]" if label.text.startswith("[Year ") else label.text
+
+    def _find_report_name(self, span: Span, label: Replacement) -> str:
+        entry = self._register.entry(span.entry) if span.entry else None
+        if entry is None or not entry.report_name or label.text != f"[{entry.label}]":
+            return ""
+        # A rapid review that says "Child A" must go on saying so, as its annexes do.
+        is_in_use = re.search(rf"(?<!\w){re.escape(entry.report_name)}(?!\w)", self._text)
+        is_public = self._audience.kind is AudienceKind.PUBLIC
+        return entry.report_name if is_in_use or is_public else ""
+
+    def _write_date(self, span: Span, label: Replacement) -> tuple[int, str]:
+        written = self._text[span.start : span.end]
+        period = self._name_period(span, written) if span.end == label.end else ""
+        if not period:
+            return label.start, ""
+        before = _WORD_BEFORE.search(self._text, max(0, span.start - _REACH), span.start)
+        word = before[1].lower() if before else ""
+        is_range_in_one_period = len(read_dates(written)) > 1 and not re.search(
+            r"\b(?:to|and|until)\b|-", period
+        )
+        if before and (word == "on" or (word in _OPEN_A_RANGE and is_range_in_one_period)):
+            return before.start(), self._fit_case(f"in {period}", before.start())
+        if word in _NEED_A_DAY:
+            return span.start, f"a {'day' if gives_day(written) else 'time'} in {period}"
+        return span.start, self._fit_case(period, span.start)
+
+    def _name_period(self, span: Span, written: str) -> str:
+        """Return the month of a day, or the year of a birth or of a month; nothing if unclear."""
+        if span.category is Category.DATE and gives_day(written):
+            asked = dict(self._register.dates).get(self._audience.kind)
+            style = DateStyle.SEASON if asked is DateStyle.SEASON else DateStyle.MONTH
+            return self._dates.write((span.start, span.end), style).partition(": ")[2]
+        dates = read_dates(written)
+        years = {
+            0 if found.short_year or not found.read.month else found.read.year for found in dates
+        }
+        return str(years.pop()) if len(years) == 1 and all(years) else ""
+
+    def _fit_case(self, words: str, start: int) -> str:
+        """Return words with a capital letter if they open a sentence."""
+        first, _ = find_sentence(self._text, start, start + 1, _REACH)
+        cell_start = max(self._text.rfind(edge, first, start) for edge in "\t\n") + 1
+        if _PARAGRAPH_NUMBER.fullmatch(self._text, max(first, cell_start), start):
+            return words[0].upper() + words[1:]
+        return words

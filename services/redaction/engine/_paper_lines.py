@@ -1,0 +1,116 @@
+"""Says which marks of one of the partnership's own papers need a person, and why. No I/O here.
+
+Its author has anonymised it already, so her words are the copy. A mark that needs a person is a
+*line* on the page where the paper is checked. Every other mark stays as she wrote it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass
+from enum import StrEnum
+from functools import cached_property
+from typing import NamedTuple
+
+from services.redaction.detectors.ner.words import is_everyday
+from services.redaction.domain._paper_days import gives_day, gives_month_of_birth, name_key_day
+from services.redaction.domain.birth_dates import QUESTIONS
+from services.redaction.domain.decisions import Covered, in_doubt, matches_register
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.labels import normal
+from services.redaction.domain.overlap import DETAILS
+from services.redaction.domain.records import Proposal
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, Category
+from services.redaction.engine.kept_values import select_registered
+
+DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
+
+
+class LineKind(StrEnum):
+    """The headings of the page, in their order."""
+
+    MUST_CHANGE = "must-change"
+    IN_RECORDS = "in-records"
+    OTHER_NAME = "other-name"
+    EXACT_DAY = "exact-day"
+
+
+class Need(NamedTuple):
+    """Why a mark needs a person, and whether its words can be passed on the page."""
+
+    kind: LineKind
+    why: str = ""
+    may_pass: bool = True
+
+
+@dataclass(frozen=True)
+class PaperFile:
+    """One file of a paper, with what its case knows."""
+
+    text: str
+    marks: Sequence[Proposal]
+    register: Register
+    hidden: Covered
+    """The places of words that the case hides from one of its readers."""
+    of_professionals: Covered
+    """Those among them that may be a professional's, which two people can pass."""
+    in_records: Collection[str]
+    """The fingerprints of its marks that the case's records hold too."""
+
+    def find_need(self, mark: Proposal) -> Need | None:  # noqa: PLR0911 - one flat list
+        """Return why a mark needs a person, or None if it does not."""
+        if need := self._find_must_change(mark):
+            return need
+        if mark.detector == BY_HAND:
+            return Need(LineKind.OTHER_NAME, "An officer marked it")
+        words = self.text[mark.start : mark.end]
+        if mark.category in DATES:
+            return self._judge_date(mark, words)
+        if mark.category == Category.AGE or mark.category in DETAILS:
+            return None
+        if mark.fingerprint in self.in_records:
+            return Need(LineKind.IN_RECORDS)
+        if mark.category in NAMED and (self._is_report_name(words) or _is_ordinary(words)):
+            return None
+        return Need(LineKind.OTHER_NAME)
+
+    def _find_must_change(self, mark: Proposal) -> Need | None:
+        words = self.text[mark.start : mark.end]
+        if mark.category in DATES and (day := name_key_day(words, self.register)):
+            return Need(LineKind.MUST_CHANGE, f"It is the day of {day}", may_pass=False)
+        if mark.id in self._registered and (gives_day(words) or mark.category not in DATES):
+            if matches_register(mark) and in_doubt(mark):
+                return Need(LineKind.MUST_CHANGE, "It may be a name or a detail on the register")
+            return Need(LineKind.MUST_CHANGE, "It is on the register", may_pass=False)
+        if self.of_professionals.touches(mark.start, mark.end):
+            return Need(LineKind.MUST_CHANGE, "The case hides it. It may be a professional's")
+        if self.hidden.touches(mark.start, mark.end):
+            return Need(LineKind.MUST_CHANGE, "The case hides it", may_pass=False)
+        return None
+
+    def _judge_date(self, mark: Proposal, words: str) -> Need | None:
+        if mark.category == Category.DATE:
+            return Need(LineKind.EXACT_DAY) if gives_day(words) else None
+        if not gives_day(words):
+            is_birth = gives_month_of_birth(words, self.register)
+            return Need(LineKind.IN_RECORDS, "It is the month of a birth") if is_birth else None
+        if mark.label in QUESTIONS:
+            return Need(LineKind.EXACT_DAY, "It may be the day of a birth")
+        return Need(LineKind.MUST_CHANGE, "It gives the day of a birth", may_pass=False)
+
+    def _is_report_name(self, words: str) -> bool:
+        return normal(words) in self._report_names
+
+    @cached_property
+    def _report_names(self) -> set[str]:
+        return {normal(entry.report_name) for entry in self.register.entries if entry.report_name}
+
+    @cached_property
+    def _registered(self) -> set[str]:
+        return select_registered(self.text, self.marks, self.register)
+
+
+def _is_ordinary(words: str) -> bool:
+    """Return whether these are dictionary words in small letters. An author capitalises names."""
+    return words.islower() and all(map(is_everyday, words.split()))

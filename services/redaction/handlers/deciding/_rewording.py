@@ -1,0 +1,127 @@
+"""Checks and stores the words that an officer types in place of an author's."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from services.redaction.domain._paper_records import REWORDING, Rewording, name_rewording
+from services.redaction.domain._paper_wording import find_start
+from services.redaction.domain.decisions import Covered, proposed
+from services.redaction.domain.records import Item, Proposal, Review
+from services.redaction.domain.spans import Detect
+from services.redaction.engine._paper_lines import LineKind, PaperFile
+from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.rules._paper_marks import list_in_records, list_possible_readers
+from services.redaction.handlers.rules._typed_wordings import explain_refusal, open_typed
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from shared.domain.errors import Invalid
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.text.sentences import find_sentence
+
+LONGEST_WORDING = 120  # characters
+_REACH = 300  # characters of a sentence that the detectors read with a wording
+
+
+class Typed(NamedTuple):
+    """Checked words. ``has_detail`` says that they hold a name, a place or a day of their own."""
+
+    words: str
+    has_detail: bool
+
+
+@dataclass(frozen=True, slots=True)
+class WordingChecker:
+    """Checks a typed wording as the paper's own words were checked, in its sentence."""
+
+    review: Review
+    rules: CaseRules
+    detect: Detect
+    units: UnitOfWorkFactory
+    vault: Vault
+
+    def check(self, typed: str, item: Item, text: str, mark: Proposal) -> Typed:
+        """Return the words to store for a mark. Raises Invalid ``wording``."""
+        words = " ".join(typed.split())
+        if not any(map(str.isalnum, words)):
+            raise Invalid("wording", "Type the words that are to stand in its place")
+        if len(words) > LONGEST_WORDING or not words.isprintable() or {"[", "]"} & set(words):
+            raise Invalid(
+                "wording", f"Use up to {LONGEST_WORDING} characters, and no square brackets"
+            )
+        with self.units() as uow:
+            readers = list_possible_readers(self.review, uow)
+        for reader in readers:
+            if held := explain_refusal(words, reader, self.rules):
+                raise Invalid("wording", f"Use other words. These hold {held}")
+
+        kinds = self._list_lines(words, item, text, mark)
+        if kinds & {LineKind.MUST_CHANGE, LineKind.IN_RECORDS}:
+            raise Invalid("wording", "Use other words. These hold something from the case")
+        return Typed(words, has_detail=bool(kinds))
+
+    def _list_lines(self, words: str, item: Item, text: str, mark: Proposal) -> set[LineKind]:
+        """Return the kinds of line that the words would be, had the author written them."""
+        start = find_start(text, mark.start, mark.category)
+        first, last = find_sentence(text, start, mark.end, _REACH)
+        sentence = text[first:start] + words + text[mark.end : last]
+        typed = Covered([(start - first, start - first + len(words))])
+        register = self.rules.register
+        spans = [span for span in self.detect(sentence, register) if typed.touches(*span[:2])]
+        with self.units() as uow:
+            marks = proposed(item, sentence, spans, open_salt(item.case, uow, self.vault))
+            in_records = list_in_records(self.review, marks, uow)
+        file = PaperFile(sentence, marks, register, Covered(()), Covered(()), in_records)
+        return {need.kind for found in marks if (need := file.find_need(found))}
+
+
+def store_wordings(
+    document: str,
+    typed: Mapping[Proposal, Typed],
+    dropped: Collection[Proposal],
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Store the words for some marks of an open paper, and forget those of the ``dropped``."""
+    review = open_review(document, uow)
+    stored = _load_stored([*typed, *dropped], uow, vault)
+    for mark in dropped:
+        if (key := name_rewording(mark.item, mark.start, mark.end)) in stored:
+            uow.remove(Rewording, key)
+    for mark, (words, has_detail) in typed.items():
+        key = name_rewording(mark.item, mark.start, mark.end)
+        earlier, earlier_words = stored.get(key, (None, ""))
+        if words == earlier_words:
+            continue
+        wording = Rewording(
+            id=key,
+            case=review.case,
+            document=document,
+            item=mark.item,
+            start=mark.start,
+            end=mark.end,
+            sealed=vault.seal_value(review.case, REWORDING, words.encode()),
+            has_detail=has_detail,
+            typed_by=person,
+        )
+        if earlier:
+            uow.save(replace(wording, revision=earlier.revision))
+        else:
+            uow.add(wording)
+    reconcile_case(review.case, [document], uow, vault, announce=False)
+
+
+def _load_stored(
+    marks: Sequence[Proposal], uow: UnitOfWork, vault: Vault
+) -> dict[str, tuple[Rewording, str]]:
+    return {
+        wording.id: (wording, words)
+        for item in uow.find(Item, id=sorted({mark.item for mark in marks}))
+        for wording, words in open_typed(item, uow, vault).items()
+    }

@@ -1,0 +1,127 @@
+"""How the marks of one of the partnership's own papers begin, in a first draft and in the next."""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+
+from services.redaction.domain._paper_records import Rewording, name_rewording
+from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
+from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.records import Item, Proposal, ProposalState
+from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.domain.term_records import FOR_CASE
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.own_papers import is_paper_file
+from services.redaction.handlers.rules.name_search import pass_over
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+from shared.text.sentences import Layout, find_sentence
+
+_PARAGRAPH_NUMBER = re.compile(r"\A\d{1,3}(?:\.\d{1,3})*\.?\s")
+_REACH = 2_000  # characters of a sentence on either side of a mark
+
+_Setting = tuple[str, str, str]
+"""A mark's words, between what stands before and after them in their sentence."""
+
+
+def prepare_marks(
+    marks: Sequence[Proposal], texts: Mapping[str, str], publisher: str, uow: UnitOfWork
+) -> list[Proposal]:
+    """Return freshly detected marks as they stand in a paper. Those of a record are unchanged.
+
+    The ``publisher``'s own name is no secret in what it publishes.
+    """
+    own_names = {
+        item.id: Covered(places_of(texts[item.id], publisher))
+        for item in uow.find(Item, id=sorted(texts))
+        if is_paper_file(item, uow)
+    }
+    prepared = []
+    for mark in marks:
+        if mark.item not in own_names:
+            prepared.append(mark)
+        elif mark.label == UNCLEAR:
+            prepared.append(replace(mark, label=UNCLEAR_IN_PAPER))
+        elif not (_is_guess(mark) and own_names[mark.item].holds(mark.start, mark.end)):
+            prepared.append(mark)
+    return prepared
+
+
+def _is_guess(mark: Proposal) -> bool:
+    return not mark.entry and mark.detector not in {"register", BY_HAND, BY_SENDER}
+
+
+def carry_answers(
+    marks: Sequence[Proposal],
+    texts: Mapping[str, str],
+    earlier_items: Sequence[Item],
+    uow: UnitOfWork,
+    vault: Vault,
+) -> list[Proposal]:
+    """Return a new draft's marks with the answers of its unchanged sentences, and no others.
+
+    The typed wordings of those sentences are stored for the new draft too.
+    """
+    papers = {item.id for item in uow.find(Item, id=sorted(texts)) if is_paper_file(item, uow)}
+    answers = defaultdict(list)
+    for setting, mark, wording in _list_answers(earlier_items if papers else (), uow, vault):
+        answers[setting].append((mark, wording))
+
+    carried = []
+    for mark in marks:
+        if mark.item not in papers or mark.detector == BY_SENDER:
+            carried.append(mark)
+            continue
+        same = answers[_find_setting(texts[mark.item], mark)]
+        # Equal sentences cannot be told apart, so they must have been answered alike.
+        if len({earlier.state for earlier, _ in same}) != 1 or not _is_same_thing(mark, same[0][0]):
+            carried.append(replace(mark, state=ProposalState.OPEN, decided_by="", decided_at=None))
+            continue
+        earlier, wording = same[0]
+        carried.append(
+            replace(
+                mark,
+                state=earlier.state,
+                decided_by=earlier.decided_by,
+                decided_at=earlier.decided_at,
+            )
+        )
+        key = name_rewording(mark.item, mark.start, mark.end)
+        if wording and not uow.count(Rewording, id=key):
+            place = {"start": mark.start, "end": mark.end, "revision": 0}
+            uow.add(replace(wording, id=key, document=mark.document, item=mark.item, **place))  # type: ignore[arg-type]
+    return carried
+
+
+def _is_same_thing(mark: Proposal, earlier: Proposal) -> bool:
+    """Return False for words that were passed before the register came to have them."""
+    return earlier.state is ProposalState.ACCEPTED or mark.entry == earlier.entry
+
+
+def _list_answers(
+    items: Sequence[Item], uow: UnitOfWork, vault: Vault
+) -> Iterator[tuple[_Setting, Proposal, Rewording | None]]:
+    for item in items:
+        marks = [m for m in find_proposals(item, uow) if m.decided_by not in {"", FOR_CASE}]
+        if not marks:
+            continue
+        typed = {found.id: found for found in uow.find(Rewording, document=item.document)}
+        with pass_over(item):
+            text = open_text(item, vault)
+            for mark in marks:
+                wording = typed.get(name_rewording(item.id, mark.start, mark.end))
+                yield _find_setting(text, mark), mark, wording
+
+
+def _find_setting(text: str, mark: Proposal) -> _Setting:
+    """A paragraph's number is left aside, since one new paragraph changes all that follow."""
+    line_start = text.rfind("\n", 0, mark.start) + 1
+    line = text[line_start : mark.end] + text[mark.end :].partition("\n")[0]
+    start, end = mark.start - line_start, mark.end - line_start
+    first, last = find_sentence(line, start, end, _REACH, layout=Layout.PARAGRAPH)
+    before = _PARAGRAPH_NUMBER.sub("", line[first:start])
+    return " ".join(before.split()), line[start:end], " ".join(line[end:last].split())

@@ -1,0 +1,198 @@
+"""Gives each mark of an open paper the state that follows from today's case.
+
+Nothing in the partnership's own papers starts as changed. A mark that needs a person is open, and
+any other is kept. No decision for the whole case changes a paper that nobody has a copy of.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain._paper_days import name_key_day
+from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.found_names import BY_CASE
+from services.redaction.domain.paper_dates import is_kept_by_rule
+from services.redaction.domain.papers import Opening, Paper
+from services.redaction.domain.policy import Treatment, treatment
+from services.redaction.domain.reading import EditionKind, Reading
+from services.redaction.domain.records import (
+    CaseRegister,
+    Edition,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+)
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_SENDER, SPREAD
+from services.redaction.domain.term_records import FOR_CASE
+from services.redaction.editions.paper_outline import make_outline
+from services.redaction.engine._paper_lines import DATES, PaperFile
+from services.redaction.handlers.documents.authorship import addressee_of
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.own_papers import is_paper_file
+from services.redaction.handlers.documents.reviews import current_items, open_reading
+from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.transactions import join_transaction
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules.case_rules import OF_WORK
+from services.redaction.handlers.rules.name_search import pass_over
+from services.redaction.handlers.rules.secret_questions import load_file_secrets
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.document_names import IMPROVEMENTS, REPORT
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+from shared.web.titles import titles_of
+
+_FINGERPRINTS_PER_QUERY = 500
+
+
+def list_possible_readers(review: Review, uow: UnitOfWork) -> list[Audience]:
+    """Return readers who, between them, are spared all that a paper's recipients may be."""
+    if addressee := addressee_of(review.id, uow):
+        return [Audience.parse(addressee)]
+    kinds = [AudienceKind.PARTNER, AudienceKind.FAMILY]
+    if titles_of([review.id], uow)[review.id].purpose in {"", REPORT, IMPROVEMENTS}:
+        kinds.append(AudienceKind.PUBLIC)
+    return [Audience(kind) for kind in kinds]
+
+
+def load_paper_file(
+    review: Review, item: Item, text: str, register: Register, uow: UnitOfWork, vault: Vault
+) -> PaperFile:
+    """Return a file of a paper, with what the case knows of its marks today."""
+    marks = find_proposals(item, uow)
+    secrets = load_file_secrets(item, text, register, join_transaction(uow), vault)
+    readers = list_possible_readers(review, uow)
+    hidden, of_professionals = [], []
+    for taken, places in secrets.words.items():
+        if secrets.rules and any(secrets.rules.is_hidden(taken, reader) for reader in readers):
+            hidden += places
+            of_professionals += places if taken.like.category in OF_WORK else []
+    return PaperFile(
+        text=text,
+        marks=marks,
+        register=register,
+        hidden=Covered(hidden),
+        of_professionals=Covered(of_professionals),
+        in_records=list_in_records(review, marks, uow),
+    )
+
+
+def list_in_records(review: Review, marks: Sequence[Proposal], uow: UnitOfWork) -> set[str]:
+    """Return the fingerprints of those marks whose words an agency's record holds."""
+    papers = {key for (key,) in uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)}
+    fingerprints = sorted({mark.fingerprint for mark in marks if mark.category not in DATES})
+    in_records, in_other_papers = set(), set()
+    for first in range(0, len(fingerprints), _FINGERPRINTS_PER_QUERY):
+        batch = fingerprints[first : first + _FINGERPRINTS_PER_QUERY]
+        columns = ("fingerprint", "document")
+        for fingerprint, document in uow.tally(
+            Proposal, columns, case=review.case, fingerprint=batch
+        ):
+            if document not in papers:
+                in_records.add(fingerprint)
+            elif document != review.id:
+                in_other_papers.add(fingerprint)
+    # The search of the case also finds a surname alone. An earlier draft gives it names too.
+    searched = {mark.fingerprint for mark in marks if mark.detector in {BY_CASE, *SPREAD}}
+    return in_records | (searched - in_other_papers)
+
+
+def find_printed(reading: Reading) -> Covered:
+    """Return what a publication prints of a file: no comments, hidden text or running headers."""
+    if reading.edition is not EditionKind.TEXT or reading.file_type not in {"docx", "pdf", "txt"}:
+        return Covered([(0, len(reading.text))])
+    blocks = make_outline(reading, Paper(Opening.LETTER, ""), ()).blocks
+    return Covered((block.start, block.end) for block, _ in blocks)
+
+
+def settle_papers(
+    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault
+) -> list[Proposal]:
+    """Set the marks that no person decided, in the open papers among these. Return the changed."""
+    changed = []
+    for review in uow.find(Review, case=case, agency=PARTNERSHIP, state=ReviewState.PROPOSED):
+        if review.id not in documents:
+            continue
+        register = open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
+        for item in current_items(review, uow):
+            if item.state == "read":
+                with pass_over(item):
+                    changed += _settle_file(review, item, register, uow, vault)
+    for mark in changed:
+        uow.save(mark)
+    return changed
+
+
+def _settle_file(
+    review: Review, item: Item, register: Register, uow: UnitOfWork, vault: Vault
+) -> list[Proposal]:
+    if not is_paper_file(item, uow):
+        # It may have been taken for a paper until intake said what it is.
+        return [_reopen(mark) for mark in find_proposals(item, uow) if is_kept_by_rule(mark)]
+    reading = open_reading(item, vault, SEARCHER)
+    rules = _StartingStates(
+        review=review,
+        file=load_paper_file(review, item, reading.text, register, uow, vault),
+        printed=find_printed(reading),
+        readers=list_possible_readers(review, uow),
+        was_approved=bool(uow.count(Edition, item=item.id)),
+        has_copies=bool(uow.count(Edition, item=item.id, state=LIVE)),
+    )
+    settled = [(mark, rules.settle(mark)) for mark in rules.file.marks]
+    return [
+        new for old, new in settled if (new.state, new.decided_by) != (old.state, old.decided_by)
+    ]
+
+
+def _reopen(mark: Proposal) -> Proposal:
+    return replace(mark, state=ProposalState.OPEN, decided_by="", decided_at=None)
+
+
+@dataclass(frozen=True, slots=True)
+class _StartingStates:
+    """What the state of a mark follows from, in one file."""
+
+    review: Review
+    file: PaperFile
+    printed: Covered
+    readers: Sequence[Audience]
+    was_approved: bool
+    has_copies: bool
+
+    def settle(self, mark: Proposal) -> Proposal:
+        """Return a mark in the state that it should have."""
+        is_decided = mark.decided_by not in {"", FOR_CASE}
+        is_out = mark.state is ProposalState.ACCEPTED
+        if is_decided:
+            return _reopen(mark) if not is_out and self._is_key_day(mark) else mark
+        if mark.detector == BY_SENDER or (is_out and self.was_approved):
+            return mark
+
+        # Dated as the paper is, so that any later decision for the case overrules it.
+        since = self.review.received_at
+        if self.file.find_need(mark) is None:
+            return replace(mark, state=ProposalState.REJECTED, decided_by="", decided_at=since)
+        # An open mark would not close a copy that shows words which the case has come to hide.
+        must_close = self.has_copies and self.file.hidden.touches(mark.start, mark.end)
+        if must_close or not self._changes_a_copy(mark):
+            return replace(
+                mark, state=ProposalState.ACCEPTED, decided_by=FOR_CASE, decided_at=since
+            )
+        return mark if mark.state is ProposalState.OPEN else _reopen(mark)
+
+    def _is_key_day(self, mark: Proposal) -> bool:
+        words = self.file.text[mark.start : mark.end]
+        return mark.category in DATES and bool(name_key_day(words, self.file.register))
+
+    def _changes_a_copy(self, mark: Proposal) -> bool:
+        """Return False for a relative's own name in her letter, or a name in a comment."""
+        span, register = span_of(mark), self.file.register
+        return self.printed.touches(mark.start, mark.end) and any(
+            treatment(span, reader, register) is not Treatment.KEEP for reader in self.readers
+        )

@@ -1,0 +1,444 @@
+"""The page on which both readers check one of the partnership's own papers against its case."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import cached_property
+from typing import Any
+
+from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask.typing import ResponseReturnValue
+
+from services.redaction.domain._paper_questions import RARE_FACTS
+from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.policy import date_style
+from services.redaction.domain.records import (
+    UNDER_REVIEW,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+    ReviewState,
+    SpotState,
+)
+from services.redaction.domain.register import DateStyle
+from services.redaction.domain.residual import KEPT, Answer, RiskKind
+from services.redaction.domain.spans import Detect
+from services.redaction.domain.terms import derive_id
+from services.redaction.engine._paper_lines import LineKind
+from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving.clearance import Answered, AskedRisk, Clearance
+from services.redaction.handlers.approving.recipients import list_chosen, list_written_for
+from services.redaction.handlers.deciding import faults
+from services.redaction.handlers.deciding._rewording import Typed, WordingChecker, store_wordings
+from services.redaction.handlers.documents.own_papers import is_paper, is_paper_file
+from services.redaction.handlers.documents.reviews import find_rewordings
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.web.desk import Desk
+from services.redaction.web.pages import release
+from services.redaction.web.pages._paper_lines import OFFER, OWN, PASS, CheckedFile, Line, Sentence
+from services.redaction.web.pages.approval import lead_on
+from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named, recipients_of
+from services.redaction.web.pages.preview import is_paged, list_dropped
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.errors import Conflict, Invalid
+from shared.domain.policy import Action, Target
+from shared.web.forms import Form
+from shared.web.guard import guarded, identity, may
+from shared.web.titles import titles_of
+
+_PATH = "/documents/<document>/check"
+_HEADINGS = {
+    LineKind.MUST_CHANGE: "Must change",
+    LineKind.IN_RECORDS: "Found in the records",
+    LineKind.OTHER_NAME: "Other names",
+    LineKind.EXACT_DAY: "Exact days",
+}
+_AGREED_AS_LINES = KEPT | {RARE_FACTS, RiskKind.MUST_CHANGE}
+"""The kinds of question that the page shows in its own way, and that need no reason."""
+_PUBLIC = Audience(AudienceKind.PUBLIC)
+_CHANGED = "This paper was changed meanwhile, so nothing was saved. This is how it is now"
+
+
+def blueprint(desk: Desk, detect: Detect) -> Blueprint:
+    """The page, and what each reader sends from it."""
+    pages = Blueprint("paper_check", __name__)
+
+    @pages.get(_PATH)
+    @guarded(Action.REDACTION_SEE, desk.find_target)
+    def show(document: str) -> str:
+        paper = _open(desk, document)
+        if paper.is_deciding:
+            with desk.units() as uow:
+                second_reading.take(paper.review, identity().actor, uow)
+                # An earlier release may have read it, and started its marks in another way.
+                reconcile_case(
+                    paper.review.case, [document], uow, desk.vault, desk.clock.now(), announce=False
+                )
+                uow.commit()
+            paper = _open(desk, document)
+        return _render(paper, Form())
+
+    @pages.post(_PATH)
+    @guarded(Action.REDACTION_DECIDE, desk.find_target)
+    def decide(document: str) -> ResponseReturnValue:
+        return _answer(desk, document, lambda paper: _decide(paper, detect))
+
+    @pages.post(f"{_PATH}/agreement")
+    @guarded(Action.REDACTION_APPROVE, desk.find_target)
+    def agree(document: str) -> ResponseReturnValue:
+        return _answer(desk, document, _agree)
+
+    return pages
+
+
+class _WrongFields(Exception):
+    """The form is to be shown again, with these messages by field."""
+
+    def __init__(self, errors: dict[str, str]) -> None:
+        super().__init__()
+        self.errors = errors
+
+
+@dataclass(frozen=True)
+class _Paper:
+    """A paper as the present person sees it, for the ``readers`` who are ticked."""
+
+    desk: Desk
+    review: Review
+    offered: dict[str, str]
+    ticked: Sequence[Audience]
+    readers: Sequence[Audience]
+    """The ticked recipients or, if there are none, the one whom it is likeliest to be for."""
+
+    @cached_property
+    def items(self) -> list[Item]:
+        return [item for item in self.desk.sight(self.review.id).items if item.state == "read"]
+
+    @cached_property
+    def files(self) -> list[CheckedFile]:
+        with self.desk.units() as uow:
+            own = [item for item in self.items if is_paper_file(item, uow)]
+        return [CheckedFile(self.desk, self.review, item, self.readers) for item in own]
+
+    @cached_property
+    def lines(self) -> list[tuple[CheckedFile, Line]]:
+        return [(file, line) for file in self.files for line in file.list_lines()]
+
+    @property
+    def is_deciding(self) -> bool:
+        is_officer = may(Action.REDACTION_DECIDE, Target(case=self.review.case))
+        return is_officer and self.review.state is ReviewState.PROPOSED
+
+    @cached_property
+    def is_approving(self) -> bool:
+        is_second_reader = may(Action.REDACTION_APPROVE, Target(case=self.review.case))
+        is_own_work = identity().actor in self.desk.authors(self.review.id)
+        return is_second_reader and self.review.state is ReviewState.SUBMITTED and not is_own_work
+
+    def hash_state(self) -> str:
+        """Return what a form carries, so that nobody acts on another paper than she was shown."""
+        sight = self.desk.sight(self.review.id)
+        with self.desk.units() as uow:
+            decisions = second_reading.decisions_of(sight.review, uow)
+            typed = [(w.id, w.revision) for w in find_rewordings(sight.review, uow)]
+        marks = sorted((mark.id, str(mark.state)) for mark in sight.proposals)
+        return derive_id(str(sight.review.state), decisions, typed, marks)
+
+    def list_pages(self) -> Iterator[tuple[Item, int]]:
+        """Yield the pages that are shown whole here. Those of a record inside it are not."""
+        for file in self.files:
+            for page in Pagination(file.reading).pages:
+                yield file.item, page.number
+
+
+def _open(desk: Desk, document: str) -> _Paper:
+    """Raises Invalid ``paper-missing``, and Conflict ``review-not-open``."""
+    with desk.units() as uow:
+        review = uow.get(Review, document)
+        if not is_paper(review, uow):
+            raise Invalid("paper-missing", "This is not one of the partnership's own papers.")
+        if review.state not in UNDER_REVIEW:
+            raise Conflict(
+                "review-not-open", "This paper was replaced, withdrawn or is being read."
+            )
+        chosen = list_chosen(review, uow)
+        written_for = list_written_for(titles_of([document], uow)[document])
+    offered = dict(recipients_of(desk, review))
+    wanted = request.values.getlist("audience") if "ticks" in request.values else chosen
+    ticked = [Audience.parse(text) for text in offered if text in wanted]
+    likeliest = next(text for text in (*written_for, str(_PUBLIC), *offered) if text in offered)
+    readers = ticked or [Audience.parse(likeliest)]
+    if review.state is ReviewState.PROPOSED and str(_PUBLIC) in offered and _PUBLIC not in readers:
+        readers = [*readers, _PUBLIC]  # Her answers will hold for the public too.
+    return _Paper(desk, review, offered, ticked, readers)
+
+
+def _answer(
+    desk: Desk, document: str, act: Callable[[_Paper], ResponseReturnValue]
+) -> ResponseReturnValue:
+    """Do what a form asks, or show the page again with what is wrong."""
+    paper = _open(desk, document)
+    typed: dict[str, Any] = {
+        name: request.form.getlist(name) if name.startswith("withhold-") else request.form[name]
+        for name in request.form
+    }
+    if request.form.get("version") != paper.hash_state():
+        return _render(paper, Form(errors={"": _CHANGED})), 409
+    try:
+        return act(paper)
+    except _WrongFields as wrong:
+        return _render(_open(desk, document), Form(typed=typed, errors=wrong.errors)), 422
+    except (Conflict, Invalid) as error:
+        return _render(_open(desk, document), Form(typed=typed, errors={"": error.message})), 409
+
+
+# --- the officer ----------------------------------------------------------------------------------
+@dataclass
+class _Answers:
+    """What an officer's form decides."""
+
+    states: dict[ProposalState, list[Proposal]] = field(default_factory=lambda: defaultdict(list))
+    typed: dict[Proposal, Typed] = field(default_factory=dict)
+    untyped: list[Proposal] = field(default_factory=list)
+    errors: dict[str, str] = field(default_factory=dict)
+
+
+def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
+    desk, document = paper.desk, paper.review.id
+    action = request.form.get("do", "")
+    answers = _read_answers(paper, detect, takes_offers=action == "offers")
+    if answers.errors:
+        raise _WrongFields(answers.errors)
+
+    # The words come first: they count only once their mark is taken out.
+    with desk.units() as uow:
+        store_wordings(
+            document,
+            answers.typed,
+            answers.untyped,
+            person=identity().actor,
+            uow=uow,
+            vault=desk.vault,
+        )
+        uow.commit()
+    for state, marks in answers.states.items():
+        if seen := {mark.id: mark.state for mark in marks if mark.state is not state}:
+            desk.apply_change(
+                document, "decide", marks=seen, state=state, everywhere=False, scope="here"
+            )
+
+    now = _open(desk, document)
+    waiting = [line for _, line in now.lines if line.list_open()]
+    if action == "submit":
+        return _submit(now, waiting)
+    told = f"Lines that still need an answer: {len(waiting)}." if waiting else "Every line has one."
+    flash(f"Your answers are saved. {told}", "success")
+    return redirect(url_for("paper_check.show", document=document), 303)
+
+
+def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answers:
+    desk, answers = paper.desk, _Answers()
+    for file, line in paper.lines:
+        name = f"line-{line.id}"
+        answer = request.form.get(name, "")
+        if not answer and any(request.form.get(box.name, "").strip() for box in line.fields):
+            answer = OWN  # She typed, and made no choice.
+        if answer == OWN:
+            rules = CaseRules(paper.review.case, desk.units, desk.vault, file.register)
+            checker = WordingChecker(paper.review, rules, detect, desk.units, desk.vault)
+            _read_wordings(file, line, checker, answers)
+        elif answer == PASS and not line.need.may_pass and line.answer != PASS:
+            answers.errors[name] = f"Reword \u201c{line.words}\u201d. It cannot be passed"
+        elif answer in {OFFER, PASS}:
+            state = ProposalState.ACCEPTED if answer == OFFER else ProposalState.REJECTED
+            answers.states[state] += line.marks
+            answers.untyped += line.marks
+        elif takes_offers and not line.may_be_coming:
+            answers.states[ProposalState.ACCEPTED] += line.list_open()
+            answers.untyped += line.list_open()
+    # Nobody is asked about these. A recipient who comes to get their passage gets the offer.
+    for file in paper.files:
+        answers.states[ProposalState.ACCEPTED] += file.list_withheld()
+    return answers
+
+
+def _read_wordings(
+    file: CheckedFile, line: Line, checker: WordingChecker, answers: _Answers
+) -> None:
+    for box in line.fields:
+        try:
+            typed = checker.check(
+                request.form.get(box.name, ""), file.item, file.text, box.marks[0]
+            )
+        except Invalid as error:
+            answers.errors[box.name] = f"\u201c{box.written}\u201d: {error.message}"
+        else:
+            answers.typed |= dict.fromkeys(box.marks, typed)
+            answers.states[ProposalState.ACCEPTED] += box.marks
+
+
+def _submit(paper: _Paper, waiting: Sequence[Line]) -> ResponseReturnValue:
+    desk, review = paper.desk, paper.review
+    if waiting:
+        raise _WrongFields(
+            {f"line-{line.id}": f"Answer for \u201c{line.words}\u201d" for line in waiting}
+        )
+    by_item = defaultdict(list)
+    for item, page in paper.list_pages():
+        by_item[item.id].append(page)
+    for item_id, pages in by_item.items():
+        desk.apply_change(review.id, "seen", item=item_id, pages=pages)
+    desk.submit(review.id)
+    flash("The paper was sent to the second reader.", "success")
+    return redirect(url_for("redaction.board_page", case=review.case), 303)
+
+
+# --- the second reader ----------------------------------------------------------------------------
+def _agree(paper: _Paper) -> ResponseReturnValue:
+    desk, document, ticked = paper.desk, paper.review.id, paper.ticked
+    action = request.form.get("do", "")
+    if action == "send-back":
+        return _send_back(paper)
+    if action == "show":
+        place = url_for(
+            "paper_check.show", document=document, ticks=1, audience=[*map(str, ticked)]
+        )
+        return redirect(place, 303)
+    if not ticked:
+        raise _WrongFields({"audience": "Choose at least one recipient"})
+    if not set(map(str, ticked)) <= set(request.form.getlist("shown-for")):
+        raise _WrongFields({"audience": "Read the page for the recipients whom you added"})
+
+    looked = desk.look(document, ticked)
+    if _list_open(looked, RiskKind.MUST_CHANGE):
+        raise _WrongFields({"note": "A day must still be reworded. Send the paper back"})
+    if _list_open(looked, RARE_FACTS) and not request.form.get("rare-facts"):
+        raise _WrongFields({"rare-facts": "Confirm that you have read the rare facts"})
+    with desk.units() as uow:
+        seen = second_reading.digest_of(second_reading.decisions_of(paper.review, uow))
+    desk.see_pages(document, seen, [(item.id, page) for item, page in paper.list_pages()])
+
+    answered, told = release.apply_answers(desk, document, ticked)
+    if not answered.ok:
+        raise _WrongFields(dict(answered.errors))
+    # Withholding more may have changed the questions, and it only ever hides some of their places.
+    agreed = _list_open(desk.look(document, ticked), *(KEPT | {RARE_FACTS}))
+    answers = [Answered(q.risk.id, Answer.NOBODY, audiences=q.open_for) for q in agreed]
+    desk.answer_risks(document, ticked, answers)
+    desk.approve(document, ticked)
+    return lead_on(desk, document, f"was approved. {told}".strip())
+
+
+def _list_open(looked: Clearance, *kinds: RiskKind) -> list[AskedRisk]:
+    """Return the open questions of these kinds, but for those about a record inside the paper."""
+    return [q for q in _list_own(looked) if q.open_for and q.risk.kind in kinds]
+
+
+def _list_own(looked: Clearance) -> list[AskedRisk]:
+    return [
+        question
+        for question in looked.risks
+        if question.risk.kind in _AGREED_AS_LINES and question.risk.item.endswith(".0")
+    ]
+
+
+def _send_back(paper: _Paper) -> ResponseReturnValue:
+    desk = paper.desk
+    note = request.form.get("note", "").strip().replace("\r\n", "\n")
+    if not note:
+        raise _WrongFields({"note": "Say what the officer should change"})
+    with desk.units() as uow:
+        approvals.send_back_with_note(
+            paper.review.id,
+            note,
+            person=identity().actor,
+            uow=uow,
+            vault=desk.vault,
+            clock=desk.clock,
+        )
+        uow.commit()
+    return lead_on(desk, paper.review.id, "was sent back with your note.")
+
+
+# --- showing --------------------------------------------------------------------------------------
+def _render(paper: _Paper, form: Form) -> str:
+    desk, review = paper.desk, paper.review
+    is_sent_on = review.state is ReviewState.SUBMITTED
+    looked = desk.look(review.id, paper.readers)
+    own = _list_own(looked)
+    # Until every line is answered, only the questions about secrets and speech are sure to stay.
+    others = [
+        question
+        for question in release.without_passages(looked).risks
+        if question not in own
+        if is_sent_on or question.risk.source or question.risk.kind is RiskKind.REPORTED
+    ]
+    with desk.units() as uow:
+        note = approvals.sent_back_note(review, uow, desk.vault, answered=is_sent_on)
+        is_stopped = bool(faults.list_stopped(review, uow))
+    lines = [line for _, line in paper.lines]
+    register = paper.files[0].register if paper.files else None
+    return render_template(
+        "redaction/paper_check.html",
+        review=review,
+        called=documents_named(desk, review.case),
+        paper=paper,
+        version=paper.hash_state(),
+        approving=paper.is_approving,
+        note=note,
+        is_stopped=is_stopped,
+        sections={
+            heading: [line for line in lines if line.need.kind is kind]
+            for kind, heading in _HEADINGS.items()
+        },
+        line_count=len(lines),
+        open_count=sum(1 for line in lines if line.list_open()),
+        counts_days=register is not None
+        and any(date_style(reader, register) is DateStyle.DAY for reader in paper.readers),
+        must_go_back=bool(_list_open(looked, RiskKind.MUST_CHANGE)) and is_sent_on,
+        rare_facts=_list_rare_facts(paper, own) if is_sent_on else [],
+        must_confirm_facts=bool(_list_open(looked, RARE_FACTS)),
+        looked=replace(looked, two_ways=()),
+        findings=KINDS_OF_FINDING,
+        **_describe_whole(paper),
+        **release.questions(desk, replace(looked, risks=tuple(others)), form),
+    )
+
+
+def _list_rare_facts(paper: _Paper, questions: Sequence[AskedRisk]) -> list[Sentence]:
+    """Return each rare fact in its sentence, as the public will read it."""
+    return [
+        paper.files[0].quote(start, end, _PUBLIC)
+        for question in questions
+        if question.risk.kind is RARE_FACTS
+        for start, end in question.risk.places
+    ]
+
+
+def _describe_whole(paper: _Paper) -> dict[str, Any]:
+    """The whole paper for the reader who is spared most, and what only the workbench can decide."""
+    desk, sight = paper.desk, paper.desk.sight(paper.review.id)
+    reader = max(paper.readers, key=lambda reader: (reader == _PUBLIC, bool(reader.label)))
+    pictured = [
+        (file.item, page.number)
+        for file in paper.files
+        if is_paged(desk, file.item, file.reading, reader)
+        for page in file.reading.pages
+    ]
+    as_text = [file for file in paper.files if all(item != file.item for item, _ in pictured)]
+    checked = {(check.item, check.page) for check in sight.checks}
+    return {
+        "whole_reader": reader,
+        "paragraphs": [shown for file in as_text for shown in file.list_paragraphs(reader)],
+        "pictured": pictured,
+        "dropped": list_dropped(desk, paper.items[0], reader) if paper.items else [],
+        "open_pictures": sum(spot.state is SpotState.OPEN for spot in sight.spots)
+        + sum(
+            (item.id, page) not in checked for item in paper.items for page in item.pages_to_check
+        ),
+        "other_files": len(paper.items) - len(paper.files),
+    }

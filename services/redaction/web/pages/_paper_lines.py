@@ -1,0 +1,306 @@
+"""What the page of one of the partnership's own papers shows: its lines, and the paper itself."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import NamedTuple
+
+from services.redaction.domain._paper_days import may_be_coming
+from services.redaction.domain._paper_wording import find_start
+from services.redaction.domain.comparison import apply_within
+from services.redaction.domain.decisions import Covered, in_doubt, span_of
+from services.redaction.domain.file_sentences import split_paragraph
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.reading import Block, BlockKind
+from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
+from services.redaction.domain.spans import BY_SENDER, Replacement
+from services.redaction.domain.term_records import FOR_CASE
+from services.redaction.domain.terms import derive_id
+from services.redaction.editions.apply import is_withheld
+from services.redaction.editions.paper_labels import list_names
+from services.redaction.engine import pipeline
+from services.redaction.engine._paper_lines import DATES, LineKind, Need
+from services.redaction.engine.pipeline import _reword
+from services.redaction.handlers.approving.edition_plans import FilePlans
+from services.redaction.handlers.building.editions import reserved_labels
+from services.redaction.handlers.documents.labels import open_labels, proposal_labels
+from services.redaction.handlers.rules._paper_marks import find_printed, load_paper_file
+from services.redaction.handlers.rules._typed_wordings import open_typed
+from services.redaction.web.desk import Desk
+from shared.domain.audience import Audience, name_audiences
+from shared.domain.calendar import local_date
+from shared.ports.vault import Actor
+from shared.text.date_lists import read_dates
+from shared.web.guard import identity
+
+Range = tuple[int, int]
+OFFER, OWN, PASS = "offer", "own", "pass"
+"""The answers that a line can have."""
+
+
+class Sentence(NamedTuple):
+    """A sentence, parted around the words that a line is about."""
+
+    before: str
+    words: str
+    after: str
+
+
+@dataclass(frozen=True, slots=True)
+class Place:
+    """One mention: the author's sentence, and how it will read, by the recipients who read so."""
+
+    written: Sentence
+    readings: dict[str, Sentence]
+
+
+@dataclass(frozen=True, slots=True)
+class Field:
+    """A box for typed words. A line has one for each way in which the author wrote its words."""
+
+    name: str
+    written: str
+    typed: str
+    marks: Sequence[Proposal]
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """One person, place, number or day, with all its mentions in a file."""
+
+    id: str
+    need: Need
+    marks: Sequence[Proposal]
+    answer: str
+    """Empty until all its mentions have the same one."""
+    offers: dict[str, str]
+    """The wording on offer, by the recipients who would read it."""
+    fields: Sequence[Field]
+    places: Sequence[Place]
+    is_day: bool
+    may_be_coming: bool
+    has_detail: bool
+
+    @property
+    def words(self) -> str:
+        """The words as the author first wrote them."""
+        return self.places[0].written.words
+
+    def list_open(self) -> list[Proposal]:
+        """Return the mentions that nobody has answered."""
+        return [mark for mark in self.marks if mark.state is ProposalState.OPEN]
+
+
+class CheckedFile:
+    """One file of a paper, as some recipients will read it."""
+
+    def __init__(self, desk: Desk, review: Review, item: Item, readers: Sequence[Audience]) -> None:
+        self._review = review
+        self.item, self.reading = item, desk.reading(item)
+        self.text = self.reading.text
+        with desk.units() as uow:
+            record = uow.get(CaseRegister, review.case)
+        self.register = desk.open_register(record)
+        with desk.units() as uow:
+            self._file = load_paper_file(review, item, self.text, self.register, uow, desk.vault)
+            self._typed = {
+                (wording.start, wording.end): (wording, words)
+                for wording, words in open_typed(item, uow, desk.vault).items()
+            }
+        actor = Actor(identity().actor, "register")
+        plans = FilePlans(item, self.reading, desk.units, desk.vault, actor, self.register)
+        self._plans = {reader: plans.plan(reader, open_too=True) for reader in readers}
+        self._printed = find_printed(self.reading)
+
+        self.copies: dict[Audience, list[Replacement]] = {}
+        """What each reader's copy writes in place of what, if every open line takes its offer."""
+        for reader, plan in self._plans.items():
+            labeller = reserved_labels(item.case, self.reading, plan, desk.units, desk.vault)
+            self.copies[reader] = self._write(plan, labeller)
+        with desk.units() as uow:
+            # The labels that this gives to passed names are not stored.
+            self._labeller = open_labels(uow.get(CaseRegister, item.case), desk.vault)
+
+    def _write(self, plan: pipeline.Wanted, labeller: Labeller) -> list[Replacement]:
+        """Names and plain wordings lose their brackets, as they do in a publication."""
+        written = pipeline.written(self.reading, plan, labeller)
+        plain = list_names(plan.spans, written) | _reword(self.reading, plan, labeller).plain
+        return [
+            replace(place, text=place.text[1:-1]) if place.text in plain else place
+            for place in written
+        ]
+
+    @cached_property
+    def _offers(self) -> dict[Audience, list[Replacement]]:
+        """The copies that would be made if every line took its offer."""
+        passed = [span_of(mark) for mark in self._needs if mark.state is ProposalState.REJECTED]
+        return {
+            reader: self._write(
+                replace(plan, spans=sorted([*plan.spans, *passed]), wordings=()), self._labeller
+            )
+            for reader, plan in self._plans.items()
+        }
+
+    @cached_property
+    def _needs(self) -> dict[Proposal, Need]:
+        """Every mark that needs a person or changes the author's words, in order."""
+        needs = {}
+        for mark in sorted(self._file.marks, key=lambda mark: (mark.start, mark.end)):
+            if mark.detector == BY_SENDER:
+                continue
+            need = self._file.find_need(mark)
+            if need is None and mark.state is not ProposalState.REJECTED:
+                kind = LineKind.EXACT_DAY if mark.category in DATES else LineKind.OTHER_NAME
+                need = Need(kind, "It was marked in the workbench, or by an earlier version")
+            if need:
+                needs[mark] = need
+        return needs
+
+    def list_withheld(self) -> list[Proposal]:
+        """Return the open marks that lie in passages which every one of these readers lacks."""
+        return [
+            mark
+            for mark in self._needs
+            if mark.state is ProposalState.OPEN and self._is_withheld_from_all(mark)
+        ]
+
+    def _is_withheld_from_all(self, mark: Proposal) -> bool:
+        return all(
+            Covered((gap.start, gap.end) for gap in plan.withheld).holds(mark.start, mark.end)
+            for plan in self._plans.values()
+        )
+
+    def _needs_showing(self, mark: Proposal) -> bool:
+        if self._is_withheld_from_all(mark):
+            return False
+        if not self._printed.touches(mark.start, mark.end):
+            return mark.state is ProposalState.OPEN
+        if mark.state is not ProposalState.ACCEPTED:
+            return True
+        # A relative's own name in her letter counts as taken out, and stays as written for her.
+        changed = (self._find_change(copy, mark) for copy in self.copies.values())
+        return mark.decided_by not in {"", FOR_CASE} or any(changed)
+
+    # --- lines ----------------------------------------------------------------------------------
+    def list_lines(self) -> list[Line]:
+        """Return the lines, in the order of their first mentions."""
+        marks = [mark for mark in self._needs if self._needs_showing(mark)]
+        # Passed names are labelled too, only to tell which mentions are of one person.
+        as_open = [replace(mark, state=ProposalState.OPEN) for mark in marks]
+        labels = proposal_labels(self.text, as_open, self.register, self._labeller)
+        groups: dict[tuple[object, ...], list[Proposal]] = defaultdict(list)
+        for mark in marks:
+            groups[self._needs[mark], self._identify(mark, labels[mark.id])].append(mark)
+        return [self._make_line(group) for group in groups.values()]
+
+    def _identify(self, mark: Proposal, label: str) -> object:
+        """Return what is the same for all mentions of one person, place, number or day."""
+        if mark.entry or mark.candidates:
+            # "Hope" may be the child in one sentence, and a word in the next.
+            return mark.start if in_doubt(mark) else (mark.entry, mark.category)
+        if mark.category in NAMED:
+            return label
+        if mark.category in DATES:
+            days = tuple(found.read for found in read_dates(self.text[mark.start : mark.end]))
+            return days or mark.fingerprint
+        return mark.fingerprint
+
+    def _make_line(self, marks: Sequence[Proposal]) -> Line:
+        first = marks[0]
+        line_id = derive_id(first.id)[:12]
+        answers = {self._find_answer(mark) for mark in marks}
+        offers: dict[str, list[str]] = defaultdict(list)
+        for reader, copy in self._offers.items():
+            change = self._find_change(copy, first)
+            offers[change.text if change else ""].append(str(reader))
+        typed = [self._typed[m.start, m.end][0] for m in marks if self._find_answer(m) == OWN]
+        words = self.text[first.start : first.end]
+        is_day = first.category in DATES
+        handed_in = local_date(self._review.received_at)
+        need = self._needs[first]
+        return Line(
+            id=line_id,
+            need=need,
+            marks=marks,
+            answer=answers.pop() if len(answers) == 1 else "",
+            offers={name_audiences(readers): offer for offer, readers in offers.items()},
+            fields=list(self._list_fields(line_id, marks)),
+            places=[self._describe_place(mark) for mark in marks],
+            is_day=is_day,
+            may_be_coming=is_day and need.may_pass and may_be_coming(words, handed_in),
+            has_detail=any(wording.has_detail for wording in typed),
+        )
+
+    def _find_answer(self, mark: Proposal) -> str:
+        if mark.state is ProposalState.ACCEPTED:
+            return OWN if (mark.start, mark.end) in self._typed else OFFER
+        return PASS if mark.state is ProposalState.REJECTED else ""
+
+    def _list_fields(self, line_id: str, marks: Sequence[Proposal]) -> Iterator[Field]:
+        by_words: dict[str, list[Proposal]] = defaultdict(list)
+        for mark in marks:
+            start = find_start(self.text, mark.start, mark.category)
+            opening = self.text[start : mark.start].lower()
+            by_words[opening + " ".join(self.text[mark.start : mark.end].split())].append(mark)
+        for number, (written, alike) in enumerate(by_words.items(), 1):
+            _, typed = self._typed.get((alike[0].start, alike[0].end), (None, ""))
+            yield Field(f"wording-{line_id}-{number}", written, typed, alike)
+
+    @staticmethod
+    def _find_change(copy: Sequence[Replacement], mark: Proposal) -> Replacement | None:
+        touching = (place for place in copy if place.start < mark.end and mark.start < place.end)
+        return next(touching, None)
+
+    def _describe_place(self, mark: Proposal) -> Place:
+        first, last = self._find_sentence(mark.start, mark.end)
+        written = self._part((), first, mark.start, mark.end, last)
+        readers: dict[Sentence, list[str]] = defaultdict(list)
+        for reader, copy in self.copies.items():
+            change = self._find_change(copy, mark) or mark
+            start, end = max(first, change.start), min(last, change.end)
+            readers[self._part(copy, first, start, end, last)].append(str(reader))
+        return Place(written, {name_audiences(whom): read for read, whom in readers.items()})
+
+    def _find_sentence(self, start: int, end: int) -> Range:
+        """Return the sentences that a place touches. A row of a table counts as one."""
+        first, last = start, end
+        for block in self.reading.blocks:
+            if block.start < end and start < block.end:
+                whole = (block.start, block.end)
+                pieces = [whole] if block.cells else split_paragraph(self.reading, *whole)
+                for piece_start, piece_end in pieces:
+                    if piece_start < end and start < piece_end:
+                        first, last = min(first, piece_start), max(last, piece_end)
+        return first, last
+
+    def _part(
+        self, copy: Sequence[Replacement], first: int, start: int, end: int, last: int
+    ) -> Sentence:
+        pieces = ((first, start), (start, end), (end, last))
+        return Sentence(*(apply_within(self.text, copy, *p).replace("\t", " | ") for p in pieces))
+
+    # --- the rest -------------------------------------------------------------------------------
+    def quote(self, start: int, end: int, reader: Audience) -> Sentence:
+        """Return the sentence around a place, as a reader will read it."""
+        first, last = self._find_sentence(start, end)
+        return self._part(self.copies[reader], first, start, end, last)
+
+    def list_paragraphs(self, reader: Audience) -> Iterator[tuple[Block, list[tuple[str, bool]]]]:
+        """Yield each block that is printed, in pieces that say whether they were changed."""
+        copy = self.copies[reader]
+        for block in self.reading.blocks:
+            if block.kind is BlockKind.PART or not self._printed.touches(block.start, block.end):
+                continue
+            pieces, reached = [], block.start
+            for place in copy:
+                if place.start < block.end and block.start < place.end:
+                    pieces.append((self.text[reached : max(reached, place.start)], False))
+                    is_told = place.start >= block.start or not is_withheld(place)
+                    pieces.append((place.text * is_told, True))
+                    reached = place.end
+            pieces.append((self.text[reached : block.end], False))
+            yield block, [(words.replace("\t", " | "), mark) for words, mark in pieces if words]

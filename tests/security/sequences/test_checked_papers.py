@@ -1,0 +1,272 @@
+"""The partnership's own papers are checked against the case, and only people reword them.
+
+The texts are model-written.
+"""
+
+from __future__ import annotations
+
+import io
+
+import docx
+import pypdfium2
+import pytest
+
+from services.redaction.domain.records import Edition, EditionState
+from services.redaction.engine import pipeline
+from services.redaction.handlers.documents.reviews import edition_context
+from shared.ports.vault import Actor
+from tests.security.sequences import exchange as services
+from tests.security.sequences.case import AUDIENCES
+from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.screens import PaperCheck
+
+__all__ = ["case", "exchange"]
+
+NAME = "paper-report"
+AS_WRITTEN = (
+    "Poppy was 20 months old in October 2024, and her half-sister was 7 years old.",
+    "Every child aged under 5 years with a bruise must see a paediatrician by March 2029.",
+    "Working Together was revised in 2023, and 36% of referrals were repeats.",
+)
+SLIPS = (
+    "On 12 September 2024 the health visitor saw a bruise.",
+    "Her teacher at Brindlewick Primary School heard that he shook Tilly.",
+    "She was injured on 28 October 2024.",
+    "A neighbour, Edith Crabtree, rang from 14 Alder Close.",
+    "The audit must be finished by 30 June 2029.",
+)
+
+
+def _change_register(case, **facts):
+    path = f"/cases/{case.id}/register"
+    known = case.ask("officer", "GET", path)
+    register = known["register"]
+    if "incident" in facts:
+        register["incident"] = facts.pop("incident")
+    register["entries"][0] |= facts
+    case.ask("officer", "PUT", path, json={"base_version": known["version"], "register": register})
+    case.settle()
+
+
+@pytest.fixture
+def known(case):
+    """The case, whose report calls Tilly "Poppy"."""
+    _change_register(case, incident="2024-10-28", report_name="Poppy", dob="2023-02-11")
+    return case
+
+
+def _read_copy(case, whom, name=NAME):
+    """The words of a recipient's proved copy; empty if there is none."""
+    where = {"document": case.make_id(name), "audience": AUDIENCES[whom]}
+    with case.exchange.units() as uow:
+        editions = uow.find(Edition, state=EditionState.PROVED, **where)
+    said = []
+    for edition in editions:
+        actor = Actor("redaction", "build-edition")
+        source = case.exchange.vault.open(edition.object, edition_context(edition), actor)
+        with pypdfium2.PdfDocument(b"".join(source.chunks())) as pdf:
+            said += [page.get_textpage().get_text_bounded() for page in pdf]
+    return " ".join(" ".join(said).split())
+
+
+def _publish(case, text, answers, name=NAME, whom=("public",)):
+    case.upload(name, text)
+    officer = PaperCheck(case, name).answer(answers, do="offers")
+    assert officer.press("submit").status == 303, officer.text
+    PaperCheck(case, name, "approver").approve(*whom)
+
+
+def test_months_years_ages_and_the_reports_own_names_are_no_lines_and_stay(known):
+    """Also for a program that takes out all that is left."""
+    known.upload(NAME, "\n\n".join(AS_WRITTEN))
+    assert PaperCheck(known, NAME).lines == {}
+    known.share(NAME, "public")
+
+    assert " ".join(AS_WRITTEN) in _read_copy(known, "public")
+
+
+def test_each_slip_is_one_line_under_its_heading_and_nothing_starts_as_changed(known):
+    """A decision in the case's table does not answer for the officer."""
+    known.upload("note", "Harold Pickering, a lodger, left. Edith Crabtree is a neighbour.")
+    known.upload(NAME, "\n\n".join([*SLIPS, "Harold Pickering met Tilly Doyle."]))
+    known.send_row("officer", "take-out", "Pickering")
+
+    assert PaperCheck(known, NAME).lines == {
+        "Tilly": "Must change",
+        "28 October 2024": "Must change",
+        "Harold Pickering": "Must change",
+        "Edith Crabtree": "Found in the records",
+        "Brindlewick Primary School": "Other names",
+        "14 Alder Close": "Other names",
+        "12 September 2024": "Exact days",
+        "30 June 2029": "Exact days",
+    }
+    marks = known.ask_about(NAME, "officer", "GET")["proposals"]
+    assert "accepted" not in {mark["state"] for mark in marks}
+
+
+def test_each_recipient_reads_her_own_offer_and_the_verifier_agrees(known, monkeypatch):
+    """Typed words and passes hold for all of them."""
+    monkeypatch.setattr(services, "FakeProof", lambda: pipeline.prove)
+    answers = {"Brindlewick Primary School": "her school", "30 June 2029": "pass"}
+    _publish(known, "\n\n".join([*AS_WRITTEN, *SLIPS]), answers, whom=("public", "panel"))
+
+    public, panel = (_read_copy(known, whom) for whom in ("public", "panel"))
+    assert "In September 2024 the health visitor saw a bruise." in public
+    assert "Her teacher at her school heard that he shook Poppy." in public
+    assert "She was injured in October 2024." in public
+    assert "rang from [address]. The audit must be finished by 30 June 2029." in public
+    assert "On [Day 0 - 46] the health visitor" in panel
+    assert "at her school" in panel
+    assert "Crabtree" not in public + panel
+    assert "[Year" not in public
+
+
+@pytest.mark.parametrize(
+    ("written", "read"),
+    [
+        ("It began before 12 June 2024.", "It began before a day in June 2024."),
+        ("It has been an offence since 7 June 2022.", "It has been an offence since June 2022."),
+        ("He was ill from 2 to 4 October 2024.", "He was ill in October 2024."),
+        ("3.3 On Monday 28 October she fell.", "3.3 In October she fell."),
+        ("She was born on 11 February 2023.", "She was born in 2023."),
+        ("She was born in February 2023.", "She was born in 2023."),
+        ("It was on Christmas Day 2023.", "It was on [date]."),
+    ],
+)
+def test_an_offer_says_nothing_that_its_sentence_does_not(known, written, read):
+    """Through the API, accepting takes the offer."""
+    known.upload(NAME, written)
+    known.share(NAME, "public")
+
+    assert read in _read_copy(known, "public")
+
+
+def test_a_coming_day_is_never_in_the_one_action(known):
+    """Nor is one without a year, which may be coming."""
+    known.upload(NAME, "She moves on 13 March 2029. Reply by 30 June. He came on 2 May 2024.")
+    officer = PaperCheck(known, NAME).press("offers")
+    assert "still need an answer: 2" in officer.text
+    assert officer.press("submit").status == 422
+
+    officer.answer({"13 March 2029": "offer", "30 June": "pass"}, do="submit")
+    PaperCheck(known, NAME, "approver").approve("public")
+    assert "in March 2029. Reply by 30 June. He came in May 2024." in _read_copy(known, "public")
+
+
+def test_the_day_of_a_death_cannot_be_passed_by_any_route(known):
+    """And a pass from before the register had the day closes the copy."""
+    _publish(known, "She died on 3 November 2024.", {"3 November 2024": "pass"})
+    assert "3 November" in _read_copy(known, "public")
+    _change_register(known, died="2024-11-03")
+    assert _read_copy(known, "public") == ""
+
+    reader = PaperCheck(known, NAME, "approver").press("show", audience="PUBLIC")
+    assert reader.press("approve").status == 422
+    [question] = (q for q in known.list_questions(NAME, "public") if q["kind"] == "must-change")
+    answer = {
+        "audiences": ["PUBLIC"],
+        "answers": [{"risk": question["id"], "reason": "already-public"}],
+    }
+    path = f"/documents/{known.make_id(NAME)}/risks"
+    refused = known.exchange.ask("redaction", known.make_id("approver"), "POST", path, json=answer)
+    assert refused.status_code == 422
+
+    reader.press("send-back", note="Reword the day.")
+    officer = PaperCheck(known, NAME)
+    assert officer.answer({"3 November 2024": "pass"}).status == 422
+    assert known.decide(NAME, "3 November 2024", "rejected")["error"]["code"] == "must-change"
+
+
+@pytest.mark.parametrize(
+    "typed",
+    ["Tilly's school", "the school of Edith Crabtree", "school on 28 October", "[school]", ""],
+)
+def test_what_she_types_is_checked_like_the_rest(known, typed):
+    """Nothing of the form is saved then."""
+    known.upload("note", "Edith Crabtree is a neighbour.")
+    known.upload(NAME, SLIPS[1])
+    officer = PaperCheck(known, NAME).answer({"Brindlewick Primary School": typed}, do="offers")
+
+    assert officer.status == 422
+    assert "2 have no answer yet" in PaperCheck(known, NAME).text
+
+
+def test_a_typed_wording_that_the_register_comes_to_hold_closes_the_copy(known):
+    """The next copy has the offer in its place."""
+    _publish(known, SLIPS[3], {"Edith Crabtree": "Mrs Zebedee"})
+    assert "A neighbour, Mrs Zebedee, rang" in _read_copy(known, "public")
+
+    known.register(label="Lodger", role="other", names=["Ann Zebedee"])
+    known.settle()
+    assert _read_copy(known, "public") == ""
+    known.approve(NAME, "public")
+    assert "A neighbour, Person" in _read_copy(known, "public")
+
+
+def test_a_new_draft_keeps_the_answers_of_its_unchanged_sentences_and_no_others(known):
+    """A paragraph's new number changes nothing."""
+    passed, typed = "Eileen Munro warned of it.", "She went to Brindlewick Primary School."
+    answers = {"Eileen Munro": "pass", "Brindlewick Primary School": "a local school"}
+    _publish(known, f"1.1 {passed}\n\n1.2 {typed}", answers)
+
+    text = f"1.1 Eileen Munro lives next door.\n\n1.2 {passed}\n\n1.3 {typed}"
+    known.upload("paper-second", text, replaces=NAME)
+    officer = PaperCheck(known, "paper-second")
+    assert "2 lines need a person, and 1 has no answer yet" in officer.text
+    officer.press("offers").press("submit")
+    PaperCheck(known, "paper-second", "approver").approve("public")
+
+    copy = _read_copy(known, "public", "paper-second")
+    assert "Munro lives" not in copy
+    assert passed in copy
+    assert "She went to a local school." in copy
+
+
+def test_the_second_reader_agrees_once_and_only_for_those_whose_page_she_read(known):
+    """The public's rare facts are one tick."""
+    known.upload(NAME, "Eileen Munro wrote that Poppy was the youngest of four children.")
+    PaperCheck(known, NAME).answer({"Eileen Munro": "pass"}, do="submit")
+    reader = PaperCheck(known, NAME, "approver").press("show", audience="PANEL")
+    assert reader.press("approve", audience=["PANEL", "PUBLIC"]).status == 422
+    assert "youngest of four" in reader.text.partition("Rare facts")[2]
+    assert reader.press("approve").status == 422
+    assert _read_copy(known, "panel") == ""
+
+    reader.approve("panel", "public", "father")
+    assert all("Eileen Munro" in _read_copy(known, whom) for whom in ("panel", "public", "father"))
+
+
+def test_a_withheld_sentence_is_removed_and_cannot_be_reworded(known):
+    """Its names are no lines."""
+    secret = (
+        "Edith Crabtree told the nurse that she hears him shouting through the wall each night."
+    )
+    known.upload("note", secret)
+    known.withhold("note", secret)
+    known.submit("note")
+    known.upload(NAME, f"{AS_WRITTEN[0]}\n\n{secret}")
+    officer = PaperCheck(known, NAME)
+    assert (officer.lines, "Withheld (1)" in officer.text) == ({}, True)
+    officer.press("submit")
+
+    reader = PaperCheck(known, NAME, "approver").press("show", audience="PUBLIC")
+    confirmations = reader.page.xpath("//input[@value='stays-withheld']")
+    reader.approve("public", **{box.name: box.get("value") for box in confirmations})
+    assert "[Withheld]" in (copy := _read_copy(known, "public"))
+    assert "shouting" not in copy
+
+
+def test_a_name_in_a_running_header_or_in_her_own_letter_is_no_line(known):
+    """Answering would change no copy."""
+    word = docx.Document()
+    word.sections[0].header.paragraphs[0].text = "Draft about Tilly Doyle"
+    word.add_paragraph("Dear Owen Doyle, we are sorry.")
+    word.save(out := io.BytesIO())
+    known.upload(NAME, out.getvalue(), kind="docx")
+    assert list(PaperCheck(known, NAME).lines) == ["Owen Doyle"]
+
+    key = known.make_id("paper-letter")
+    known.announce("document.written", document=key, people=["uploader"], audience="FAMILY:Father")
+    known.upload("paper-letter", "Dear Owen Doyle, we are sorry.")
+    assert PaperCheck(known, "paper-letter").lines == {}
