@@ -11,7 +11,7 @@ from services.redaction.domain._paper_records import Rewording, name_rewording
 from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
 from services.redaction.domain.decisions import Covered, places_of
 from services.redaction.domain.records import Item, Proposal, ProposalState
-from services.redaction.domain.spans import BY_HAND, BY_SENDER
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import open_text
@@ -33,7 +33,7 @@ def prepare_marks(
 ) -> list[Proposal]:
     """Return freshly detected marks as they stand in a paper. Those of a record are unchanged.
 
-    The ``publisher``'s own name is no secret in what it publishes.
+    The ``publisher``'s name is on the cover, so neither it nor the area in it is a secret.
     """
     own_names = {
         item.id: Covered(places_of(texts[item.id], publisher))
@@ -46,13 +46,16 @@ def prepare_marks(
             prepared.append(mark)
         elif mark.label == UNCLEAR:
             prepared.append(replace(mark, label=UNCLEAR_IN_PAPER))
-        elif not (_is_guess(mark) and own_names[mark.item].holds(mark.start, mark.end)):
+        elif not _is_of_publisher(mark, texts[mark.item], own_names[mark.item], publisher):
             prepared.append(mark)
     return prepared
 
 
-def _is_guess(mark: Proposal) -> bool:
-    return not mark.entry and mark.detector not in {"register", BY_HAND, BY_SENDER}
+def _is_of_publisher(mark: Proposal, text: str, own_name: Covered, publisher: str) -> bool:
+    if mark.entry or mark.detector in {"register", BY_HAND, BY_SENDER}:
+        return False
+    is_in_name = f" {text[mark.start : mark.end]} " in f" {publisher} "
+    return own_name.holds(mark.start, mark.end) or (is_in_name and mark.category == Category.PLACE)
 
 
 def carry_answers(

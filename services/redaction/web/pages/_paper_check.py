@@ -410,13 +410,13 @@ def _render(paper: _Paper, form: Form) -> str:
 
 
 def _list_rare_facts(paper: _Paper, questions: Sequence[AskedRisk]) -> list[Sentence]:
-    """Return each rare fact in its sentence, as the public will read it."""
-    return [
-        paper.files[0].quote(start, end, _PUBLIC)
-        for question in questions
-        if question.risk.kind is RARE_FACTS
-        for start, end in question.risk.places
-    ]
+    """Return each sentence with a rare fact once, as the public will read it."""
+    sentences: dict[str, Sentence] = {}
+    for question in questions:
+        for start, end in question.risk.places if question.risk.kind is RARE_FACTS else ():
+            sentence = paper.files[0].quote(start, end, _PUBLIC)
+            sentences.setdefault("".join(sentence), sentence)
+    return list(sentences.values())
 
 
 def _describe_whole(paper: _Paper) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
@@ -20,7 +21,6 @@ from services.redaction.domain.records import CaseRegister, Item, Proposal, Prop
 from services.redaction.domain.spans import BY_SENDER, Replacement
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.domain.terms import derive_id
-from services.redaction.editions.apply import is_withheld
 from services.redaction.editions.paper_labels import list_names
 from services.redaction.engine import pipeline
 from services.redaction.engine._paper_lines import DATES, LineKind, Need
@@ -40,6 +40,7 @@ from shared.web.guard import identity
 Range = tuple[int, int]
 OFFER, OWN, PASS = "offer", "own", "pass"
 """The answers that a line can have."""
+_INITIALS = re.compile(r", (?:[A-Z]\.? ?)+")
 
 
 class Sentence(NamedTuple):
@@ -182,7 +183,7 @@ class CheckedFile:
         if mark.state is not ProposalState.ACCEPTED:
             return True
         # A relative's own name in her letter counts as taken out, and stays as written for her.
-        changed = (self._find_change(copy, mark) for copy in self.copies.values())
+        changed = (_list_changes(copy, mark.start, mark.end) for copy in self.copies.values())
         return mark.decided_by not in {"", FOR_CASE} or any(changed)
 
     # --- lines ----------------------------------------------------------------------------------
@@ -195,7 +196,24 @@ class CheckedFile:
         groups: dict[tuple[object, ...], list[Proposal]] = defaultdict(list)
         for mark in marks:
             groups[self._needs[mark], self._identify(mark, labels[mark.id])].append(mark)
-        return [self._make_line(group) for group in groups.values()]
+        joined: list[list[Proposal]] = []
+        for group in groups.values():
+            if joined and self._is_one_name(joined[-1], group):
+                joined[-1] += group
+            else:
+                joined.append(group)
+        return [self._make_line(group) for group in joined]
+
+    def _is_one_name(self, first: Sequence[Proposal], second: Sequence[Proposal]) -> bool:
+        """Return whether detectors have cut one name in two, as in "Pierce, M.C." in a citation."""
+        if len(first) != 1 or len(second) != 1:
+            return False
+        before, after = first[0], second[0]
+        are_names = {before.category, after.category} <= NAMED
+        is_unknown = self._needs[before] == self._needs[after] == Need(LineKind.OTHER_NAME)
+        rest = self.text[before.end : after.end]
+        is_joined = before.end + 1 == after.start and rest.startswith(" ")
+        return are_names and is_unknown and (is_joined or bool(_INITIALS.fullmatch(rest)))
 
     def _identify(self, mark: Proposal, label: str) -> object:
         """Return what is the same for all mentions of one person, place, number or day."""
@@ -215,8 +233,8 @@ class CheckedFile:
         answers = {self._find_answer(mark) for mark in marks}
         offers: dict[str, list[str]] = defaultdict(list)
         for reader, copy in self._offers.items():
-            change = self._find_change(copy, first)
-            offers[change.text if change else ""].append(str(reader))
+            changes = _list_changes(copy, *self._list_places(marks)[0])
+            offers[" ".join(change.text for change in changes)].append(str(reader))
         typed = [self._typed[m.start, m.end][0] for m in marks if self._find_answer(m) == OWN]
         words = self.text[first.start : first.end]
         is_day = first.category in DATES
@@ -229,7 +247,7 @@ class CheckedFile:
             answer=answers.pop() if len(answers) == 1 else "",
             offers={name_audiences(readers): offer for offer, readers in offers.items()},
             fields=list(self._list_fields(line_id, marks)),
-            places=[self._describe_place(mark) for mark in marks],
+            places=[self._describe_place(*place) for place in self._list_places(marks)],
             is_day=is_day,
             may_be_coming=is_day and need.may_pass and may_be_coming(words, handed_in),
             has_detail=any(wording.has_detail for wording in typed),
@@ -250,19 +268,22 @@ class CheckedFile:
             _, typed = self._typed.get((alike[0].start, alike[0].end), (None, ""))
             yield Field(f"wording-{line_id}-{number}", written, typed, alike)
 
-    @staticmethod
-    def _find_change(copy: Sequence[Replacement], mark: Proposal) -> Replacement | None:
-        touching = (place for place in copy if place.start < mark.end and mark.start < place.end)
-        return next(touching, None)
+    def _list_places(self, marks: Sequence[Proposal]) -> list[Range]:
+        """Return the mentions of a line. The halves of one name are one."""
+        if self._is_one_name(marks[:1], marks[1:]):
+            return [(marks[0].start, marks[1].end)]
+        return [(mark.start, mark.end) for mark in marks]
 
-    def _describe_place(self, mark: Proposal) -> Place:
-        first, last = self._find_sentence(mark.start, mark.end)
-        written = self._part((), first, mark.start, mark.end, last)
+    def _describe_place(self, start: int, end: int) -> Place:
+        first, last = self._find_sentence(start, end)
+        written = self._part((), first, start, end, last)
         readers: dict[Sentence, list[str]] = defaultdict(list)
         for reader, copy in self.copies.items():
-            change = self._find_change(copy, mark) or mark
-            start, end = max(first, change.start), min(last, change.end)
-            readers[self._part(copy, first, start, end, last)].append(str(reader))
+            # A wording may take the word before it along, and a withheld passage far more.
+            changes = _list_changes(copy, start, end)
+            opening = max(first, min([start, *(change.start for change in changes)]))
+            closing = min(last, max([end, *(change.end for change in changes)]))
+            readers[self._part(copy, first, opening, closing, last)].append(str(reader))
         return Place(written, {name_audiences(whom): read for read, whom in readers.items()})
 
     def _find_sentence(self, start: int, end: int) -> Range:
@@ -296,11 +317,14 @@ class CheckedFile:
             if block.kind is BlockKind.PART or not self._printed.touches(block.start, block.end):
                 continue
             pieces, reached = [], block.start
-            for place in copy:
-                if place.start < block.end and block.start < place.end:
-                    pieces.append((self.text[reached : max(reached, place.start)], False))
-                    is_told = place.start >= block.start or not is_withheld(place)
-                    pieces.append((place.text * is_told, True))
-                    reached = place.end
+            for place in _list_changes(copy, block.start, block.end):
+                pieces.append((self.text[reached : max(reached, place.start)], False))
+                if place.start >= block.start:  # Else it was written in an earlier paragraph.
+                    pieces.append((place.text, True))
+                reached = place.end
             pieces.append((self.text[reached : block.end], False))
             yield block, [(words.replace("\t", " | "), mark) for words, mark in pieces if words]
+
+
+def _list_changes(copy: Sequence[Replacement], start: int, end: int) -> list[Replacement]:
+    return [place for place in copy if place.start < end and start < place.end]
