@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from tests.browser import approval_steps, passage_steps, workbench_steps
+from tests.browser import approval_steps, paper_steps, passage_steps, workbench_steps
 from tests.browser.visitor import Visitor
 
 PROFESSIONALS = ("REVIEWER", "PANEL")
@@ -126,12 +126,18 @@ def _open_called(person: Visitor, reference: str, state: str) -> None:
 def redact(officer: Visitor, reference: str, keep: Iterable[str] = ()) -> None:
     """Keep these words where they are proposed, take out all else, and send the document on."""
     _open_called(officer, reference, "Waits for decisions")
-    _finish(officer, keep)
+    if paper_steps.is_open(officer):
+        paper_steps.check(officer, keep)
+    else:
+        _finish(officer, keep)
 
 
 def approve(approver: Visitor, reference: str, recipient: str) -> None:
     """Approve a document for this recipient, and for those that its page has ticked."""
     _open_called(approver, reference, "Waits for approval")
+    if paper_steps.is_open(approver):
+        paper_steps.agree(approver, recipient)
+        return
     approval_steps.tick(approver.page, [recipient])
     _answer_risks(approver)
     approver.reads("was approved. ")

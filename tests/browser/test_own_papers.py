@@ -1,4 +1,4 @@
-"""An officer decides a letter's dates as a list, and the manager reads what will differ."""
+"""An officer checks a letter on its page, and the manager reads what will differ."""
 
 from __future__ import annotations
 
@@ -7,6 +7,7 @@ import pytest
 from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
+from tests.browser import paper_steps
 from tests.browser.visitor import arrive
 from tests.builders import files
 
@@ -44,15 +45,22 @@ def test_a_letter_is_changed_only_where_the_officer_chose(lockgate, browser):
         return [one["id"] for one in listed if one["state"] == "proposed"]
 
     officer.page.goto(f"/redaction/documents/{wait_for('its reading', list_read)[0]}")
-    officer.page.get_by_role("link", name="Dates and ages").click()
-    officer.look("dates")
-    officer.page.get_by_label("6 years old becomes").uncheck()
-    officer.press("Change the ticked ones")
+    officer.follow("Check this paper", "checking a paper")
+    first_day = officer.page.locator(
+        "[data-line]", has=officer.page.locator("h3", has_text="3 June")
+    )
+    first_day.get_by_label("Use my own words").check()
+    first_day.get_by_label("In place of").fill("last summer")
+    paper_steps.pass_line(officer, "14 January 2099")
+    officer.press("Save, and take every other offer")
+    officer.reads("still need an answer: 1")
+    officer.reads("last summer, when she was 6 years old")
+    officer.look("a paper with answers")
 
     manager.page.goto(f"/redaction/cases/{story.case}/papers")
     manager.look("papers")
     manager.page.locator("main li a").click()
     manager.look("wording")
     changed = manager.page.locator("td:first-child mark").all_inner_texts()
-    assert changed[-2:] == ["3 June 2025", "the 3rd and 15th of July"]
+    assert changed[-2:] == ["on 3 June 2025", "on the 3rd and 15th of July"]
     assert faults == []
