@@ -10,7 +10,7 @@ from marshmallow import Schema, fields, validate
 
 ROOT = Path(__file__).parent.parent
 _SCHEMA = re.compile(
-    r"(?:\.arguments\(|read_form\(|_read_with_day\(|case, (?=\w+Schema\())\s*((?:schemas\.)?_?[A-Z][a-z]\w+)"
+    r"(?:\.arguments\(|read_form\(|_read_with_days\(|case, (?=\w+Schema\())\s*((?:schemas\.)?_?[A-Z][a-z]\w+)"
 )
 _CONTROL = re.compile(
     r"""fields\.text(?:area)?\(\s*"?([\w.-]+)"""

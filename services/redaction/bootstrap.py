@@ -46,6 +46,7 @@ from services.redaction.handlers.reading import (
     rereading,
 )
 from services.redaction.handlers.reading._twins import on_document_withdrawn, on_wrong_file_decided
+from services.redaction.handlers.reading.registers import _copy_older_incidents
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.handlers.rules import likenesses, secret_origins
 from services.redaction.handlers.rules.case_secrets import get_version
@@ -171,6 +172,11 @@ def build(
         uow=units,
         ticks=(
             Tick("redaction.list-people", 60.0, partial(registers.list_the_rest, units, vault)),
+            Tick(
+                "redaction.linked-incidents",
+                60.0,
+                partial(_copy_older_incidents, units, vault),
+            ),
             Tick(
                 "redaction.older-secrets",
                 60.0,

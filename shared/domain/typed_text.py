@@ -164,10 +164,10 @@ _INPUTS = {
         intake/_GrantForm audience
         intake/members audience
         redaction/AddStrangerSchema label
-        redaction/EntrySchema label
+        redaction/EntrySchema label report_name
         redaction/StrangerSchema label
         redaction/TableChangeSchema label
-        redaction/entry label
+        redaction/entry label report_name
         redaction/person label
         redaction/table label""",
     DOCUMENT: """
@@ -305,7 +305,7 @@ _INPUTS = {
         redaction/DecideSchema proposals
         redaction/DecideSpotsSchema spots
         redaction/DecideValueSchema proposal
-        redaction/EntrySchema keep_for
+        redaction/EntrySchema keep_for shown_report_name
         redaction/PreviewSchema audience item
         redaction/RecipientsSchema audiences documents
         redaction/RegionSchema mark

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime
 
 PARTNERSHIP = "partnership"
 """The agency of such a document."""
@@ -16,3 +17,18 @@ class Authorship:
     case: str
     people: tuple[str, ...]
     audience: str
+
+
+@dataclass(frozen=True, slots=True)
+class AuthorList:
+    """The last list of words to change that was sent about the paper ``id``.
+
+    ``object`` is the sealed list, and ``people`` are the authors who were told.
+    """
+
+    id: str
+    case: str
+    object: str
+    people: tuple[str, ...]
+    sent_by: str
+    sent_at: datetime

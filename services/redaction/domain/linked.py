@@ -47,7 +47,8 @@ def copies(entries: Sequence[Entry], number: int, taken: Collection[str]) -> tup
         while not label or label.casefold() in taken:
             counts[word] += 1
             label = f"{prefix} {number} - {word.title()} {counts[word]}"
-        made.append(replace(entry, label=label, role=role, keep_for=(), name_for=()))
+        copy = replace(entry, label=label, role=role, keep_for=(), name_for=(), report_name="")
+        made.append(copy)
     return tuple(made)
 
 

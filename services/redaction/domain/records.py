@@ -15,7 +15,7 @@ from enum import StrEnum
 
 from services.redaction.domain._approved_copies import APPROVED_COPY
 from services.redaction.domain._selection_records import SELECTION_RECORDS
-from services.redaction.domain.authorship import Authorship
+from services.redaction.domain.authorship import AuthorList, Authorship
 from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
 from services.redaction.domain.linked import LinkedRegister
@@ -105,6 +105,8 @@ class CaseRegister:
     """Whether relatives read the days and ages in records. None in a case of 0.5.0 or earlier."""
     passages_checked: bool | None = None
     """None until staff were told what choosing passages asks of them in an older case."""
+    sealed_linked_incidents: bytes | None = None
+    """In a national review, its cases' incident days. None until they are first copied."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -352,6 +354,7 @@ class Edition:
 RECORDS = (
     Record(CaseRegister, "case_register"),
     Record(Authorship, "authorship", indexed=(("case",),)),
+    Record(AuthorList, "author_list"),
     Record(CaseReading, "case_reading"),
     Record(LinkedRegister, "linked_register", indexed=(("review",), ("case",))),
     Record(Review, "review", indexed=(("case", "state"),), tracked_by="id"),

@@ -20,6 +20,8 @@ from services.redaction.domain.generic import GENERIC
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
+from shared.text.folding import fold_case
+from shared.text.words import split_words
 
 MAX_LABEL = 40
 MAX_VALUE = 400
@@ -109,6 +111,8 @@ class Register:
 
     It follows from the case and the file, so it is no part of the register's JSON.
     """
+    linked_incidents: tuple[date, ...] = ()
+    """In a national review, the days of its cases' incidents. They are no part of the JSON."""
 
     def entry(self, label: str) -> Entry | None:
         """The entry with this label, or None."""
@@ -156,6 +160,7 @@ def load_register(text: str | bytes) -> Register:
         raise Invalid("register-size", "The register has too many entries.", limit=MAX_ENTRIES)
     made = tuple(_entry(item, f"entries[{n}]") for n, item in enumerate(entries))
     _unique_labels(made)
+    _check_report_names_differ(made)
     return Register(
         case=_text(top.get("case", ""), "case", empty=True),
         entries=made,
@@ -292,6 +297,19 @@ def _unique_labels(entries: tuple[Entry, ...]) -> None:
                 "register-label-twice", f"{place} is used by an earlier entry.", place=place
             )
         seen.add(key)
+
+
+def _check_report_names_differ(entries: tuple[Entry, ...]) -> None:
+    seen: set[str] = set()
+    for number, entry in enumerate(entries):
+        if not entry.report_name:
+            continue
+        name = " ".join(split_words(fold_case(entry.report_name)))
+        if name in seen:
+            place = f"entries[{number}].report_name"
+            said = f"{place} is used by an earlier entry."
+            raise Invalid("register-report-name-twice", said, place=place)
+        seen.add(name)
 
 
 def _known_keys(item: dict[str, Any], known: tuple[str, ...], place: str) -> None:

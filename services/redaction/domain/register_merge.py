@@ -17,7 +17,9 @@ def merge_registers(kept: Register, offered: Register) -> Register:
         for place, old in enumerate(kept.entries):
             if _is_same_person(old, new):
                 addresses = tuple(dict.fromkeys(old.addresses + new.addresses))
-                entries[place] = replace(old, dob=old.dob or new.dob, addresses=addresses)
+                entries[place] = replace(
+                    old, dob=old.dob or new.dob, died=old.died or new.died, addresses=addresses
+                )
                 break
         else:
             entries.append(replace(new, label=_find_free_label(new.label, entries)))

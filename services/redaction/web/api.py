@@ -29,7 +29,15 @@ class RegisterSchema(Schema):
 
     version = fields.Integer(dump_only=True)
     base_version = fields.Integer(load_only=True, required=True, strict=True)
-    register = fields.Dict(required=True)
+    register = fields.Dict(
+        required=True,
+        metadata={
+            "description": "The JSON of docs/formats/register.md. An entry may have `died`, the "
+            "date of death, and `report_name`, the made-up name that the report uses. A new "
+            "`report_name` that holds a real name from the case is refused, and so is one that "
+            "two entries share."
+        },
+    )
 
 
 class VersionSchema(Schema):
@@ -362,7 +370,7 @@ def _register_routes(api: Any, desk: Desk) -> None:
     @api.arguments(RegisterSchema)
     @api.response(200, VersionSchema)
     def save_register(body: dict[str, Any], case: str) -> dict[str, Any]:
-        """Put a new version of the register in force."""
+        """Put a new version of the register in force. Report names alone keep the version."""
         text = json.dumps(body["register"], ensure_ascii=False)
         return {"version": desk.save_register(case, text, body["base_version"])}
 

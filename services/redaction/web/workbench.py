@@ -452,7 +452,7 @@ class Workbench:
     def _register(self, record: CaseRegister) -> Register:
         actor = Actor(identity().actor, "register")
         return self._registers.get(
-            (actor, record.id, record.version),
+            (actor, record.id, record.object),
             lambda: open_register(record, self._desk.vault, actor).register,
         )
 

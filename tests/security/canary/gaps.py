@@ -83,7 +83,7 @@ UNMARKED = {
         redaction/register/entry.addresses,emails,handles,identifiers,names,phones""",
     "A label, which every audience reads": """
         redaction/documents/words.label redaction/people.label redaction/register/entry.label
-        redaction/register/table.label""",
+        redaction/register/table.label redaction/register/entry.report_name""",
     "tests/journeys/test_protected_files.py searches for it": "uploads/unlock.passwords",
     "The story does not take this step": """
         publication-ended.note rapid-review.reason nil-return.searched_for decision/edit.correction""",

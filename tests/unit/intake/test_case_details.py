@@ -132,6 +132,28 @@ def test_the_notification_is_one_form_that_starts_with_the_referral(site, manage
     assert len(site.events("case.details-entered")) == 2
 
 
+def test_a_notified_death_is_offered_and_reaches_the_registered_child(site, manager, make_database):
+    """The child was registered from the referral, which does not ask for it."""
+    take_on(manager)
+    death = {"child_died_on-day": "2", "child_died_on-month": "11", "child_died_on-year": "2026"}
+    manager.sends(
+        "notification-pack", read_form(manager.reads("notification-pack")) | CHOSEN | death
+    )
+    page = manager.reads("notification-pack")
+    assert "died 02/11/2026" in page
+    manager.browser.send(
+        f"/cases/{manager.case}/register-details", read_form(page), of="/cases/new"
+    )
+    with make_database("redaction", bootstrap.RECORDS)() as uow:
+        for event in site.events("case.details-entered"):
+            registers.on_details_entered(event, uow, vault=site.vault, clock=site.clock)
+        record = uow.get(CaseRegister, manager.case)
+    register = registers.open_register(record, site.vault, Actor(MANAGER, "test")).register
+    assert [(entry.label, entry.died) for entry in register.entries if entry.died] == [
+        ("Child A", date(2026, 11, 2))
+    ]
+
+
 @pytest.mark.parametrize("last", ["her own", "a colleague's", "on a case she left"])
 def test_a_notifier_is_offered_only_her_own_last_details(site, manager, last):
     """From another case, which she still manages."""

@@ -31,6 +31,7 @@ class PersonDetails:
     name: str
     born_on: date | None = None
     address: str = ""
+    died_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,11 +66,8 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         for kind in ("incident", "circumstances")
     )
     notified = list(children(case, uow, desk).values())
-    people = tuple(
-        PersonDetails(one.get("name", ""), _parse_day(one.get("born_on")), one.get("address", ""))
-        for one in notified or [offer_from_referral("child", referral)]
-        if one
-    )
+    entered = notified or [offer_from_referral("child", referral)]
+    people = tuple(_read_child(child) for child in entered if child)
     lines = [*map(describe_person, people), "" if notified else referral.get("children", "")]
     return CaseDetails(
         children=people,
@@ -80,6 +78,15 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         why_referred=referral.get("why", ""),
         safety_action=around.get("action", ""),
         agencies=around.get("agencies", ""),
+    )
+
+
+def _read_child(child: Values) -> PersonDetails:
+    return PersonDetails(
+        name=child.get("name", ""),
+        born_on=_parse_day(child.get("born_on")),
+        address=child.get("address", ""),
+        died_on=_parse_day(child.get("died_on")),
     )
 
 

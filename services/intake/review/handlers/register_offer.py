@@ -41,7 +41,10 @@ class RegisterOffer:
     @property
     def options(self) -> list[tuple[str, str]]:
         """A checkbox's value and words for each thing on offer."""
-        found = [(key, f"{key}: {describe_person(one)}") for key, (_, one) in self.people.items()]
+        found = []
+        for label, (_role, person) in self.people.items():
+            died = f", died {person.died_on:%d/%m/%Y}" if person.died_on else ""
+            found.append((label, f"{label}: {describe_person(person)}{died}"))
         if self.incident_on:
             found.append((_INCIDENT, f"Day of the serious incident: {self.incident_on:%d/%m/%Y}"))
         return found
@@ -109,6 +112,8 @@ def _build_entry(label: str, role: str, person: PersonDetails) -> dict[str, Any]
     entry: dict[str, Any] = {"label": label, "kind": "person", "role": role, "names": [person.name]}
     if person.born_on:
         entry["dob"] = person.born_on.isoformat()
+    if person.died_on:
+        entry["died"] = person.died_on.isoformat()
     if person.address:
         entry["addresses"] = [person.address]
     return entry

@@ -29,6 +29,10 @@ from services.redaction.handlers.documents.outdated import (
 )
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withdrawals import LIVE, showing_more
+from services.redaction.handlers.reading._report_names import (
+    check_report_names,
+    differs_only_in_report_names,
+)
 from services.redaction.handlers.reading.registers import checked_register
 from services.redaction.handlers.reading.relatives_labels import list_labels_passed_on
 from shared.domain.audience import Audience
@@ -53,6 +57,9 @@ def would_withdraw(
     before = open_register(record, vault, actor).register
     after = checked_register(untrusted_text, record, before, base_version)
     with units() as uow:
+        check_report_names(after, before, uow, vault)
+        if differs_only_in_report_names(before, after):
+            return []
         files = shared_files(uow, case=case)
         found = showing_more(case, before, after, uow)
         passed_on = list_labels_passed_on(case, before, after, uow)
@@ -90,7 +97,7 @@ def _list_showing_new_matches(
 
 
 def _sought(register: Register) -> set[Entry]:
-    return {replace(entry, keep_for=(), name_for=()) for entry in register.entries}
+    return {replace(entry, keep_for=(), name_for=(), report_name="") for entry in register.entries}
 
 
 def _spans_after(file: SharedFile, text: str, before: Register, after: Register) -> list[Span]:

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from datetime import date
 
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import Register, load_register
@@ -13,6 +16,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
 
 SALT = "redaction-salt"
+_LINKED_INCIDENTS = "redaction-linked-incidents"
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,7 +35,7 @@ def context(case: str, version: int) -> ObjectContext:
 
 def own_part(record: CaseRegister, register: Register) -> Register:
     """What people may see and edit: the register without the copies from linked cases."""
-    return replace(register, entries=register.entries[: record.entries])
+    return replace(register, entries=register.entries[: record.entries], linked_incidents=())
 
 
 def linked_part(record: CaseRegister, register: Register, audience: Audience) -> Register | None:
@@ -63,8 +67,37 @@ def open_stored(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets
     salt = vault.open_value(record.id, SALT, record.sealed_salt)
     if not record.version:
         return CaseSecrets(Register(case=record.id), 0, salt)
-    register = vault.read(record.object, context(record.id, record.version), actor)
-    return CaseSecrets(load_register(register), record.version, salt)
+    text = vault.read(record.object, context(record.id, record.version), actor)
+    incidents = sorted(set(_open_linked_incidents(record, vault).values()))
+    register = replace(load_register(text), linked_incidents=tuple(incidents))
+    return CaseSecrets(register, record.version, salt)
+
+
+def _open_linked_incidents(record: CaseRegister, vault: Vault) -> dict[str, date]:
+    """Return the incident day of each case that a national review links, by the case's id."""
+    if not record.sealed_linked_incidents:
+        return {}
+    text = vault.open_value(record.id, _LINKED_INCIDENTS, record.sealed_linked_incidents)
+    return {case: date.fromisoformat(day) for case, day in json.loads(text).items()}
+
+
+def _with_linked_incidents(
+    record: CaseRegister, linked: Mapping[str, Register], vault: Vault
+) -> CaseRegister:
+    """Return a national review's record with these cases' incident days as they are now.
+
+    The days of its other cases stay, so that they outlast those cases as the entries do.
+    """
+    before = _open_linked_incidents(record, vault)
+    days = {case: day for case, day in before.items() if case not in linked}
+    for case, register in linked.items():
+        if register.incident:
+            days[case] = register.incident
+    if days == before and record.sealed_linked_incidents is not None:
+        return record
+    text = json.dumps({case: day.isoformat() for case, day in days.items()})
+    sealed = vault.seal_value(record.id, _LINKED_INCIDENTS, text.encode())
+    return replace(record, sealed_linked_incidents=sealed)
 
 
 def open_salt(case: str, uow: UnitOfWork, vault: Vault) -> bytes:

@@ -26,13 +26,20 @@ from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.stored_register import (
     SALT,
     CaseSecrets,
+    _open_linked_incidents,
+    _with_linked_incidents,
     context,
     open_register,
+    open_salt,
     open_stored,
     own_part,
 )
 from services.redaction.handlers.documents.withdrawals import (
     _relabel_boxes,
+)
+from services.redaction.handlers.reading._report_names import (
+    check_report_names,
+    differs_only_in_report_names,
 )
 from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
 from services.redaction.handlers.rules._copy_records import record_older_copies
@@ -132,9 +139,40 @@ def _copy_into(
             theirs = copies(changed[link.case].entries, link.number, taken)
             uow.save(replace(link, entries=len(theirs)))
         entries += theirs
-    if entries != old or not record.version:
+    if record.version and record.sealed_linked_incidents is None:
+        # An earlier release made the links, and the other cases' days have not been copied yet.
+        changed = {**_open_linked(record.id, uow, vault), **changed}
+    dated = _with_linked_incidents(record, changed, vault)
+    has_other_days = _open_linked_incidents(dated, vault) != _open_linked_incidents(record, vault)
+    if entries != old or has_other_days or not record.version:
         register = load_register(dump_register(replace(before.register, entries=entries)))
-        _put_in_force(replace(record, changed_at=at), before, register, _LINKER, uow, vault)
+        _put_in_force(replace(dated, changed_at=at), before, register, _LINKER, uow, vault)
+
+
+def _copy_older_incidents(units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Give the national reviews that an earlier release linked their cases' incident days.
+
+    Their registers keep their versions, so that an upgrade alone has no document read again.
+    """
+    with units() as uow:
+        reviews = [review for (review,) in uow.tally(LinkedRegister, ("review",))]
+        waiting = uow.tally(CaseRegister, ("id",), id=reviews, sealed_linked_incidents=None)
+    for (review,) in sorted(waiting):
+        with ignore_destroyed_key(), units() as uow:
+            # If the review is destroyed this ends the block, before any case's register is opened.
+            open_salt(review, uow, vault)
+            record = uow.get(CaseRegister, review)
+            uow.save(_with_linked_incidents(record, _open_linked(review, uow, vault), vault))
+            uow.commit()
+
+
+def _open_linked(review: str, uow: UnitOfWork, vault: Vault) -> dict[str, Register]:
+    """Return the registers of a national review's cases by id, but for destroyed cases."""
+    registers = {}
+    for link in uow.find(LinkedRegister, review=review):
+        if opened := _unless_destroyed(uow.get(CaseRegister, link.case), vault, _LINKER):
+            registers[link.case] = opened.register
+    return registers
 
 
 def on_register_changed(
@@ -191,11 +229,18 @@ def save_register(
     show their audience what the register now hides from it are withdrawn at once. Raises Invalid
     for a register that does not fit, Conflict ``register-stale`` when somebody else changed it
     since ``base_version``. National reviews that link the case change in the same transaction.
+
+    A change of report names alone makes no new version, and has nothing read again.
     """
     record = uow.get(CaseRegister, case)
     actor = Actor(person, "register-change")
     before = open_register(record, vault, actor)
     register = checked_register(untrusted_text, record, before.register, base_version)
+    check_report_names(register, before.register, uow, vault)
+    if differs_only_in_report_names(before.register, register):
+        renamed = replace(record, changed_by=person, changed_at=clock.now())
+        _save_report_names(renamed, before.salt, register, actor, uow, vault)
+        return record.version
     end_labels(case, list_labels_passed_on(case, before.register, register, uow), uow)
     own = len(register.entries) - len(before.register.entries[record.entries :])
     changed = replace(record, entries=own, changed_by=person, changed_at=clock.now())
@@ -205,6 +250,29 @@ def save_register(
         if theirs := _unless_destroyed(review, vault, _LINKER):
             _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault)
     return record.version + 1
+
+
+def _save_report_names(
+    record: CaseRegister,
+    salt: bytes,
+    register: Register,
+    actor: Actor,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Store a register that differs only in its report names, under the version in force.
+
+    No mark and no copy depends on those. A new version would stop the copies that are being built,
+    and reading again with newer detectors could close others.
+    """
+    case, version, text = record.id, record.version, dump_register(register)
+    name = register_object(case, version, salt, text)
+    vault.seal(name, context(case, version), [text.encode()], actor)
+    uow.save(replace(record, object=name))
+    # The names can be changed back, so the object alone does not tell two changes apart.
+    change = hashlib.sha256(f"{actor.id}|{record.revision}".encode()).hexdigest()[:16]
+    facts: dict[str, str | int] = {"by": actor.id, "version": version}
+    vault.log(LogEntry(f"{name}.changed.{change}", "register-changed", case, facts))
 
 
 def _put_in_force(

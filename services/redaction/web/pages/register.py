@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -26,11 +27,13 @@ from services.redaction.domain.register import (
 )
 from services.redaction.engine import register_import
 from services.redaction.handlers.documents._record_dates import apply_to_records
+from services.redaction.handlers.reading._report_names import list_real_report_names
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import child_names, register_table, withdrawing
 from services.redaction.web.pages.named import audience_named
 from services.redaction.web.pages.typed import PARTS, day_boxes, typed_day
 from shared.domain.audience import Audience, AudienceKind
+from shared.domain.calendar import LONDON
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.web.forms import Form, read_form
@@ -81,6 +84,10 @@ _WRONG = {
     "identifiers": "Enter what it is, a colon and the number on each line, for example "
     "NHS number: 999 000 0018",
     "keep_for": "Choose who may read these details",
+    "register-report-name-real": "The name in the report holds a real name from this case, or "
+    "words that are taken out. Enter another",
+    "register-report-name-twice": "Another entry has this name in the report. Enter another",
+    "report_name": "Enter a name in the report of up to 40 letters, digits and spaces",
 }
 """What to say about an entry, by the code of the error or the field that is wrong."""
 
@@ -104,6 +111,8 @@ class EntrySchema(Schema):
     )
     role = fields.String(load_default="")
     names = fields.String(load_default="")
+    report_name = fields.String(load_default="")
+    shown_report_name = fields.String(load_default="")
     addresses = fields.String(load_default="")
     phones = fields.String(load_default="")
     emails = fields.String(load_default="")
@@ -146,6 +155,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             redacts=may(Action.REDACTION_SEE, Target(case=case)),
             manages=may(Action.CASE_MANAGE, Target(case=case)),
             telling=_telling(register),
+            real_report_names=_list_real_report_names(desk, record, register),
             dates=_dates_shown(register, record),
             unmatched=desk.unmatched(case, register),
             readers=dict(_readers(register)),
@@ -162,15 +172,15 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REGISTER_EDIT, get_case_target)
     def save_entry(case: str) -> str | Response | tuple[str, int]:
         record, register = desk.register(case)
-        form = _read_with_day(EntrySchema(), "dob")
-        if form.ok and register_rows.is_too_late(form.values["dob"], desk.clock.now().date()):
-            form = Form({}, form.typed, {"dob": register_rows.TOO_LATE})
+        form = _read_with_days(EntrySchema(), "dob", "died")
+        if form.ok and (errors := _check_days(form.values, desk.clock.now())):
+            form = Form({}, form.typed, errors)
         if form.ok:
             text = _with_entry(register, form.values, request.args.get("label", ""))
             form = _save(desk, case, text, form)
         if not form.ok:
             return _entry_form(record, register, form), 422
-        flash("The register was saved. Every document is being read against it again.", "success")
+        flash(_describe_saving(desk, record), "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
 
     register_table.add(pages, desk)
@@ -178,6 +188,37 @@ def add(pages: Blueprint, desk: Desk) -> None:
     _removing(pages, desk)
     _importing(pages, desk)
     _dating(pages, desk)
+
+
+def _list_real_report_names(desk: Desk, record: CaseRegister, own: Register) -> set[str]:
+    """Return the report names that must be changed."""
+    if not any(entry.report_name for entry in own.entries):
+        return set()  # This spares the log a second opening of the register.
+    register = desk.open_register(record)
+    with desk.units() as uow:
+        return list_real_report_names(register, uow, desk.vault)
+
+
+def _check_days(values: Any, now: datetime) -> dict[str, str]:
+    """Return what is wrong with an entry's dates of birth and death, by field."""
+    born, died = values["dob"], values["died"]
+    today = now.astimezone(LONDON).date()
+    if register_rows.is_too_late(born, today):
+        return {"dob": register_rows.TOO_LATE}
+    if died and died > today:
+        return {"died": "The date of death must be today or in the past"}
+    if died and born and died < born:
+        return {"died": "The date of death cannot be before the date of birth"}
+    return {}
+
+
+def _describe_saving(desk: Desk, before: CaseRegister) -> str:
+    """Return the message after saving. Report names alone have no document read again."""
+    with desk.units() as uow:
+        is_new_version = uow.get(CaseRegister, before.id).version != before.version
+    if is_new_version:
+        return "The register was saved. Every document is being read against it again."
+    return "The name in the report was saved. No copy has changed."
 
 
 def _removing(pages: Blueprint, desk: Desk) -> None:
@@ -209,16 +250,18 @@ def _named_entry(register: Register) -> Entry:
     return found
 
 
-def _read_with_day(schema: Schema, name: str) -> Form:
-    """The form as sent, with the day in its three boxes under ``name``."""
+def _read_with_days(schema: Schema, *names: str) -> Form:
+    """Return the form as sent, with the day that is in three boxes under each of the names."""
     form = read_form(schema)
-    boxes = {f"{name}-{part}": request.form.get(f"{name}-{part}", "").strip() for part in PARTS}
-    typed = {**form.typed, **boxes}
-    try:
-        values = {**form.values, name: typed_day(boxes, name)}
-    except Invalid as error:
-        return Form({}, typed, {**form.errors, name: error.message})
-    return Form(values if form.ok else {}, typed, form.errors)
+    values, typed, errors = dict(form.values), dict(form.typed), dict(form.errors)
+    for name in names:
+        boxes = {f"{name}-{part}": request.form.get(f"{name}-{part}", "").strip() for part in PARTS}
+        typed |= boxes
+        try:
+            values[name] = typed_day(boxes, name)
+        except Invalid as error:
+            errors[name] = error.message
+    return Form({} if errors else values, typed, errors)
 
 
 def _importing(pages: Blueprint, desk: Desk) -> None:
@@ -271,7 +314,7 @@ def _dating(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REGISTER_EDIT, get_case_target)
     def save_dates(case: str) -> str | Response | tuple[str, int]:
         record, register = desk.register(case)
-        form = _read_with_day(DatesSchema(), "incident")
+        form = _read_with_days(DatesSchema(), "incident")
         if form.ok:
             form = _save(desk, case, _with_dates(register, form.values), form, field="incident")
         if not form.ok:
@@ -334,15 +377,20 @@ def _readers(register: Register) -> list[tuple[str, str]]:
 
 
 def _entry_form(record: object, register: Register, form: Form) -> str:
+    old_label = request.args.get("label", "")
+    roles = dict(ROLES)
+    if old := register.entry(old_label):
+        # An import may have given it any role, which saving the form must not take away.
+        roles.setdefault(old.role, old.role)
     return render_template(
         "redaction/entry.html",
         record=record,
         form=form,
         errors=form.errors,
         kinds=KINDS,
-        roles=ROLES,
+        roles=list(roles.items()),
         readers=_readers(register),
-        old_label=request.args.get("label", ""),
+        old_label=old_label,
     )
 
 
@@ -392,9 +440,11 @@ def _typed(register: Register, label: str) -> dict[str, Any]:
     raw = json.loads(dump_register(register))
     empty: dict[str, Any] = {"kind": "person"}
     entry = next((one for one in raw["entries"] if one["label"] == label), empty)
-    typed = {key: entry.get(key, "") for key in ("label", "kind", "role")}
+    typed = {key: entry.get(key, "") for key in ("label", "kind", "role", "report_name")}
+    typed["shown_report_name"] = typed["report_name"]
     known = register.entry(label)
     typed |= day_boxes(known.dob if known else None, "dob")
+    typed |= day_boxes(known.died if known else None, "died")
     typed |= {key: "\n".join(entry.get(key, ())) for key in _LISTS}
     typed["keep_for"] = entry.get("keep_for", [])
     numbers = entry.get("identifiers", ())
@@ -408,22 +458,29 @@ def _with_entry(register: Register, values: Any, old_label: str) -> str:
     entry: dict[str, Any] = {"label": values["label"], "kind": values["kind"]}
     if values["role"]:
         entry["role"] = values["role"]
-    if values["dob"]:
-        entry["dob"] = values["dob"].isoformat()
+    for key in ("dob", "died"):
+        if values[key]:
+            entry[key] = values[key].isoformat()
+    old = register.entry(old_label)
+    report_name = values["report_name"].strip()
+    if old and report_name == values["shown_report_name"]:
+        # A colleague may have changed it meanwhile, which the register's version does not show.
+        report_name = old.report_name
+    if report_name:
+        entry["report_name"] = report_name
     for key in _LISTS:
         entry[key] = [line.strip() for line in values[key].splitlines() if line.strip()]
     entry["keep_for"] = values["keep_for"]
-    if (
-        (old := register.entry(old_label))
-        and values["kind"] == old.kind
-        and values["role"] in CHILDREN
-    ):
+    if old and values["kind"] == old.kind and values["role"] in CHILDREN:
         entry["name_for"] = [str(one) for one in old.name_for]
     entry["identifiers"] = [
         {"type": kind, "value": value}
         for kind, _, value in (line.partition(":") for line in values["identifiers"].splitlines())
         if kind.strip() or value.strip()
     ]
-    kept = [one for one in raw["entries"] if one["label"] not in {old_label} - {""}]
-    raw["entries"] = [*kept, entry]
+    if old:
+        # It keeps its place, by which a national review numbers the people of a linked case.
+        raw["entries"][register.entries.index(old)] = entry
+    else:
+        raw["entries"].append(entry)
     return json.dumps(raw, ensure_ascii=False)
