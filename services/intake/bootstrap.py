@@ -24,6 +24,7 @@ from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
+from services.intake.review.handlers._author_lists import on_author_list_sent
 from services.intake.review.handlers._questioned_copies import on_edition_questioned
 from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.copies_clock import reconcile_copies
@@ -182,6 +183,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "answer.checked": partial(answers.on_answer_checked, desk=desk),
         "schedule.listed": partial(on_schedule_prepared, desk=desk),
         "schedule.prepared": partial(on_schedule_prepared, desk=desk),
+        "author-list.sent": on_author_list_sent,
         "chronology.read": on_chronology_read,
         "document.progress": projections.document_progress,
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),

@@ -553,6 +553,10 @@ _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), versio
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 # The case identity register has a new version; documents are read again.
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+# An officer asks these authors of a paper to change the words in a sealed list.
+_event(
+    "author-list.sent", "redaction", ("intake.facts",), document=_id(), object=_id(), people=_ids()
+)
 # An earlier release changed dates or ages in so many papers unasked.
 _event("papers.altered", "redaction", ("intake.facts",), papers=_count())
 # Copies that show hidden words were closed by an upgrade, or after their sources were destroyed.

@@ -50,6 +50,16 @@ class SentDraft:
     language: str | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class AuthorListNote:
+    """The last list of words to change in the paper ``id``, which is sealed as ``object``."""
+
+    id: str
+    case: str
+    object: str
+    sent_at: datetime
+
+
 def check_text(untrusted: str) -> str:
     """The text with one kind of line break; raises Invalid ``draft-too-long``."""
     text = "\n".join(untrusted.splitlines()).strip()

@@ -26,7 +26,7 @@ from services.intake.domain.documents import (
     SkippedReferences,
     TwinNote,
 )
-from services.intake.domain.drafts import Draft, SentDraft
+from services.intake.domain.drafts import AuthorListNote, Draft, SentDraft
 from services.intake.domain.messages import Message
 from services.intake.domain.national import LinkedCase, PoolReviewer
 from services.intake.domain.publication import Publication
@@ -85,6 +85,7 @@ RECORDS: tuple[Record, ...] = (
     Record(OwnDocument, "own_document", indexed=(("case",),)),
     Record(Draft, "draft", unique=(("case", "part", "aside"),)),
     Record(SentDraft, "sent_draft", indexed=(("case",),)),
+    Record(AuthorListNote, "author_list_note", indexed=(("case",),)),
     Record(
         CaseRecord, "case_record", indexed=(("case", "record_kind"), ("record_kind", "reminded"))
     ),

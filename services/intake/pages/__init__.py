@@ -20,6 +20,7 @@ from services.intake.pages import (
     typed_answers,
 )
 from services.intake.pages.review import (
+    _author_lists,
     answers,
     board,
     breaches,
@@ -64,6 +65,7 @@ ROOMS = (
     national,
     pool,
     report_drafts,
+    _author_lists,
     taking_part,
     publication,
     breaches,

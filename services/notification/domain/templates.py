@@ -327,6 +327,12 @@ _TEMPLATES: dict[str, Words] = {
     "draft-handed-in": Words(
         "A draft report is handed in", "It now goes through redaction and approval.", "/cases"
     ),
+    "words-to-change": Words(
+        "Please change some words in your draft",
+        "A redaction officer asks you to change some words in a report, rapid review or letter "
+        "that you wrote or handed in. Open the page where it was handed in, and choose See the "
+        "words to change.",
+    ),
     "fact-check-asked": Words(
         "Please check the facts in a draft",
         "A safeguarding partnership asks your agency to check the facts in a draft by $due_on. "

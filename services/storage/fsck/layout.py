@@ -136,6 +136,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "case.linked": ("redaction.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),
     "clock.changed": ("notification.facts",),
+    "author-list.sent": ("intake.facts",),
     "papers.altered": ("intake.facts",),
     "copies.closed": ("intake.facts",),
     "copies.unasked": ("intake.facts",),

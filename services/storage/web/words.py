@@ -103,6 +103,7 @@ KINDS = {
     "recipient-chosen": "Documents chosen for a recipient",
     "recipient-removed": "Documents not to go to a recipient",
     "work-assigned": "Work on documents given out or taken back",
+    "author-list-sent": "Words to change sent to a paper's author",
     "reading-requested": "Document to be read again",
     "page-confirmed": "Page with handwriting confirmed by a second reader",
     "child-name-shown": "A relative may read a child's name",

@@ -15,7 +15,7 @@ from services.intake.domain.documents import (
     OwnDocument,
     WorkStage,
 )
-from services.intake.domain.drafts import SentDraft
+from services.intake.domain.drafts import AuthorListNote, SentDraft
 from services.intake.domain.publication import PUBLISHED_AS, Publication
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers import uploads
@@ -64,6 +64,8 @@ class Sent:
     fingerprint: str
     authors: frozenset[str]
     language: str = ENGLISH
+    has_author_list: bool = False
+    """Whether a redaction officer has sent its authors a list of words to change."""
 
     @property
     def stands(self) -> bool:
@@ -81,6 +83,7 @@ def sent_of(case: str, purpose: str, uow: UnitOfWork, audience: str = "") -> lis
     documents = {one.id: one for one in uow.find(Document, id=ids)}
     stages = {one.id: one.stage for one in uow.find(DocumentProgress, id=ids)}
     drafts = {one.id: one for one in uow.find(SentDraft, id=ids)}
+    with_lists = {document for (document,) in uow.tally(AuthorListNote, ("id",), id=ids)}
     names = names_of(ids, uow)
     reader = audience or AudienceKind.PANEL.value
     notes = uow.find(EditionNote, document=ids, audience=reader, order_by="told_at")
@@ -97,6 +100,7 @@ def sent_of(case: str, purpose: str, uow: UnitOfWork, audience: str = "") -> lis
             fingerprint=drafts[key].fingerprint if key in drafts else "",
             authors=frozenset((begun[key].person, *(drafts[key].authors if key in drafts else ()))),
             language=(drafts[key].language if key in drafts else None) or ENGLISH,
+            has_author_list=key in with_lists,
         )
         for key in ids
         if begun[key].state is not UploadState.ABANDONED
