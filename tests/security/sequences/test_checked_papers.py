@@ -270,3 +270,13 @@ def test_a_name_in_a_running_header_or_in_her_own_letter_is_no_line(known):
     known.announce("document.written", document=key, people=["uploader"], audience="FAMILY:Father")
     known.upload("paper-letter", "Dear Owen Doyle, we are sorry.")
     assert PaperCheck(known, "paper-letter").lines == {}
+
+
+def test_a_report_name_that_turns_out_to_be_somebodys_is_a_line_and_no_offer(known):
+    """A record that came later names a cousin Poppy."""
+    known.upload("note", "Her cousin, Poppy Larkin, stayed. Poppy is nine.")
+    known.upload(NAME, "Poppy was loved. He shook Tilly.")
+    officer = PaperCheck(known, NAME)
+
+    assert officer.lines == {"Tilly": "Must change", "Poppy": "Found in the records"}
+    assert "Take the offer: Child A" in " ".join(officer.find_line("Tilly").text_content().split())

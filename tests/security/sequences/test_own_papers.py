@@ -106,10 +106,14 @@ def test_a_translation_is_marked_with_its_language_and_direction(case):
 def test_an_older_papers_unchosen_changes_are_listed_and_never_made_again(case):
     """Its marks are stored as 0.4.0 stored them. The copy that left stays open."""
     case.upload(NAME, STORY)
+    marks = {
+        mark["id"]: mark["state"] for mark in case.ask_about(NAME, "officer", "GET")["proposals"]
+    }
+    case.change(NAME, "decide", marks=marks, state="accepted")
     case.share(NAME)
     with case.exchange.units() as uow:
-        for one in uow.find(Proposal, case=case.id):
-            uow.save(replace(one, state=ProposalState.ACCEPTED, decided_by=""))
+        for one in uow.find(Proposal, case=case.id, state=ProposalState.ACCEPTED):
+            uow.save(replace(one, decided_by=""))
         uow.save(replace(uow.get(CaseRegister, case.id), rules_checked=None))
         uow.commit()
     check_older_cases(case.exchange.units, case.exchange.vault)

@@ -225,7 +225,7 @@ def test_a_records_own_title_has_its_day_and_typed_text_may_not(family):
 def test_a_paper_keeps_months(family):
     copy = _share_note(family, "paper-report", NOTE)
 
-    assert "[date: September 2021]" in copy
+    assert "in September 2021" in copy
     assert not any(day in copy for day in DAYS)
 
 

@@ -46,6 +46,7 @@ from services.redaction.handlers.documents.labels import REMOVED, reserving
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.reading._report_names import list_real_report_names
 from services.redaction.handlers.rules._typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
@@ -57,7 +58,7 @@ from shared.domain.document_names import (
     REPORT,
     SELF_TITLED,
 )
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
 
@@ -105,6 +106,8 @@ class FilePlans:
         register = register or open_register(record, vault, actor).register
         with units() as uow:
             self._register = apply_to_file(register, item, uow)
+            if not self._omissions.is_record(item):
+                self._register = _without_real_names(self._register, uow, vault)
         self._accepted = accepted_spans(self._proposals)
         self._readings = {item.id: reading}
 
@@ -217,6 +220,16 @@ class FilePlans:
         if file.id not in self._readings:
             self._readings[file.id] = open_reading(file, self._vault, self._actor)
         return self._readings[file.id]
+
+
+def _without_real_names(register: Register, uow: UnitOfWork, vault: Vault) -> Register:
+    """Return the register without the report's names that have turned out to be somebody's."""
+    real = list_real_report_names(register, uow, vault)
+    entries = (
+        replace(entry, report_name="") if entry.report_name in real else entry
+        for entry in register.entries
+    )
+    return replace(register, entries=tuple(entries))
 
 
 def _show_only_chosen(

@@ -29,7 +29,7 @@ from services.redaction.domain.records import (
     ReviewState,
     Spot,
 )
-from services.redaction.domain.term_records import FOR_CASE, FileTerms
+from services.redaction.domain.term_records import FileTerms
 from services.redaction.domain.terms import (
     IN_PLACE,
     LISTED,
@@ -286,9 +286,8 @@ def _load_files(
     marks_by_file = _count_marks(items, tuple(found), uow)
     for review, item in files:
         if review.agency == PARTNERSHIP and item.id in marks_by_file and is_paper_file(item, uow):
-            # A paper's marks are answered on its own page, and follow no row. Only what a person
-            # took out there tells the case anything.
-            marks_by_file[item.id] = list(filter(_is_taken_by_person, marks_by_file[item.id]))
+            # A paper's own names for people, and its ordinary words, need no row.
+            marks_by_file[item.id] = list(filter(_is_line, marks_by_file[item.id]))
     marks_by_file = {item_id: marks for item_id, marks in marks_by_file.items() if marks}
     keys_by_file = {}
     for item_id, file_marks in marks_by_file.items():
@@ -302,8 +301,8 @@ def _load_files(
     return by_document
 
 
-def _is_taken_by_person(marks: Marks) -> bool:
-    return marks.state is ProposalState.ACCEPTED and marks.decided_by not in {"", FOR_CASE}
+def _is_line(marks: Marks) -> bool:
+    return marks.state is not ProposalState.REJECTED or bool(marks.decided_by)
 
 
 def _join_files(by_document: Mapping[str, list[NotedFile]]) -> list[NotedFile]:

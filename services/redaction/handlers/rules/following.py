@@ -13,6 +13,7 @@ from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.found_names import FileFindings
@@ -32,6 +33,7 @@ from services.redaction.domain.terms import MarkKey, Marks, Owner, Term
 from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.handlers.documents.case_files import SEARCHER, is_source
 from services.redaction.handlers.documents.labels import open_assigned, with_labels
+from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.spots import set_spot
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withdrawals import LIVE
@@ -216,10 +218,12 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
     def has_copies(item_id: str) -> bool:
         return uow.count(Edition, item=item_id, state=LIVE) > 0
 
+    open_papers = _list_open_papers(loaded, uow)
     plan = _Plan(new_states={}, waiting_files=set())
     for term in loaded.terms.list_all():
         for marks in term.marks:
-            if not _follows_case(marks, term):
+            is_line = term.category != PICTURE and marks.key.item in open_papers
+            if is_line or not _follows_case(marks, term):
                 continue
             review, item = loaded.files[marks.key.item]
             wanted = _choose_state(marks, term, rules)
@@ -236,6 +240,16 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
             if state is not marks.state:
                 plan.new_states[marks] = state
     return plan
+
+
+def _list_open_papers(loaded: CaseTerms, uow: UnitOfWork) -> set[str]:
+    """Return the ids of the files whose marks an officer answers on the paper's own page."""
+    return {
+        item.id
+        for review, item in loaded.files.values()
+        if review.agency == PARTNERSHIP and review.state is ReviewState.PROPOSED
+        if is_paper_file(item, uow)
+    }
 
 
 def _follows_case(marks: Marks, term: Term) -> bool:

@@ -29,6 +29,7 @@ from services.redaction.domain.spans import Detect
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine._paper_lines import LineKind
 from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving._author_lists import find_author_list, send_to_author
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk, Clearance
 from services.redaction.handlers.approving.recipients import list_chosen, list_written_for
 from services.redaction.handlers.deciding import faults
@@ -235,6 +236,8 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
     waiting = [line for _, line in now.lines if line.list_open()]
     if action == "submit":
         return _submit(now, waiting)
+    if action == "author":
+        return _send_list(now)
     told = f"Lines that still need an answer: {len(waiting)}." if waiting else "Every line has one."
     flash(f"Your answers are saved. {told}", "success")
     return redirect(url_for("paper_check.show", document=document), 303)
@@ -279,6 +282,24 @@ def _read_wordings(
         else:
             answers.typed |= dict.fromkeys(box.marks, typed)
             answers.states[ProposalState.ACCEPTED] += box.marks
+
+
+def _send_list(paper: _Paper) -> ResponseReturnValue:
+    """Ask the author to reword the lines that have no answer."""
+    desk, review = paper.desk, paper.review
+    places = [
+        (mark.start, mark.end)
+        for file, line in paper.lines
+        if file.item.path == "0"
+        for mark in line.list_open()
+    ]
+    with desk.units() as uow:
+        send_to_author(
+            review, places, person=identity().actor, uow=uow, vault=desk.vault, clock=desk.clock
+        )
+        uow.commit()
+    flash("Your answers are saved, and the author was sent the lines without one.", "success")
+    return redirect(url_for("paper_check.show", document=review.id), 303)
 
 
 def _submit(paper: _Paper, waiting: Sequence[Line]) -> ResponseReturnValue:
@@ -379,6 +400,7 @@ def _render(paper: _Paper, form: Form) -> str:
     ]
     with desk.units() as uow:
         note = approvals.sent_back_note(review, uow, desk.vault, answered=is_sent_on)
+        author_list = find_author_list(review, uow)
         is_stopped = bool(faults.list_stopped(review, uow))
     lines = [line for _, line in paper.lines]
     register = paper.files[0].register if paper.files else None
@@ -390,6 +412,7 @@ def _render(paper: _Paper, form: Form) -> str:
         version=paper.hash_state(),
         approving=paper.is_approving,
         note=note,
+        author_list=author_list,
         is_stopped=is_stopped,
         sections={
             heading: [line for line in lines if line.need.kind is kind]

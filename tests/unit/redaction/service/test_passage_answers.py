@@ -89,6 +89,7 @@ def test_repeats_in_a_document_and_its_next_version_are_asked_once(site: Site):
     assert site.approve("doc-1", MOTHER)
     second_version = f"Becky left.\n{TOLD}\nAmelia said that it was damp."
     site.accept_paper("doc-1", second_version.encode(), version=2)
+    site.decide_all("doc-1")
     assert len(site.look("doc-1", MOTHER).risks) == 2
     assert len(list_open(site, "doc-1", MOTHER)) == 1
 
@@ -99,7 +100,7 @@ def test_no_answer_passes_to_another_recipient_or_to_a_requester(site: Site):
         submitted_paper(site, document, f"{TOLD} A journalist rang the school.".encode())
     give(site, "doc-1", MOTHER, KNOWN)
     asked = list_open(site, "doc-2", MOTHER, FATHER, "PUBLIC")
-    assert [one.open_for for one in asked] == [(FATHER, "PUBLIC"), (FATHER,)]
+    assert [one.open_for for one in asked] == [("PUBLIC",), (FATHER,)]
     approver, both = site.browser(APPROVER), [MOTHER, FATHER]
     page = approver.get(f"/documents/doc-2/release?audience={MOTHER}&audience={FATHER}")
     assert not re.search(r'type="radio"[^>]* checked', page)

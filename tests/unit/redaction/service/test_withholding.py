@@ -201,6 +201,7 @@ def test_each_relative_is_asked_about_what_others_said(make_database, clock):
     assert asked() == {said: whom for said, whom in SAID.items() if whom}
     withhold(site, FATHER, start=0, end=len(text))
     assert set().union(*asked().values()) == {MOTHER}
+    site.decide_all("doc-1")
     site.submit("doc-1")
     with pytest.raises(Conflict, match="risks-unanswered"):
         site.approve("doc-1", MOTHER)
