@@ -48,7 +48,7 @@ class Part:
 
     @property
     def column_names(self) -> list[str]:
-        """The headers of a table that is too wide for a phone and can be read row by row there."""
+        """Return the headers of a plain grid of three or more columns; else nothing."""
         rows = [one.parts for one in self.parts if one.kind == "row"]
         if not rows or len(rows[0]) <= _FITS_A_PHONE:
             return []

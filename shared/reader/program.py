@@ -36,6 +36,7 @@ _HYPHEN_AT_THE_END = {"\x02": "-", "\ufffe": "-"}  # as pdfium gives one that en
 _HYPHENS = str.maketrans(_HYPHEN_AT_THE_END)
 _WRAPS_AFTER = (" ", "-", "/", "\u2013", "\u2014")
 _KINDS = {"P": "paragraph", **{f"H{level}": "heading" for level in range(1, 7)}}
+_PAGE_OF_ENTRY = re.compile(r" ([1-9][0-9]{0,4})\Z")
 _RAISED = str.maketrans("0123456789", "\u2070\xb9\xb2\xb3\u2074\u2075\u2076\u2077\u2078\u2079")
 
 
@@ -200,6 +201,8 @@ class _Tags:
                 yield Passage(kind, cells, self._tables)
         elif tag in _KINDS:
             yield Passage(_KINDS[tag], (self._text(element),))
+        elif tag == "TOCI":
+            yield _read_entry(self._text(element))
         elif tag != "Lbl":
             first = next(iter(_children(element)), None)
             label = self._text(first) if first and _tag(first) == "Lbl" else ""
@@ -253,6 +256,12 @@ class _Tags:
     def _mark(self, element: Any, at: int) -> str:
         mark = pdfium.FPDF_StructElement_GetChildMarkedContentID(element, at)
         return self._marked.get(mark, "") if mark >= 0 else ""
+
+
+def _read_entry(text: str) -> Passage:
+    """Return an entry of a table of contents, which leads to the page that it ends in."""
+    last_word = _PAGE_OF_ENTRY.search(text)
+    return Passage("paragraph", (text,), leads_to=int(last_word[1]) if last_word else 0)
 
 
 def _holds_figure(element: Any) -> bool:

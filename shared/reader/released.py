@@ -29,18 +29,23 @@ def released_screen(sandbox: Sandbox, source: Source, file_type: str, number: in
         [screen] = untrusted
         sections = tuple(map(_section, screen["sections"]))
         return Screen(int(screen["number"]), int(screen["count"]), sections, redacted=True)
-    except (KeyError, TypeError, ValueError) as error:
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise _crash() from error
 
 
 def _section(untrusted: Any) -> Section:
-    passages = tuple(
-        Passage(one["kind"], tuple(map(str, one["cells"])), int(one["table"]))
-        for one in untrusted["passages"]
-    )
+    passages = tuple(map(_passage, untrusted["passages"]))
     if not all(one.kind in KINDS and one.cells for one in passages):
         raise _crash()
     return Section(int(untrusted["page"]), passages, bool(untrusted["picture"]))
+
+
+def _passage(untrusted: Any) -> Passage:
+    cells = tuple(map(str, untrusted["cells"]))
+    leads_to = int(untrusted.get("leads_to", 0))
+    if leads_to and not (len(cells) == 1 and cells[0].endswith(f" {leads_to}")):
+        raise _crash()
+    return Passage(untrusted["kind"], cells, int(untrusted["table"]), leads_to)
 
 
 def released_pages(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import zlib
 from dataclasses import dataclass
 from itertools import groupby
 
@@ -16,12 +17,20 @@ _LABEL = re.compile(r"(\[[^\[\]]{1,60}\])")
 class Passage:
     """One block of text: a table's row has several cells, anything else one.
 
-    ``table`` tells the rows of two tables apart.
+    ``table`` tells the rows of two tables apart. An entry of a table of contents has the page
+    that it ``leads_to``, and its text ends in a space and that number.
     """
 
     kind: str
     cells: tuple[str, ...]
     table: int = 0
+    leads_to: int = 0
+
+    @property
+    def anchor(self) -> str:
+        """Return the id of the heading that an entry of a table of contents leads to."""
+        words = self.cells[0].removesuffix(str(self.leads_to))
+        return _name_heading(self.leads_to, words)
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,11 +43,14 @@ class Section:
 
     @property
     def runs(self) -> list[tuple[str, list[Passage]]]:
-        """The passages, those of one table or list together; a table's kind is ``row``."""
-        together = groupby(
-            self.passages, lambda one: ("row" if one.kind in ROWS else one.kind, one.table)
-        )
+        """Return the passages, with those of one table, list or table of contents together."""
+        together = groupby(self.passages, lambda passage: (_name_run(passage), passage.table))
         return [(kind, list(run)) for (kind, _), run in together]
+
+    def anchor_of(self, heading: Passage) -> str:
+        """Return the id of one of its headings; nothing if an earlier one has the same words."""
+        first = next(passage for passage in self.passages if passage == heading)
+        return _name_heading(self.page, heading.cells[0]) if first is heading else ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +65,23 @@ class Screen:
     def pieces(self, text: str) -> list[str]:
         """A text cut at its labels, such as ``[Child A]``: every second piece is one."""
         return label_pieces(text) if self.redacted else [text]
+
+    @staticmethod
+    def number_with(page: int) -> int:
+        """Return the number of the screen that shows a page."""
+        return (page - 1) // PAGES_AT_ONCE + 1
+
+
+def _name_run(passage: Passage) -> str:
+    if passage.leads_to:
+        return "contents"
+    return "row" if passage.kind in ROWS else passage.kind
+
+
+def _name_heading(page: int, words: str) -> str:
+    """Return an id without the heading's words, since a browser's history keeps addresses."""
+    letters = "".join(words.split())
+    return f"heading-{page}-{zlib.crc32(letters.encode()) % 10_000}"
 
 
 def label_pieces(text: str) -> list[str]:

@@ -66,6 +66,7 @@ function follow(sheets) {
     // A reload should come back here. A relative's history gets no page, and the server's place counts.
     const address = root.matches(".reader--family") ? new URL(window.location.href) : new URL(withPage(window.location.href, now.page));
     if (root.matches(".reader--family")) address.searchParams.delete("page");
+    address.hash = ""; // or a reload would go back to the heading that the contents led to
     window.history.replaceState(null, "", address.href);
     if (await api("/place", now)) kept = JSON.stringify(now);
     else timer = setTimeout(keep, RETRY);
@@ -112,7 +113,9 @@ export function turnPages(added) {
   added(first);
   const found = all("mark, .reader-picture rect", first).find((one) => one.getClientRects().length);
   const stopped = Number(sheets.dataset.passage) && passagesOf(first)[Number(sheets.dataset.passage)];
-  if (stopped) stopped.scrollIntoView();
+  const heading = all("h3[id]", first).find((one) => `#${one.id}` === window.location.hash);
+  if (heading) heading.scrollIntoView();
+  else if (stopped) stopped.scrollIntoView();
   else if (found && found.getBoundingClientRect().bottom > window.innerHeight) found.scrollIntoView({ block: "center" });
   turn(sheets, "previous", added);
   const onward = turn(sheets, "next", added);
