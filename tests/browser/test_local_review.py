@@ -149,12 +149,18 @@ def _publish(review: Review) -> None:
     manager.look("preview of the publication")
     manager.reads("was often hungry")
     with manager.page.expect_navigation():
+        manager.page.get_by_role("button", name="Continue to the changes").click()
+    manager.look("changes before publishing")
+    manager.reads("was often hungry")
+    with manager.page.expect_navigation():
         manager.page.get_by_role("button", name="Continue to publish").click()
     answer(manager, "Publish now", checks=("agreed", "legal", "family"))
     anybody = review.people.comes("anybody")
     anybody.page.goto("/public/reviews")
     anybody.look("public reviews")
-    anybody.follow("review", "public review")
+    with anybody.page.expect_navigation():
+        anybody.page.locator("main h2 a").click()
+    anybody.look("public review")
     anybody.reads("was often hungry")
     read = " ".join(pages(anybody.download("Download")))
     assert "was often hungry" in read

@@ -30,9 +30,10 @@ def at(tmp_path):
 @pytest.mark.slow
 def test_published_then_a_blogger_re_identifies(at):
     """A partner takes it down on a page; the revised one has the same address and the same year."""
-    at.copied()
+    _, edition = at.copied()
     at.on(2027, 4, 7)
-    assert at.manager.send(f"/cases/{at.case}/publication", CHECKS).status_code == 303
+    form = {**CHECKS, "receipt": at.see_changes(edition)}
+    assert at.manager.send(f"/cases/{at.case}/publication", form).status_code == 303
     at.deliver()
     assert at.public.get(FILE).data == FIRST
     assert "done on time" in at.clock_of("C10")["headline"]

@@ -162,7 +162,7 @@ class Kind:
     leave_button: str = ""
     """The text of a second button, which saves and leads to the case's page."""
     preview: str = ""
-    """The page of the case through which the form is reached. It names the ``about`` it showed."""
+    """The page of the case through which the form is reached. In a browser it cannot be skipped."""
     sends_paper: bool = False
     """Whether it lets one of the partnership's own papers leave."""
 

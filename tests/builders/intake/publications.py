@@ -14,6 +14,8 @@ from shared.domain.document_names import REPORT
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.reviews import Review
+from tests.builders.intake.room import MANAGER
+from tests.builders.receipts import give_receipt
 
 CHECKS = {"checks": ["agreed", "legal", "family"]}
 BY_EMAIL = {"way": "lockgate"}
@@ -100,6 +102,10 @@ class Publishing(Review):
         self.on(2027, 4, 7)
         self.adds("publication", CHECKS)
         return made
+
+    def see_changes(self, edition: str, person: str = MANAGER) -> str:
+        """Return the receipt with which redaction's page of changes leads back to the form."""
+        return give_receipt("changes", person, self.case, edition, self.vault)
 
     def listed(self) -> list[Any]:
         """What the public finds."""

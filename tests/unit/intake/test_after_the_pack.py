@@ -178,7 +178,8 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     notices_go()
     are(C11="stopped")
     at.site.clock.move(days=14)
-    at.sends("publication", {"checks": ["agreed", "legal", "family"]})
+    checks = {"checks": ["agreed", "legal", "family"]}
+    assert at.browser.api("POST", f"/cases/{at.case}/publication", json=checks).status_code == 201
     are(C10="stopped", C12="running", C16="stopped")
     at.site.clock.move(days=366)
     at.sends("publication-ended", {})

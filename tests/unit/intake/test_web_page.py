@@ -4,10 +4,12 @@ import io
 import re
 from concurrent.futures import ThreadPoolExecutor
 
+import lxml.html
 import pikepdf
 import pytest
 from PIL import Image
 
+from services.intake.review.handlers import public_files
 from shared.domain.errors import Invalid, Refused, Unavailable
 from shared.domain.policy import Role
 from shared.ports.vault import COPY_WITHDRAWN
@@ -18,6 +20,7 @@ from tests.builders.intake.information_requests import TRIAL
 from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS
 from tests.builders.intake.room import LA, MANAGER
 from tests.builders.intake.web_pages import PAGE, WebPublishing, typeset_paper
+from tests.builders.receipts import give_receipt
 
 MARKUP = '<script>alert("x")</script> & {{ 7 * 7 }} <a href="//x.example">'
 LONG = " ".join(f"word{number}" for number in range(260))
@@ -83,7 +86,7 @@ def test_the_page_has_the_structure_of_the_pdf_and_its_text_stays_text(at, pdf):
     assert page.xpath("//p[starts-with(., 'word0')]/text()") == [LONG]
     assert list_texts(page, "//ol/li[div/ul]/span | //ol/li/div/ul/li") == ["(a)", "inner"]
     assert list_texts(page, "//th[@scope='col']") == ["When", "Who", MARKUP, "Term", "Meaning"]
-    assert page.xpath("//td/@data-label") == ["When", MARKUP]
+    assert len(page.xpath("//*[@role='region'][@tabindex]/table")) == 2
     assert list_texts(page, "//*[@role='region'][@tabindex]//td[@colspan='2']") == ["Both"]
     assert page.xpath("//img/@alt") == ["The logo", MARKUP]
     (download,) = list_texts(page, f"//a[@href='{PAGE}/download']")
@@ -206,7 +209,7 @@ def test_a_failed_run_leaves_the_pdf_and_is_tried_again_later(at, pdf, fault):
 def test_the_manager_sees_exactly_what_is_then_published(at, pdf):
     """The form is reached through the preview, which nobody else opens, and is on the record."""
     assert "Plan the publication first" in at.manager.get(at.preview).text
-    _, edition = at.copied(data=pdf)
+    document, edition = at.copied(data=pdf)
     assert at.preview in at.manager.get(f"/cases/{at.case}/publishing").text
     assert "Seven working days" in at.manager.get(at.preview).text
     assert at.browser(LA, Role.SIGNATORY).get(at.preview).status_code == 404
@@ -217,11 +220,10 @@ def test_the_manager_sees_exactly_what_is_then_published(at, pdf):
     seen = at.manager.get(at.preview).text
     files_seen = [at.manager.get(at.preview + one).data for one in ends]
     assert at.is_gone()
-    assert f'href="{form}?previewed={edition}"' in seen
-    assert (
-        f'name="previewed" value="{edition}"' in at.manager.get(f"{form}?previewed={edition}").text
-    )
-    assert at.manager.send(form, {**CHECKS, "previewed": edition}).status_code == 303
+    assert f'href="/redaction/documents/{document}/public-changes?receipt=' in seen
+    receipt = at.see_changes(edition)
+    assert f'name="receipt" value="{receipt}"' in at.manager.get(f"{form}?receipt={receipt}").text
+    assert at.manager.send(form, {**CHECKS, "receipt": receipt}).status_code == 303
 
     public = at.public.get(PAGE).text
     assert seen.partition("<main")[2].replace(at.preview, PAGE) == public.partition("<main")[2]
@@ -237,10 +239,66 @@ def test_another_version_than_the_one_previewed_is_not_published(at, pdf):
     at.adds("publication-copies", BY_EMAIL)
     at.deliver()
     at.on(2027, 4, 7)
-    answer = at.manager.send(f"/cases/{at.case}/publication", {**CHECKS, "previewed": seen})
+    form = {**CHECKS, "receipt": at.see_changes(seen)}
+    answer = at.manager.send(f"/cases/{at.case}/publication", form)
 
     assert answer.status_code == 422
-    assert "not the version that you saw" in answer.text
+    assert "Preview this version and read its changes" in answer.text
     assert at.preview in answer.text
     assert at.is_gone()
     assert "Another version" in at.manager.get(at.preview).text
+
+
+def test_a_browser_cannot_publish_until_the_manager_was_shown_the_changes(at):
+    """Neither the preview alone nor a colleague's look will do. A program needs no look."""
+    _, edition = at.copied()
+    at.on(2027, 4, 7)
+    form = f"/cases/{at.case}/publication"
+    wrong_receipts = [
+        "",
+        edition,
+        "not base 64 \u00e9",
+        at.see_changes(edition)[:-8],
+        at.see_changes(edition, "per-colleague"),
+        give_receipt("preview", MANAGER, at.case, edition, at.vault),
+    ]
+    for receipt in wrong_receipts:
+        answer = at.manager.send(form, {**CHECKS, "previewed": edition, "receipt": receipt})
+        assert answer.status_code == 422
+        assert at.preview in answer.text
+        assert "Publish now" not in answer.text
+    same_site = {"Origin": "http://localhost", "Sec-Fetch-Site": "same-origin"}
+    same_site["X-CSRFToken"] = at.manager.form_token(form)
+    by_cookie = at.manager.client.post(f"/api/v1{form}", json=CHECKS, headers=same_site)
+    assert "read its changes" in by_cookie.text
+    assert at.is_gone()
+
+    assert at.manager.api("POST", form, json=CHECKS).status_code == 201
+
+
+def test_the_list_gives_the_title_of_the_published_copy(at, pdf):
+    """It is read once, stays text, and goes within a minute when the vault refuses the copy."""
+    made = at.published(data=pdf)
+    page = lxml.html.fromstring(at.public.get("/public/reviews").text)
+    assert list_texts(page, f"//h2/a[@href='{PAGE}']") == [f"A review {MARKUP}"]
+    at.clock.move(days=1)
+    [listed] = at.listed()
+    assert (listed["report_title"], at.runs) == (f"A review {MARKUP}", 1)
+    assert listed["title"] == "Local child safeguarding practice review 2027-1"
+
+    refuse_at_the_vault(at, *made)
+    assert at.listed()[0]["report_title"] is None
+
+
+def test_the_list_gives_the_number_until_a_title_is_read(at, pdf, monkeypatch):
+    """One request reads only so many titles, and a failed run is tried again later."""
+    at.published(data=pdf)
+    with monkeypatch.context() as patch:
+        patch.setattr(public_files, "_NEW_TITLES_AT_ONCE", 0)
+        assert (at.listed()[0]["report_title"], at.runs) == (None, 0)
+    at.fault = Unavailable("sandbox-stopped", "Stopped.")
+    page = lxml.html.fromstring(at.public.get("/public/reviews").text)
+    assert list_texts(page, "//main//h2") == ["Local child safeguarding practice review 2027-1"]
+    at.fault = None
+    at.clock.move(minutes=10)
+    assert at.listed()[0]["report_title"] == f"A review {MARKUP}"

@@ -17,6 +17,7 @@ from services.intake.handlers import case_records, text_checks
 from services.intake.handlers.case_records import Kind
 from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.kinds import declared
+from services.intake.views._changes_seen import require_changes_seen
 from services.intake.views.held_texts import find_held_texts
 from services.intake.views.record_cards import Card, cards_of
 from shared.domain.errors import Invalid
@@ -160,6 +161,7 @@ def add_kind(api: Blueprint, front: Front, kind: Kind) -> None:
     def record(sent: dict[str, Any], **address: str) -> Any:
         with front.units() as uow:
             at = case_records.recording(address, actor(), uow, front.desk, subject())
+            require_changes_seen(kind, "", at)  # A browser has no way round the pages.
             made = case_records.add_record(kind, sent, at, replaces=sent["replaces"])
             uow.commit()
         return _shown(made, case_records.values_of([made], front.desk)[0])

@@ -39,6 +39,7 @@ from services.intake.pages.times import (
 from services.intake.review.handlers.own_documents import Sending, send_file
 from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
+from services.intake.views._changes_seen import has_seen_changes, require_changes_seen
 from services.intake.views.record_cards import Card, cards_of, held_back
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
@@ -87,8 +88,9 @@ def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
                 if files:
                     _read_with_files(kind, sent, at)
                 values = sent_values(kind.fields_for(at), front.desk.clock.now(), sent)
-                named = {name: sent.get(name, "") for name in ("replaces", "previewed")}
-                add_record(kind, values, at, **named)
+                seen = require_changes_seen(kind, sent.get("receipt", ""), at)
+                previewed = seen or sent.get("previewed", "")
+                add_record(kind, values, at, replaces=sent.get("replaces", ""), previewed=previewed)
                 uow.commit()
         except (Invalid, Conflict) as error:
             other = {kind.happened if error.code.startswith("fact-") else "": error.message}
@@ -229,6 +231,7 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
         names=names,
         barred=barred,
         previewed=previewed,
+        receipt=request.values.get("receipt", "") if previewed else "",
         preview=f"/cases/{at.case}{kind.preview}" if kind.preview and not previewed else "",
         writes=may(kind.writes, target),
         files=_takes_files(kind),
@@ -239,11 +242,11 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
 
 
 def _find_previewed(kind: Kind, at: Recording) -> str:
-    """What the kind's preview showed, if a record would still be about that."""
+    """Return the copy that a record would be about, if its preview and changes were shown."""
     if not (kind.preview and kind.about):
         return ""
     about = kind.about({}, at)
-    return about if request.values.get("previewed") == about else ""
+    return about if has_seen_changes(request.values.get("receipt", ""), about, at) else ""
 
 
 def _opened(kind: Kind, asked: Sequence[Field], cards: Sequence[Card]) -> Form:

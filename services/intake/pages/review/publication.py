@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from dataclasses import dataclass, field
 from typing import Any
+from urllib.parse import urlencode
 
 from flask import Blueprint, Response, abort, render_template
 
@@ -21,6 +22,7 @@ from shared.domain.policy import Action, Target
 from shared.ports.vault import COPY_WITHDRAWN
 from shared.reader.html_publication import PICTURE_TYPES
 from shared.restore_holds import HoldKind, find_held
+from shared.web._receipts import Shown, make_receipt
 from shared.web.guard import guarded, may
 from shared.web.headers import allow_indexing
 
@@ -66,13 +68,13 @@ def _add_public(pages: Blueprint, front: Front, files: PublicFiles) -> None:
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_reviews() -> str:
-        return _render_list(front)
+        return _render_list(files, front)
 
     @pages.get("/public/reviews.json")
     @guarded(Action.PUBLIC)
     @allow_indexing
     def public_reviews_json() -> Response:
-        listed = json.dumps({"reviews": _list_reviews(front)}, default=str)
+        listed = json.dumps({"reviews": _list_reviews(files, front)}, default=str)
         return Response(listed, mimetype="application/json")
 
     @pages.get("/public/reviews/<number>")
@@ -94,15 +96,19 @@ def _add_public(pages: Blueprint, front: Front, files: PublicFiles) -> None:
         return _send_pdf(_open_online(number, files, front))
 
 
-def _list_reviews(front: Front) -> list[dict[str, Any]]:
+def _list_reviews(files: PublicFiles, front: Front) -> list[dict[str, Any]]:
     with front.units() as uow:
-        return [_shown(one, front) for one in online(uow)]
+        reviews = online(uow)
+    titles = files.find_titles([review.edition for review in reviews])
+    return [
+        {**_shown(review, front), "report_title": titles.get(review.edition.file.id)}
+        for review in reviews
+    ]
 
 
-def _render_list(front: Front) -> str:
-    return render_template(
-        "review/public_reviews.html", reviews=_list_reviews(front), paused=_is_paused(front)
-    )
+def _render_list(files: PublicFiles, front: Front) -> str:
+    reviews = _list_reviews(files, front)
+    return render_template("review/public_reviews.html", reviews=reviews, paused=_is_paused(front))
 
 
 def _open_online(number: str, files: PublicFiles, front: Front) -> _Opened:
@@ -110,7 +116,7 @@ def _open_online(number: str, files: PublicFiles, front: Front) -> _Opened:
     with front.units() as uow:
         found = online(uow, number=number) if number.replace("-", "").isdecimal() else []
     if not found and _is_paused(front):  # the same for any number, so that it confirms none
-        abort(Response(_render_list(front), 404))
+        abort(Response(_render_list(files, front), 404))
     if not found:
         raise _not_found()
     try:
@@ -136,9 +142,11 @@ def _add_preview(pages: Blueprint, front: Front, files: PublicFiles) -> None:
         opened = open_review(case)
         with front.units() as uow:
             barred = not_publishable(Recording(case, actor(), uow, front.desk))
-        form = f"/cases/{case}/publication?previewed={opened.review.edition.file.id}"
-        changes = f"/redaction/documents/{opened.review.edition.document}/wording?audience=PUBLIC"
-        preview = {"barred": barred, "form": form, "changes": changes}
+        edition = opened.review.edition
+        receipt = make_receipt(Shown.PREVIEW, case, edition.file.id, front.desk.vault)
+        query = urlencode({"receipt": receipt})
+        changes = f"/redaction/documents/{edition.document}/public-changes?{query}"
+        preview = {"barred": barred, "changes": changes}
         return _render_page(opened, files, front, back=f"/cases/{case}/publishing", preview=preview)
 
     @pages.get("/cases/<case>/publishing/preview/pictures/<int:picture>")

@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import threading
 from collections import OrderedDict
+from collections.abc import Sequence
 from datetime import datetime, timedelta
 from typing import Generic, NamedTuple, TypeVar
 
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.public_reviews import PublicEdition, content
-from shared.domain.errors import Invalid, Unavailable
+from shared.domain.errors import Corrupt, Invalid, Refused, Unavailable
 from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource
@@ -22,6 +23,7 @@ from shared.reader.released import make_html_publication
 _MOST_BYTES = 64 << 20  # of PDFs, and as much again of web pages
 _BYTES_TO_A_PAGE = 20_000  # of text and structure
 _OPEN_AGAIN, _TRY_AGAIN = timedelta(minutes=1), timedelta(minutes=10)
+_NEW_TITLES_AT_ONCE = 5  # each takes a run of the sandbox
 _Value = TypeVar("_Value")
 
 
@@ -63,6 +65,8 @@ class PublicFiles:
         self._desk, self._sandbox = desk, sandbox
         self._pdfs, self._pages = _Cache[bytes](), _Cache[HtmlPublication | None]()
         self._making = threading.Lock()
+        self._titles = _Cache[str]()
+        self._asked_for = _Cache[None]()  # the editions that the vault was asked for lately
 
     def read_pdf(self, edition: PublicEdition) -> bytes:
         """The bytes, for which the vault is asked again after a minute; raises as ``content``."""
@@ -88,6 +92,48 @@ class PublicFiles:
         """Whether the edition lacks a web page only because the last run failed."""
         found = self._pages.find(edition.file.id, self._desk.clock.now())
         return bool(found and found.until)
+
+    def find_titles(self, editions: Sequence[PublicEdition]) -> dict[str, str]:
+        """Return the title on each edition's own cover, by its id; not every edition has one.
+
+        After a start, one call reads only a few new editions, so that a long list is never slow.
+        """
+        now = self._desk.clock.now()
+        titles = {}
+        new_count = 0
+        for edition in editions:
+            key = edition.file.id
+            if not (self._titles.find(key, now) or self._pages.find(key, now)):
+                if new_count == _NEW_TITLES_AT_ONCE:
+                    continue
+                new_count += 1
+            if title := self._find_title(edition, now):
+                titles[key] = title
+        return titles
+
+    def _find_title(self, edition: PublicEdition, now: datetime) -> str:
+        """Return an edition's title while the vault lets it out, which is asked once a minute."""
+        key = edition.file.id
+        known = self._titles.find(key, now)
+        if known and self._asked_for.find(key, now):
+            return known.value
+        try:
+            pdf = self.read_pdf(edition)
+        except (Corrupt, Invalid, Refused, Unavailable) as error:
+            # One copy that does not open must not take the whole list down.
+            logger().warning("web-page-failed", edition=key, reason=error.code)
+            self._titles.keep(key, _Entry("", 0, now + _OPEN_AGAIN))
+            pdf = b""
+        self._asked_for.keep(key, _Entry(None, 0, now + _OPEN_AGAIN))
+        if not pdf:
+            return ""
+        if known:
+            return known.value
+        page = self.find_web_page(edition, pdf)
+        title = " ".join(page.plain_title.split()) if page else ""
+        if not self.has_failed(edition):
+            self._titles.keep(key, _Entry(title, len(title), None))
+        return title
 
     def _make(self, edition: str, pdf: bytes) -> _Entry[HtmlPublication | None]:
         try:

@@ -11,6 +11,7 @@ from services.redaction.web.pages import (
     _choosing,
     _relatives_links,
     _unasked_copies,
+    _wording,
     board,
     papers,
     paragraphs,
@@ -40,6 +41,7 @@ def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
     release.add(pages, desk)
     read.add(pages, desk)
     papers.add(pages, desk)
+    _wording.add(pages, desk)
     _choosing.add(pages, desk)
     _checking.add(pages, desk)
     _relatives_links.add(pages, desk)

@@ -9,15 +9,12 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import BY_RULES
-from services.redaction.domain.guesses import replace_guesses
 from services.redaction.domain.records import UNDER_REVIEW, Proposal, ProposalState, Review
 from services.redaction.handlers.approving.recipients import list_written_for
-from services.redaction.handlers.building import reader
 from services.redaction.handlers.documents.own_papers import is_paper, list_altered_papers
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of
-from services.redaction.web.pages.preview import list_dropped
 from shared.domain.audience import Audience, name_audiences
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
@@ -29,7 +26,7 @@ _MOST_DATES = 300  # on one form
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The routes of the three pages."""
+    """Add the routes."""
 
     @pages.app_template_global()
     def is_own_paper(review: Review) -> bool:
@@ -49,26 +46,6 @@ def add(pages: Blueprint, desk: Desk) -> None:
             ]
         called = documents_named(desk, case)
         return render_template("redaction/papers.html", case=case, rows=rows, called=called)
-
-    @pages.get("/documents/<document>/wording")
-    @guarded(Action.RETURN_READ, desk.find_target)
-    def show_wording(document: str) -> str:
-        with desk.units() as uow:
-            offer = reader.offer(document, reader.View.NAMES, "", uow)
-        shown, rows, dropped = _describe_paper(desk, document), None, []
-        if offer.item and offer.view is reader.View.NAMES:
-            reading, audience = desk.reading(offer.item), Audience.parse(shown["audience"])
-            made, guesses = (
-                desk.preview(offer.item, reading, audience),
-                replace_guesses(reading, ()),
-            )
-            sides = (guesses, replace_guesses(reading, made))
-            rows = [
-                [views.around_of(reading, one.start, one.end, side, _AROUND) for side in sides]
-                for one in made
-            ]
-            dropped = list_dropped(desk, offer.item, audience)
-        return render_template("redaction/wording.html", rows=rows, dropped=dropped, **shown)
 
     @pages.get("/documents/<document>/dates")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
