@@ -156,7 +156,7 @@ def build(
     made = written(reading, wanted, labeller)
     if wanted.paper and not is_paged(reading, wanted):
         logo = pictures.make_logo(wanted.paper.publisher.logo) if pictures else None
-        names = list_names(wanted.spans, made) | _reword(reading, wanted, labeller).plain
+        names = _list_plain(reading, wanted, labeller, made)
         return build_paper(
             reading, made, wanted.paper, names=names, kept=wanted.kept,
             pictures=Pictures(pictures.make_figures(reading, made), logo) if pictures else None,
@@ -238,6 +238,21 @@ def kept(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[KeptMenti
 def written(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
     """What the edition writes in place of what: labels and withheld passages together."""
     return with_withheld(reading.text, _replaced(reading, wanted, labeller), wanted.withheld)
+
+
+def write_as_published(reading: Reading, wanted: Wanted, labeller: Labeller) -> list[Replacement]:
+    """The same for showing a publication's words: names and plain wordings have no brackets."""
+    made = written(reading, wanted, labeller)
+    plain = _list_plain(reading, wanted, labeller, made)
+    return [
+        replace(place, text=place.text[1:-1]) if place.text in plain else place for place in made
+    ]
+
+
+def _list_plain(
+    reading: Reading, wanted: Wanted, labeller: Labeller, made: Sequence[Replacement]
+) -> set[str]:
+    return list_names(wanted.spans, made) | _reword(reading, wanted, labeller).plain
 
 
 def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> Withheld | None:

@@ -44,7 +44,7 @@ def test_the_manager_sees_each_change(case):
     case.announce("reading.chosen", names=True, number=1)
     assert re.findall("<mark>(.*?)</mark>", _visit(case, "manager", page)) == [
         "Tilly Doyle",
-        "[Child A]",
+        "Child A",
     ]
     assert "Tilly" not in _visit(case, "reviewer", page)
 

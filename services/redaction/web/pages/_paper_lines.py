@@ -15,16 +15,13 @@ from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, in_doubt, span_of
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import Labeller
 from services.redaction.domain.reading import Block, BlockKind
 from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
 from services.redaction.domain.spans import BY_SENDER, Replacement
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.domain.terms import derive_id
-from services.redaction.editions.paper_labels import list_names
 from services.redaction.engine import pipeline
 from services.redaction.engine._paper_lines import DATES, LineKind, Need
-from services.redaction.engine.pipeline import _reword
 from services.redaction.handlers.approving.edition_plans import FilePlans
 from services.redaction.handlers.building.editions import reserved_labels
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels
@@ -121,27 +118,20 @@ class CheckedFile:
         """What each reader's copy writes in place of what, if every open line takes its offer."""
         for reader, plan in self._plans.items():
             labeller = reserved_labels(item.case, self.reading, plan, desk.units, desk.vault)
-            self.copies[reader] = self._write(plan, labeller)
+            self.copies[reader] = pipeline.write_as_published(self.reading, plan, labeller)
         with desk.units() as uow:
             # The labels that this gives to passed names are not stored.
             self._labeller = open_labels(uow.get(CaseRegister, item.case), desk.vault)
-
-    def _write(self, plan: pipeline.Wanted, labeller: Labeller) -> list[Replacement]:
-        """Names and plain wordings lose their brackets, as they do in a publication."""
-        written = pipeline.written(self.reading, plan, labeller)
-        plain = list_names(plan.spans, written) | _reword(self.reading, plan, labeller).plain
-        return [
-            replace(place, text=place.text[1:-1]) if place.text in plain else place
-            for place in written
-        ]
 
     @cached_property
     def _offers(self) -> dict[Audience, list[Replacement]]:
         """The copies that would be made if every line took its offer."""
         passed = [span_of(mark) for mark in self._needs if mark.state is ProposalState.REJECTED]
         return {
-            reader: self._write(
-                replace(plan, spans=sorted([*plan.spans, *passed]), wordings=()), self._labeller
+            reader: pipeline.write_as_published(
+                self.reading,
+                replace(plan, spans=sorted([*plan.spans, *passed]), wordings=()),
+                self._labeller,
             )
             for reader, plan in self._plans.items()
         }

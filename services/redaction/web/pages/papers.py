@@ -1,4 +1,4 @@
-"""The partnership's own papers: what each copy changes, and the addresses of older pages."""
+"""The partnership's own papers: their list, and the addresses of older pages."""
 
 from __future__ import annotations
 
@@ -8,16 +8,12 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.guesses import replace_guesses
 from services.redaction.domain.records import UNDER_REVIEW, ProposalState, Review
 from services.redaction.handlers.approving.recipients import list_written_for
-from services.redaction.handlers.building import reader
 from services.redaction.handlers.documents.own_papers import is_paper, list_altered_papers
-from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of
-from services.redaction.web.pages.preview import list_dropped
-from shared.domain.audience import Audience, name_audiences
+from shared.domain.audience import name_audiences
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.web.guard import get_case_target, guarded
@@ -27,7 +23,7 @@ _AROUND = 120  # characters
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
-    """The routes of the three pages."""
+    """Add the routes."""
 
     @pages.app_template_global()
     def is_own_paper(review: Review) -> bool:
@@ -47,26 +43,6 @@ def add(pages: Blueprint, desk: Desk) -> None:
             ]
         called = documents_named(desk, case)
         return render_template("redaction/papers.html", case=case, rows=rows, called=called)
-
-    @pages.get("/documents/<document>/wording")
-    @guarded(Action.RETURN_READ, desk.find_target)
-    def show_wording(document: str) -> str:
-        with desk.units() as uow:
-            offer = reader.offer(document, reader.View.NAMES, "", uow)
-        shown, rows, dropped = _describe_paper(desk, document), None, []
-        if offer.item and offer.view is reader.View.NAMES:
-            reading, audience = desk.reading(offer.item), Audience.parse(shown["audience"])
-            made, guesses = (
-                desk.preview(offer.item, reading, audience),
-                replace_guesses(reading, ()),
-            )
-            sides = (guesses, replace_guesses(reading, made))
-            rows = [
-                [views.around_of(reading, one.start, one.end, side, _AROUND) for side in sides]
-                for one in made
-            ]
-            dropped = list_dropped(desk, offer.item, audience)
-        return render_template("redaction/wording.html", rows=rows, dropped=dropped, **shown)
 
     @pages.get("/documents/<document>/dates")
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
