@@ -68,7 +68,8 @@ def load_paper_file(
     marks = find_proposals(item, uow)
     secrets = load_file_secrets(item, text, register, join_transaction(uow), vault)
     readers = list_possible_readers(review, uow)
-    hidden, of_professionals = [], []
+    hidden: list[tuple[int, int]] = []
+    of_professionals: list[tuple[int, int]] = []
     for taken, places in secrets.words.items():
         if secrets.rules and any(secrets.rules.is_hidden(taken, reader) for reader in readers):
             hidden += places
