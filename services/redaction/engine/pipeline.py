@@ -40,7 +40,7 @@ from services.redaction.editions.withheld import (
 )
 from services.redaction.engine.expected_words import count_expected_words
 from services.redaction.engine.page_cache import PageCache
-from services.redaction.engine.paper_wording import list_wording
+from services.redaction.engine.paper_wording import _describe_paper
 from services.redaction.engine.proved_pictures import ProvedPictures
 from services.redaction.engine.shown_pages import ShownPages, show_page
 from services.redaction.engine.verifier_requests import SECONDS, ask_verifier
@@ -256,13 +256,17 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
         secrets = replace(secrets, allowed=[*secrets.allowed, *marks, *own, _PAGE_NUMBER])
     if secrets and wanted.paper:
         secrets = replace(secrets, labels=sorted(one[1:-1] for one in marks))
+    paper_text = None
+    if paper:
+        changes = written(reading, wanted, labeller)
+        paper_text = _describe_paper(reading, changes, paper, _notes(wanted))
     return Withheld(
         source=_without(text, labels),
         shown=_without(text, [*labels, *wanted.withheld]),
         labels=" ".join([*marks, _PAGE_NUMBER]),
         notices=" ".join(own),
         secrets=secrets,
-        wording=list_wording(reading, written(reading, wanted, labeller), paper) if paper else (),
+        paper=paper_text,
     )
 
 

@@ -22,6 +22,7 @@ from collections.abc import Hashable, Sequence
 from pathlib import Path
 from typing import Any, BinaryIO, TextIO
 
+from services.redaction.proof._paper_text import PaperText
 from services.redaction.proof.case_secrets import Secrets
 from services.redaction.proof.evidence import Evidence, read_evidence, read_pictures
 from services.redaction.proof.kept import read_kept
@@ -112,15 +113,37 @@ def _file(item: Any) -> tuple[str, bytes | Path]:
 
 
 def _withheld(given: Any) -> Withheld:
-    if not isinstance(given, dict) or {*given, "secrets", "wording"} != set(Withheld.__slots__):
+    optional = {"secrets", "wording", "paper"}
+    if not isinstance(given, dict) or {*given, *optional} != set(Withheld.__slots__):
         raise _unreadable()
+    paper = given.pop("paper", None)
     secrets, wording = given.pop("secrets", None), given.pop("wording", [])
     texts = [*given.values(), *wording] if isinstance(wording, list) else [None]
     if not all(isinstance(text, str) for text in texts):
         raise _unreadable()
     return Withheld(
-        **given, wording=wording, secrets=None if secrets is None else _read_secrets(secrets)
+        **given,
+        wording=wording,
+        secrets=None if secrets is None else _read_secrets(secrets),
+        paper=None if paper is None else _read_paper(paper),
     )
+
+
+def _read_paper(given: Any) -> PaperText:
+    if not isinstance(given, dict) or set(given) != set(PaperText.__slots__):
+        raise _unreadable()
+    wordings = [given["paragraphs"], given["footnotes"]]
+    texts = [given["footer"], given["language"]]
+    if not _holds_texts(texts, depth=1) or not _holds_texts(wordings, depth=4):
+        raise _unreadable()
+    return PaperText(**given)
+
+
+def _holds_texts(given: Any, depth: int) -> bool:
+    """Whether it is lists inside lists, so deep, with texts in the innermost."""
+    if depth == 0:
+        return isinstance(given, str)
+    return isinstance(given, list) and all(_holds_texts(item, depth - 1) for item in given)
 
 
 def _read_secrets(given: Any) -> Secrets:

@@ -10,14 +10,16 @@ from __future__ import annotations
 import codecs
 import math
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import lru_cache
 from itertools import pairwise
+from typing import Any, NamedTuple
 
 from services.redaction.proof.pdf_fonts import Font
 from services.redaction.proof.pdf_raw import clear_name, spans_of_strings
+from services.redaction.proof.pdf_values import parse
 
 Matrix = tuple[float, float, float, float, float, float]
 Fonts = Callable[[bytes], Font]
@@ -113,6 +115,47 @@ def follow(content: bytes, fonts: Fonts, outer: Matrix = _UNIT) -> Shown:
     return _Follower(fonts, outer).run(_KERNED.sub(b"", _plain_strings(content)))
 
 
+class _Marked(NamedTuple):
+    """Text between two marks, with the id by which a tag names it, if it has one.
+
+    ``actual`` is what a cluster of glyphs says. Text of one ``run`` was placed in one go.
+    """
+
+    pieces: list[Piece]
+    content_id: int | None
+    actual: str | None
+    run: int
+
+
+def _follow_marks(content: bytes, fonts: Fonts) -> Iterator[_Marked]:
+    """Yield the text that a content stream shows, with what its marks say of it."""
+    follower = _Follower(fonts, _UNIT)
+    marks: list[dict[bytes, Any]] = [{}]  # each with the properties of those around it
+    pieces: list[Piece] = []
+    run = 0
+    for operands, operator in _OPERATION.findall(_plain_strings(content) + b" EMC"):
+        if operator not in {b"BDC", b"BMC", b"EMC", b"cm"}:
+            pieces += follower.step(operands, operator)
+            continue
+        if pieces:
+            actual = marks[-1].get(b"ActualText")
+            text = None if actual is None else _decode_text(actual)
+            yield _Marked(pieces, marks[-1].get(b"MCID"), text, run)
+            pieces = []
+        if operator == b"cm":
+            follower.step(operands, operator)
+            run += 1
+        elif operator != b"EMC":
+            properties = parse(operands, operands.find(b"<<")) if b"<<" in operands else None
+            marks.append(marks[-1] | (properties or {}))
+        elif len(marks) > 1:
+            marks.pop()
+
+
+def _decode_text(value: bytes) -> str:
+    return value.decode("utf-16" if value.startswith(b"\xfe\xff") else "latin-1", "replace")
+
+
 def in_order(pieces: list[Piece]) -> str:
     """The pieces as an eye meets them: lines from top to bottom, each from left to right."""
     return "\n".join(map(_line, group_lines(pieces)))
@@ -198,6 +241,14 @@ class _Follower:
             else:
                 self._found.loose += [_loose(q, d) for q, d, _ in _ITEM.findall(token)]
         return self._found
+
+    def step(self, operands: bytes, operator: bytes) -> list[Piece]:
+        """Follows one operation, and returns the text that it shows."""
+        if operator not in _STEPS:
+            return []
+        self._found = Shown()
+        self._each([(operands, operator)], set(), set())
+        return self._found.pieces
 
     def _each(
         self,

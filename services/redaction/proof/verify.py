@@ -19,6 +19,7 @@ from pathlib import Path
 
 from services.redaction.proof import model_client
 from services.redaction.proof import ocr as eyes
+from services.redaction.proof._paper_text import find_difference
 from services.redaction.proof._quoting import Quoter, merge_findings
 from services.redaction.proof.case_secrets import SecretRuns
 from services.redaction.proof.control import run_control, run_pixel_control
@@ -42,7 +43,7 @@ from services.redaction.proof.word_counts import _list_lost_words
 from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
-VERIFIER = "lockgate-proof/7"
+VERIFIER = "lockgate-proof/8"
 _BEYOND_ASCII = 128
 _CHECKS = (
     "file-name", "raw-bytes", "utf16", "hex", "base64", "streams", "containers", "metadata",
@@ -102,8 +103,8 @@ def verify_files(
             findings += [
                 Finding(index, "file/structure", code) for code in _faults(data, kind, looked)
             ]
-        if withheld and withheld.wording and (lost := list_missing(withheld.wording, looked.said)):
-            findings.append(Finding(index, "file/pdf-text", "words-differ", words=lost))
+        if withheld and (differing := _list_differences(withheld, data, looked)):
+            findings.append(Finding(index, "file/pdf-text", "words-differ", words=differing))
         if words and index in words and (lost := _list_lost_words(words[index], looked.said)):
             findings.append(Finding(index, "file/pdf-text", "words-missing", words=lost))
         seen = looked.account
@@ -115,7 +116,8 @@ def verify_files(
     more = {
         "structure": edition, "kept": bool(kept), "ocr": seen_by_eye,
         "same-pixels": shared or looked.compared, "covers": looked.compared,
-        "proved-pictures": looked.pictured, "wording": bool(withheld and withheld.wording),
+        "proved-pictures": looked.pictured,
+        "wording": bool(withheld and (withheld.paper or withheld.wording)),
         "withheld": withheld is not None and bool(withheld.source.strip()),
         "all-words": bool(words),
     }  # fmt: skip
@@ -138,6 +140,13 @@ def verify_files(
         _weakest([report.ocr for report in reports]),
         "found",
     )
+
+
+def _list_differences(withheld: Withheld, data: bytes, looked: _Looked) -> list[str]:
+    """Return the words at which a paper's copy is not what it must be."""
+    missing = list_missing(withheld.wording, looked.said) if withheld.wording else []
+    difference = find_difference(withheld.paper, data) if withheld.paper else None
+    return missing if difference is None else [difference, *missing]
 
 
 def views(

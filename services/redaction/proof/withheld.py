@@ -14,6 +14,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 
+from services.redaction.proof._paper_text import PaperText
 from services.redaction.proof.case_secrets import Secrets
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.search import View
@@ -29,7 +30,8 @@ class Withheld:
     """A file's text with the passages and without, both without what labels replace.
 
     ``labels`` are all labels in one text; ``notices`` is what an edition says of its own accord.
-    ``secrets`` come from the whole case. A paper must have each stretch of its ``wording``.
+    ``secrets`` come from the whole case. A copy must say what ``paper`` has and no more, and
+    must have each stretch of ``wording`` somewhere.
     """
 
     source: str
@@ -38,6 +40,7 @@ class Withheld:
     notices: str
     secrets: Secrets | None = None
     wording: Sequence[str] = ()
+    paper: PaperText | None = None
 
 
 class Runs:

@@ -1,4 +1,4 @@
-"""Whether a paper has its author's words, in their order and with nothing between them.
+"""Whether a file has each of some stretches of words somewhere, for ``Withheld.wording``.
 
 Latin letters and figures are compared; spaces, signs and other scripts are not.
 """

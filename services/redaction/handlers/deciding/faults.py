@@ -103,6 +103,10 @@ _WORDS_LOST = (
     "A recipient's copy lacks words of the original. That is a fault in Lockgate.",
     _REPORT_IT,
 )
+_WORDS_DIFFER = (
+    "A recipient's copy does not say what the original does. That is a fault in Lockgate.",
+    _REPORT_IT,
+)
 _BY_REASON = {
     "value": _WORDS_FOUND,
     "fragment": (
@@ -112,7 +116,7 @@ _BY_REASON = {
     "withheld": _WITHHELD_FOUND,
     "secret": _SECRET_FOUND,
     "words-missing": _WORDS_LOST,
-    "words-differ": _WORDS_LOST,
+    "words-differ": _WORDS_DIFFER,
     "ocr-failed": _NOT_CHECKED,
 }
 """By the reason of a finding. Any other reason is a rule of how a copy is made that it breaks."""
@@ -120,7 +124,7 @@ _FOUND = {
     "withheld passage": _WITHHELD_FOUND,
     "words withheld or taken out elsewhere": _SECRET_FOUND,
     "fewer words than the original": _WORDS_LOST,
-    "words that differ from the author's": _WORDS_LOST,
+    "words that differ from the author's": _WORDS_DIFFER,
     **dict.fromkeys(
         (
             "a cover that can be seen through",
@@ -234,6 +238,8 @@ def _describe_stop(stop: Stop, file: OpenFile, *, paged: bool) -> Fault:
 def _quote_copy(stop: Stop) -> str:
     """Return a sentence with words that the source's text does not have, and their place."""
     quote = f"“{stop.words[:_LONGEST]}”"
+    if stop.reason == "words-differ":
+        return f"It first differs at {quote}."
     if _BY_REASON.get(stop.reason) == _WORDS_LOST:
         return f"It lacks {quote}."
     if stop.copy_page:
