@@ -12,7 +12,7 @@ import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby, pairwise
+from itertools import filterfalse, groupby, pairwise
 from operator import attrgetter
 
 from services.redaction.proof._tagged_text import (
@@ -97,7 +97,7 @@ class _Comparison:
             letters = _HEBREW.sub("", letters)
         if self._compares_signs:
             return letters
-        return "".join(letter for letter in letters if unicodedata.category(letter)[0] in "LMN")
+        return "".join(filterfalse(_is_sign, letters))
 
     def _compare_text(self) -> Iterator[str]:
         body = [found for found in self._paragraphs if found.kind not in {b"Note", b"TOCI"}]
@@ -181,6 +181,11 @@ class _Comparison:
         for before, after in pairwise(highest):
             if after.top < before.top:
                 yield after.text
+
+
+def _is_sign(character: str) -> bool:
+    """Whether it is neither a letter, an accent nor a digit."""
+    return not unicodedata.category(character).startswith(("L", "M", "Nd"))
 
 
 def _identify_row(paragraph: _Paragraph) -> int:

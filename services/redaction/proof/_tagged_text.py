@@ -229,6 +229,10 @@ def _continues_leftward_run(before: Sequence[_Glyph], after: Sequence[_Glyph]) -
     on_one_line = abs(first.place.downwards - last.place.downwards) < _TOUCHING
     if not on_one_line or abs(first.left - last.right) > _TOUCHING:
         return False
-    text = "".join(glyph.text for glyph in (*before, *after))
+    added = "".join(glyph.text for glyph in after)
+    has_bracket = any(unicodedata.category(sign) in {"Ps", "Pe"} for sign in added)
+    if has_bracket and not _is_right_to_left(added):
+        return False  # a pair of brackets can run from the left between two runs from the right
+    text = "".join(glyph.text for glyph in before) + added
     directions = set(map(unicodedata.bidirectional, text))
     return _is_right_to_left(text) and directions.isdisjoint(_FROM_THE_LEFT)
