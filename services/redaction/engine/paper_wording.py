@@ -104,8 +104,8 @@ class _Describer:
         self._withheld = Covered((cut.start, cut.end) for cut in written if is_withheld(cut))
         self._note_ends = dict(list_notes(reading))
         self._shown = _cut_blocks(reading, written, _list_blocks(reading, written, paper))
-        self._diagrams: dict[str, list[_Shown]] = {}
-        self._take_diagrams()
+        self._diagrams: dict[str, Wording] = {}  # none is drawn inside another
+        self._diagrams = dict(self._take_diagrams())
 
     def describe(self, closing: Sequence[str]) -> PaperText:
         paper = self._paper
@@ -125,11 +125,15 @@ class _Describer:
         footer = "Page" if paper.opening is Opening.LETTER else f"{paper.title}, page"
         return PaperText(paragraphs, footnotes, footer, paper.language)
 
-    def _take_diagrams(self) -> None:
-        """Move the words of each diagram that is drawn from the text into its shapes."""
+    def _take_diagrams(self) -> Iterator[tuple[str, Wording]]:
+        """Take the words of each diagram that is drawn out of the text, and yield them by note."""
         noted = {stretch for shown in self._shown for cell in shown.cells[:1] for stretch in cell}
-        for (start, end), shapes in list_diagrams(self._reading):
-            note = self._reading.text[start:end]
+        # A line with words crossed out is read twice, with the note of any diagram in it.
+        by_note = {
+            self._reading.text[start:end]: (start, end, shapes)
+            for (start, end), shapes in list_diagrams(self._reading)
+        }
+        for note, (start, end, shapes) in by_note.items():
             last = max([end, *(shape.end for shape in shapes)])
             if _Stretch("note", note) not in noted or self._withheld.touches(start, last):
                 continue
@@ -140,7 +144,7 @@ class _Describer:
                 if shape.start <= shown.block.start < shape.end
                 and shown.role is not Role.DESCRIPTION
             ]
-            self._diagrams[note] = inside
+            yield note, [choices for shown in inside for choices in self._word(shown.stretches)]
             taken = {shown.block for shown in inside}
             self._shown = [shown for shown in self._shown if shown.block not in taken]
 
@@ -200,9 +204,7 @@ class _Describer:
     def _word_note(self, note: str) -> list[Choices]:
         """Return what the layout may make of a note that the reader wrote."""
         if note in self._diagrams:
-            inside = (self._word(shown.stretches) for shown in self._diagrams.pop(note))
-            words = [choices for wording in inside for choices in wording]
-            return [[PARAGRAPH_BREAK], *words, [PARAGRAPH_BREAK]]
+            return [[PARAGRAPH_BREAK], *self._diagrams[note], [PARAGRAPH_BREAK]]
         if number := NOTE_NUMBER.fullmatch(note):
             return [[number[1], note]]
         if picture := _PICTURE.fullmatch(note):

@@ -35,9 +35,7 @@ PARAGRAPH_BREAK = "\f"
 
 _NOT_COMPARED = re.compile(r"[\s\u200b-\u200f\u2022\u2023\u25aa\u25e6\xb7\xad]+")
 # How many such remarks stand for characters that no font has depends on the author's styles.
-_NOT_SHOWN = re.compile(
-    r"[<>]?(?:symbols|(?:CJK|[A-Z][a-z]+)\s*characters),\s*\d+\s*not\s*shown[<>]?"
-)
+_NOT_SHOWN = re.compile(r"[<>]?(?:symbols|(?:CJK|[A-Z][a-z]+)characters),\d+notshown[<>]?")
 _HEBREW = re.compile("[\u0591-\u05f4]+")
 _HEBREW_POINT = re.compile("[\u0591-\u05bd\u05bf\u05c1\u05c2\ufb1d-\ufb4f]")
 # In these languages a word that breaks at its hyphen has it again on the next line.
@@ -89,7 +87,7 @@ class _Comparison:
 
     def _fold(self, text: str) -> str:
         """Return the characters that are compared."""
-        kept = _NOT_COMPARED.sub("", _NOT_SHOWN.sub("", text))
+        kept = _NOT_SHOWN.sub("", _NOT_COMPARED.sub("", text))
         letters = unicodedata.normalize("NFD", kept)
         if self._paper.language in _REPEAT_HYPHENS:
             letters = letters.replace("-", "")

@@ -19,7 +19,7 @@ from services.redaction.proof.pdf_values import Ref
 
 _CONTAINERS = frozenset(b"Document Div Sect L Table THead TBody TR TOC".split())
 _BULLETS = ("\u2022", "\u2013")
-_FROM_THE_LEFT = ("L", "EN", "AN")  # Unicode's classes of letters and of figures
+_NOT_IN_HEBREW = ("L", "AL", "EN", "AN")  # Unicode's classes of other letters, and of figures
 _TOUCHING = 0.3  # points
 _DEEPEST = 100  # tags inside each other
 
@@ -212,7 +212,7 @@ def _spell(glyphs: Sequence[_Glyph]) -> str:
     runs: list[list[_Glyph]] = []
     for _, grouped in groupby(glyphs, lambda glyph: (glyph.place.page, glyph.run)):
         run = list(grouped)
-        if runs and _continues_leftward_run(runs[-1], run):
+        if runs and _continues_hebrew(runs[-1], run):
             runs[-1] += run
         else:
             runs.append(run)
@@ -223,8 +223,8 @@ def _spell(glyphs: Sequence[_Glyph]) -> str:
     return "".join(spelled)
 
 
-def _continues_leftward_run(before: Sequence[_Glyph], after: Sequence[_Glyph]) -> bool:
-    """Whether both are parts of one run from the right, which a sign in another font has parted."""
+def _continues_hebrew(before: Sequence[_Glyph], after: Sequence[_Glyph]) -> bool:
+    """Whether both are parts of one run of Hebrew, which a sign in another font has parted."""
     last, first = before[-1], after[0]
     on_one_line = abs(first.place.downwards - last.place.downwards) < _TOUCHING
     if not on_one_line or abs(first.left - last.right) > _TOUCHING:
@@ -235,4 +235,4 @@ def _continues_leftward_run(before: Sequence[_Glyph], after: Sequence[_Glyph]) -
         return False  # a pair of brackets can run from the left between two runs from the right
     text = "".join(glyph.text for glyph in before) + added
     directions = set(map(unicodedata.bidirectional, text))
-    return _is_right_to_left(text) and directions.isdisjoint(_FROM_THE_LEFT)
+    return "R" in directions and directions.isdisjoint(_NOT_IN_HEBREW)
