@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 
 from services.redaction.domain._paper_days import name_key_day
@@ -25,6 +26,7 @@ _OF_RARE_FACTS = frozenset(
         RiskKind.TRAIT_KEPT,
     }
 )
+_FINER_THAN_MONTHS = re.compile(r"\b(?:hour|day|week|fortnight|birthday)")
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 
 
@@ -42,7 +44,11 @@ def ask_about_paper(
     Its rare facts are one question, and only for the public: a relative knows them. Nothing is
     asked about what is ``left_aside``.
     """
-    questions = [risk for risk in risks if risk.kind not in _OF_RARE_FACTS]
+    questions = [
+        risk
+        for risk in risks
+        if risk.kind not in _OF_RARE_FACTS and not _is_about_months_of_age(risk, text)
+    ]
     facts = [place for risk in risks if risk.kind in _OF_RARE_FACTS for place in risk.places]
     if facts and audience.kind is AudienceKind.PUBLIC:
         questions.append(make_risk(item, RARE_FACTS, facts))
@@ -58,3 +64,11 @@ def ask_about_paper(
     if key_days and date_style(audience, register) is not DateStyle.EXACT:
         questions.append(make_risk(item, RiskKind.MUST_CHANGE, key_days))
     return questions
+
+
+def _is_about_months_of_age(risk: Risk, text: str) -> bool:
+    """Return whether it asks about an age in whole months, which gives no day of birth away."""
+    if risk.kind is not RiskKind.BIRTH_DATE:
+        return False
+    words = " ".join(text[start:end] for start, end in risk.places).lower()
+    return "month" in words and not _FINER_THAN_MONTHS.search(words)

@@ -280,3 +280,12 @@ def test_a_report_name_that_turns_out_to_be_somebodys_is_a_line_and_no_offer(kno
 
     assert officer.lines == {"Tilly": "Must change", "Poppy": "Found in the records"}
     assert "Take the offer: Child A" in " ".join(officer.find_line("Tilly").text_content().split())
+
+
+@pytest.mark.parametrize(("age", "is_asked"), [("19 months old", False), ("11 days old", True)])
+def test_an_age_is_asked_about_only_if_it_gives_a_birth_away(known, age, is_asked):
+    """The Panel reads the day beside it, counted from the incident."""
+    known.upload(NAME, f"She was seen on 22 February 2023. The nurse noted that she was {age}.")
+    known.submit(NAME)
+
+    assert bool(known.list_questions(NAME, "panel")) == is_asked
