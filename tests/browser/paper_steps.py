@@ -23,7 +23,7 @@ def check(officer: Visitor, passed: Iterable[str] = ()) -> None:
     """Pass these words and the days that may be coming, take every other offer, and send it on."""
     for words in passed:
         pass_line(officer, words)
-    coming = officer.page.locator("[data-line]", has_text="may be still to come")
+    coming = officer.page.locator("[data-line]", has_text="still to come or has no year")
     for choice in coming.locator("[value=pass]").all():
         choice.check()
     if officer.page.locator("[value=offers]").count():

@@ -19,7 +19,7 @@ from services.redaction.domain.register import DateStyle, Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement, Span
 from shared.domain.audience import Audience, AudienceKind
 from shared.text.date_lists import read_dates
-from shared.text.sentences import find_sentence
+from shared.text.sentences import find_sentence, split_sentences
 
 Range = tuple[int, int]
 
@@ -28,6 +28,9 @@ _READ_MONTHS = frozenset({AudienceKind.FAMILY, AudienceKind.PUBLIC})
 _WORD_BEFORE = re.compile(r"(?<!\w)(\w+) \Z")
 _NEED_A_DAY = frozenset({"after", "before", "by", "of"})
 """After these a month alone is false: what came before 12 June need not have come before June."""
+_GO_WITH_A_DAY = frozenset({"on", "next", "last", "this"})
+"""These go when their day goes: "next Friday, 8 January" is not "next January"."""
+_ARTICLE = re.compile(r"(?i)the (?=\d+ )")
 _OPEN_A_RANGE = frozenset({"between", "from"})
 _PARAGRAPH_NUMBER = re.compile(r"[\d.\s(\"'\u2018\u201c]*")
 _REACH = 400  # characters of a sentence that are looked at
@@ -127,7 +130,11 @@ class _Offers:
         # A rapid review that says "Child A" must go on saying so, as its annexes do.
         is_in_use = re.search(rf"(?<!\w){re.escape(entry.report_name)}(?!\w)", self._text)
         is_public = self._audience.kind is AudienceKind.PUBLIC
-        return entry.report_name if is_in_use or is_public else ""
+        if not (is_in_use or is_public):
+            return ""
+        # One match may run over a full stop, as in "They called him Kai. Kaiden was small."
+        sentences = list(split_sentences(self._text, label.start, label.end))
+        return ". ".join([entry.report_name] * len(sentences))
 
     def _write_date(self, span: Span, label: Replacement) -> tuple[int, str]:
         written = self._text[span.start : span.end]
@@ -139,8 +146,12 @@ class _Offers:
         is_range_in_one_period = len(read_dates(written)) > 1 and not re.search(
             r"\b(?:to|and|until)\b|-", period
         )
-        if before and (word == "on" or (word in _OPEN_A_RANGE and is_range_in_one_period)):
+        if before and (
+            word in _GO_WITH_A_DAY or (word in _OPEN_A_RANGE and is_range_in_one_period)
+        ):
             return before.start(), self._fit_case(f"in {period}", before.start())
+        if article := _ARTICLE.match(written):
+            return span.start + article.end(), period
         if word in _NEED_A_DAY:
             return span.start, f"a {'day' if gives_day(written) else 'time'} in {period}"
         return span.start, self._fit_case(period, span.start)

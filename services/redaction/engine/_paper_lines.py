@@ -10,21 +10,30 @@ from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
+from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.ner.words import is_everyday
-from services.redaction.domain._paper_days import gives_day, gives_month_of_birth, name_key_day
+from services.redaction.domain._paper_days import (
+    gives_day,
+    gives_month_of_birth,
+    may_be_key_day,
+    name_key_day,
+)
 from services.redaction.domain.birth_dates import QUESTIONS
 from services.redaction.domain.decisions import Covered, in_doubt, matches_register
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.kinship import select_kin
 from services.redaction.domain.labels import normal
 from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.engine.kept_values import select_registered
+from shared.text.date_names import MONTHS
 
 DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
+_RELATIVES = select_kin("label")
 
 
 class LineKind(StrEnum):
@@ -69,6 +78,10 @@ class PaperFile:
             return self._judge_date(mark, words)
         if mark.category == Category.AGE or mark.category in DETAILS:
             return None
+        if mark.category in NAMED and _is_word_for_a_relative(words):
+            return None
+        if mark.category in NAMED and self._is_registered_without_spaces(words):
+            return Need(LineKind.MUST_CHANGE, "It may be a name on the register, spelt as one word")
         if mark.fingerprint in self.in_records:
             return Need(LineKind.IN_RECORDS)
         if mark.category in NAMED and (self._is_report_name(words) or _is_ordinary(words)):
@@ -90,6 +103,8 @@ class PaperFile:
         return None
 
     def _judge_date(self, mark: Proposal, words: str) -> Need | None:
+        if may_be_key_day(words, self.register):
+            return Need(LineKind.EXACT_DAY, "It may be the day of a birth, a death or the incident")
         if mark.category == Category.DATE:
             return Need(LineKind.EXACT_DAY) if gives_day(words) else None
         if not gives_day(words):
@@ -98,6 +113,15 @@ class PaperFile:
         if mark.label in QUESTIONS:
             return Need(LineKind.EXACT_DAY, "It may be the day of a birth")
         return Need(LineKind.MUST_CHANGE, "It gives the day of a birth", may_pass=False)
+
+    def _is_registered_without_spaces(self, words: str) -> bool:
+        return not self._joined_words.isdisjoint(normal(words).split())
+
+    @cached_property
+    def _joined_words(self) -> set[str]:
+        """Each two neighbouring words of a registered name, as one: "hollybank"."""
+        names = (normal(name).split() for entry in self.register.entries for name in entry.names)
+        return {first + second for name in names for first, second in pairwise(name)}
 
     def _is_report_name(self, words: str) -> bool:
         return normal(words) in self._report_names
@@ -109,6 +133,13 @@ class PaperFile:
     @cached_property
     def _registered(self) -> set[str]:
         return select_registered(self.text, self.marks, self.register)
+
+
+def _is_word_for_a_relative(words: str) -> bool:
+    """Return whether a word such as "Mother" is all there is, perhaps after a month."""
+    first, *rest = words.split()
+    parts = rest if rest and first in MONTHS else [first, *rest]
+    return len(parts) == 1 and parts[0].lower() in _RELATIVES
 
 
 def _is_ordinary(words: str) -> bool:

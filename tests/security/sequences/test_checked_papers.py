@@ -289,3 +289,62 @@ def test_an_age_is_asked_about_only_if_it_gives_a_birth_away(known, age, is_aske
     known.submit(NAME)
 
     assert bool(known.list_questions(NAME, "panel")) == is_asked
+
+
+def test_a_month_before_a_number_is_a_day(known):
+    """It might be a year, so its offer has neither."""
+    known.upload(NAME, "She moves on February 15. She fell on October 28.")
+    officer = PaperCheck(known, NAME)
+    assert officer.lines == {"October 28": "Must change", "February 15": "Exact days"}
+    assert "still need an answer: 1" in officer.press("offers").text
+    known.share(NAME, "public")
+
+    assert "She moves in February. She fell in October." in _read_copy(known, "public")
+
+
+@pytest.mark.parametrize(
+    ("written", "read"),
+    [
+        ("She moves next Friday, 8 January 2027.", "She moves in January 2027."),
+        ("The 12 September 2024 visit was late.", "The September 2024 visit was late."),
+        ("In May Mother said no. Mother agreed.", "In May Mother said no. Mother agreed."),
+    ],
+)
+def test_an_offer_takes_no_more_than_the_day(known, written, read):
+    """And words for a relative are nobody's name."""
+    known.upload(NAME, written)
+    known.share(NAME, "public")
+
+    assert read in _read_copy(known, "public")
+
+
+def test_a_day_that_must_change_cannot_be_typed_back_in_part(known):
+    """The month stands in the next sentence."""
+    known.upload(NAME, SLIPS[2])
+
+    assert PaperCheck(known, NAME).answer({"28 October 2024": "on the 28th"}).status == 422
+
+
+def test_a_day_that_was_passed_in_an_earlier_draft_is_not_reworded_unseen_in_a_new_sentence(known):
+    """A copy that has a day both as written and counted gives Day 0 away."""
+    _publish(known, SLIPS[0], {"12 September 2024": "pass"}, whom=("panel",))
+    text = f"{SLIPS[0]}\n\nShe last saw her on 12 September 2024."
+    known.upload("paper-second", text, replaces=NAME)
+
+    officer = PaperCheck(known, "paper-second").press("offers")
+    assert "still need an answer: 1" in officer.text
+    assert "Passed in some sentences" in officer.text
+
+
+def test_other_forms_of_the_cases_names_are_known_as_such(known):
+    """A record's neighbour with a title, and a registered school in one word."""
+    known.register(label="School A", kind="school", names=["Holly Bank Primary School"])
+    known.upload("note", "A neighbour, Doreen Ashworth, rang the school.")
+    known.upload(NAME, "Mrs Ashworth rang. She goes to Hollybank Academy.")
+    officer = PaperCheck(known, NAME)
+
+    assert officer.lines == {
+        "Hollybank Academy": "Must change",
+        "Mrs Ashworth": "Found in the records",
+    }
+    assert officer.answer({"Mrs Ashworth": "Miss Doreen"}).status == 422

@@ -6,12 +6,13 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain._paper_records import REWORDING, Rewording, name_rewording
 from services.redaction.domain._paper_wording import find_start
 from services.redaction.domain.decisions import Covered, proposed
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.spans import Detect
-from services.redaction.engine._paper_lines import LineKind, PaperFile
+from services.redaction.engine._paper_lines import DATES, LineKind, PaperFile
 from services.redaction.handlers.deciding.proposals import open_review
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.rules._paper_marks import list_in_records, list_possible_readers
@@ -62,6 +63,11 @@ class WordingChecker:
         kinds = self._list_lines(words, item, text, mark)
         if kinds & {LineKind.MUST_CHANGE, LineKind.IN_RECORDS}:
             raise Invalid("wording", "Use other words. These hold something from the case")
+        is_key_day = mark.category in DATES and name_key_day(
+            text[mark.start : mark.end], self.rules.register
+        )
+        if is_key_day and LineKind.EXACT_DAY in kinds:
+            raise Invalid("wording", "Use words that give no day")
         return Typed(words, has_detail=bool(kinds))
 
     def _list_lines(self, words: str, item: Item, text: str, mark: Proposal) -> set[LineKind]:
@@ -74,7 +80,7 @@ class WordingChecker:
         spans = [span for span in self.detect(sentence, register) if typed.touches(*span[:2])]
         with self.units() as uow:
             marks = proposed(item, sentence, spans, open_salt(item.case, uow, self.vault))
-            in_records = list_in_records(self.review, marks, uow)
+            in_records = list_in_records(self.review, sentence, marks, uow, self.vault)
         file = PaperFile(sentence, marks, register, Covered(()), Covered(()), in_records)
         return {need.kind for found in marks if (need := file.find_need(found))}
 

@@ -10,24 +10,22 @@ from dataclasses import replace
 
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.tables.cues import TITLES
-from services.redaction.domain.found_names import derive_key
-from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.kinship import select_kin
-from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.records import UNDER_REVIEW, Proposal, ProposalState, Review
+from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
-from services.redaction.handlers.documents.own_papers import is_paper
-from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.transactions import join_transaction
+from services.redaction.handlers.rules._record_names import (
+    list_naming_words,
+    list_records,
+    select_named_in_records,
+)
 from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.found_names import _load_file_names
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_word
-from shared.text.words import LETTER_WORD, WORD
+from shared.text.words import WORD
 
 _PUBLIC = Audience(AudienceKind.PUBLIC)
 _KIN = select_kin("label")
@@ -83,31 +81,18 @@ def _select_real(
         return set()
     case = register.case
     rules = CaseRules(case, join_transaction(uow), vault, register)
-    records = _list_records(case, uow)
+    records = list_records(case, uow)
 
-    real = _select_named_in(names, case, records, uow, vault)
-    for link in uow.find(LinkedRegister, review=case):
-        with ignore_destroyed_key():
-            real |= _select_named_in(names, link.case, _list_records(link.case, uow), uow, vault)
+    real = select_named_in_records(names, case, uow, vault)
     for name in names:
         if _is_registered(name, register) or _is_hidden(name, rules, records, uow):
             real.add(name)
     return real
 
 
-def _list_naming_words(text: str) -> list[str]:
-    """Return the words that could name somebody. "Mr B" and "Mother" have none."""
-    words = []
-    for word in LETTER_WORD.findall(text):
-        folded = fold_word(word)
-        if len(folded) > 1 and folded not in GENERIC and folded not in TITLES:
-            words.append(word)
-    return words
-
-
 def _is_registered(name: str, register: Register) -> bool:
     """Return whether a name holds any form of a value on the register."""
-    if any(REGISTERED.list_bearers(word, register) for word in _list_naming_words(name)):
+    if any(REGISTERED.list_bearers(word, register) for word in list_naming_words(name)):
         return True
     # The whole name can match where no word does: a school's name, or the surname in "Mr Church".
     for span in REGISTERED.find(name, register):
@@ -127,7 +112,7 @@ def _is_hidden(name: str, rules: CaseRules, records: list[str], uow: UnitOfWork)
     if any(place.certain for _, place in rules.find_passages(name, _PUBLIC)):
         return True
     for taken, span, _certain in rules.find_words(name, _PUBLIC):
-        if not _list_naming_words(name[span.start : span.end]):
+        if not list_naming_words(name[span.start : span.end]):
             continue
         if taken.binds_since:
             return True
@@ -137,26 +122,3 @@ def _is_hidden(name: str, rules: CaseRules, records: list[str], uow: UnitOfWork)
         if is_out_of_a_record:
             return True
     return False
-
-
-def _list_records(case: str, uow: UnitOfWork) -> list[str]:
-    """Return the ids of a case's documents, without the papers that use the report names."""
-    reviews = uow.find(Review, case=case, state=UNDER_REVIEW)
-    return [review.id for review in reviews if not is_paper(review, uow)]
-
-
-def _select_named_in(
-    names: Collection[str], case: str, records: list[str], uow: UnitOfWork, vault: Vault
-) -> set[str]:
-    """Return those of the names that share a word with a person who was found in these records."""
-    found_keys: set[int] = set()
-    for files in _load_file_names(uow, records).values():
-        for file in files:
-            found_keys |= file.keys
-    salt = open_salt(case, uow, vault)
-    selected = set()
-    for name in names:
-        keys = {derive_key(salt, fold_word(word)) for word in _list_naming_words(name)}
-        if keys & found_keys:
-            selected.add(name)
-    return selected

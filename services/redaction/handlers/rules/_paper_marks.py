@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered, span_of
-from services.redaction.domain.found_names import BY_CASE
+from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.papers import Opening, Paper
 from services.redaction.domain.policy import Treatment, treatment
@@ -27,7 +27,7 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import BY_SENDER, SPREAD
+from services.redaction.domain.spans import BY_SENDER
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.editions.paper_outline import make_outline
 from services.redaction.engine._paper_lines import DATES, PaperFile
@@ -39,6 +39,7 @@ from services.redaction.handlers.documents.reviews import current_items, open_re
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules._record_names import select_named_in_records
 from services.redaction.handlers.rules.case_rules import OF_WORK
 from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
@@ -80,28 +81,27 @@ def load_paper_file(
         register=register,
         hidden=Covered(hidden),
         of_professionals=Covered(of_professionals),
-        in_records=list_in_records(review, marks, uow),
+        in_records=list_in_records(review, text, marks, uow, vault),
     )
 
 
-def list_in_records(review: Review, marks: Sequence[Proposal], uow: UnitOfWork) -> set[str]:
-    """Return the fingerprints of those marks whose words an agency's record holds."""
+def list_in_records(
+    review: Review, text: str, marks: Sequence[Proposal], uow: UnitOfWork, vault: Vault
+) -> set[str]:
+    """Return the fingerprints of those marks whose words, or whose person, a record holds."""
+    names = {mark: text[mark.start : mark.end] for mark in marks if mark.category in PEOPLE}
+    named = select_named_in_records(set(names.values()), review.case, uow, vault)
+    in_records = {mark.fingerprint for mark, name in names.items() if name in named}
+
     papers = {key for (key,) in uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)}
     fingerprints = sorted({mark.fingerprint for mark in marks if mark.category not in DATES})
-    in_records, in_other_papers = set(), set()
     for first in range(0, len(fingerprints), _FINGERPRINTS_PER_QUERY):
         batch = fingerprints[first : first + _FINGERPRINTS_PER_QUERY]
-        columns = ("fingerprint", "document")
-        for fingerprint, document in uow.tally(
-            Proposal, columns, case=review.case, fingerprint=batch
-        ):
-            if document not in papers:
-                in_records.add(fingerprint)
-            elif document != review.id:
-                in_other_papers.add(fingerprint)
-    # The search of the case also finds a surname alone. An earlier draft gives it names too.
-    searched = {mark.fingerprint for mark in marks if mark.detector in {BY_CASE, *SPREAD}}
-    return in_records | (searched - in_other_papers)
+        found = uow.tally(
+            Proposal, ("fingerprint", "document"), case=review.case, fingerprint=batch
+        )
+        in_records |= {fingerprint for fingerprint, document in found if document not in papers}
+    return in_records
 
 
 def find_printed(reading: Reading) -> Covered:

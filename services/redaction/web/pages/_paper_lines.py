@@ -88,6 +88,11 @@ class Line:
         """The words as the author first wrote them."""
         return self.places[0].written.words
 
+    @property
+    def has_pass(self) -> bool:
+        """Whether any of its mentions is passed, perhaps in an earlier draft."""
+        return any(mark.state is ProposalState.REJECTED for mark in self.marks)
+
     def list_open(self) -> list[Proposal]:
         """Return the mentions that nobody has answered."""
         return [mark for mark in self.marks if mark.state is ProposalState.OPEN]
