@@ -227,6 +227,7 @@ _INPUTS = {
         redaction/_questions note-
         redaction/approval note
         redaction/checking note
+        redaction/paper_check note
         redaction/document words
         redaction/entry addresses emails handles identifiers names phones
         redaction/import register

@@ -60,10 +60,15 @@ class Place:
 class Field:
     """A box for typed words. A line has one for each way in which the author wrote its words."""
 
-    name: str
+    key: str
     written: str
     typed: str
     marks: Sequence[Proposal]
+
+    @property
+    def name(self) -> str:
+        """The box's name in the form."""
+        return f"wording-{self.key}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -261,7 +266,7 @@ class CheckedFile:
             by_words[opening + " ".join(self.text[mark.start : mark.end].split())].append(mark)
         for number, (written, alike) in enumerate(by_words.items(), 1):
             _, typed = self._typed.get((alike[0].start, alike[0].end), (None, ""))
-            yield Field(f"wording-{line_id}-{number}", written, typed, alike)
+            yield Field(f"{line_id}-{number}", written, typed, alike)
 
     def _list_places(self, marks: Sequence[Proposal]) -> list[Range]:
         """Return the mentions of a line. The halves of one name are one."""
