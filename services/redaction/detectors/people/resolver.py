@@ -2,7 +2,8 @@
 
 A name is one person's only where the evidence leaves nobody else. In its order, that is: a title,
 a kinship word or post beside the name, who was just named in full, whose typed name it is, and who
-else appears in the text. Evidence that disagrees leaves a doubt.
+else appears in the text. Evidence that disagrees leaves a doubt, and so do a title and surname that
+fit two people alike, whoever was named last.
 """
 
 from __future__ import annotations
@@ -61,6 +62,8 @@ def resolve_mentions(
         elif told or any((mention.sentence, one) in beside for one in its):
             # "Leanne Pugh visited Leanne" speaks of two.
             left = sorted({*_select_best(its), *told, *recent})
+        elif len(alike := _select_alike(mention, its, present)) > 1:
+            left = alike
         else:
             left = _weigh(its, recent, present)
         if only and mention.is_full:
@@ -127,6 +130,16 @@ def _select_by_cue(mention: Mention, fits: _Fits) -> list[Person]:
         staff = [one for one in fits if one.post or mention.title in one.cues]
         return [one for one in staff if one.post == mention.post] or staff
     return [one for one in fits if mention.kin in one.cues]
+
+
+def _select_alike(mention: Mention, fits: _Fits, present: set[Person]) -> list[Person]:
+    """Return those of the text, or of the household, whom a title and surname fit equally well.
+
+    After "Karen Denton called", "she thinks that Ms Denton drinks" is about her daughter.
+    """
+    if not mention.title or mention.is_full:
+        return []
+    return [person for person in _select_best(fits) if person in present or person.is_household]
 
 
 def _weigh(fits: _Fits, recent: set[Person], present: set[Person]) -> list[Person]:

@@ -94,7 +94,7 @@ def test_colliding_names_are_never_confused(seed):
     assert sorted(map(tuple, bearers.values())) == sorted(
         (who,) for who in {*dict(sure), "Mother", "Father"}
     )
-    assert len(sure) > 0.7 * len(labels)
+    assert len(sure) >= 0.7 * len(labels)
     for parent in ("Mother", "Father"):
         theirs = read(f"FAMILY:{parent}")
         assert {who for who, label in theirs if label is None} <= {parent}
