@@ -202,6 +202,8 @@ class Ranges(dict[int, int]):
 @once  # two detectors ask about the same text, one after the other
 def public_ranges(text: str) -> Ranges:
     """Where names that everybody knows begin, and where each ends; not to be changed."""
+    # The name model's finds are in the text as it was typed, and the lists have plain apostrophes.
+    text = text.replace("\u2019", "'")
     low = lowered(text)
     found: dict[int, int] = {}
     hints: dict[int, str] = {}
