@@ -1,7 +1,8 @@
 """The initials of those whom a minute lists as present, even where they are an abbreviation too.
 
 After "Present: Karen Cole, Gail Porter", "KC replied" gets Karen Cole's label. "GP said" may be
-Gail Porter or the doctor, so it goes under a label that claims neither. "The GP" stays.
+Gail Porter or the doctor, so it goes under a label that claims neither. "The GP" stays. A
+column headed "Initials" says whose they are.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ from bisect import bisect_left
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 
+from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.entities.initials import (
     is_post,
     propose_initials,
@@ -29,10 +31,11 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span, stamped
 
 _HEADING = re.compile(
-    r"\b(?:present|attendees|attending|attendance|attended(?: by)?|participants|apologies|chair)"
+    r"\b(?:present|attendees?|attending|attendance|attended(?: by)?|participants|apologies|chair)"
     r"(?: at (?:the |this )?meeting)?\?? ?(?:[:\t|\u2013]|- |$)",
     re.IGNORECASE | re.MULTILINE,
 )
+_INITIALS = re.compile(r"(?i)\binitials?\b:?")
 _LINE = re.compile(r"[^\n]+")
 _MOST_LINES_WITHOUT_A_NAME = 3  # a post, an agency and a mark of attendance
 
@@ -50,13 +53,16 @@ _HONOURS = frozenset({"JP", "KC", "MP", "QC"})
 def add_attendees_initials(text: str, spans: Sequence[Span], register: Register) -> list[Span]:
     """Return the resolved spans of a text, with the initials of those whom it lists as present."""
     people = [span for span in spans if span.category in PEOPLE]
-    attendees = list(_list_attendees(text, people))
+    with_initials = list(_list_people_with_initials(text, people))
+    attendees = [*(person for person, _letters in with_initials), *_list_attendees(text, people)]
+    explained = {letters for _person, letters in with_initials}
     if not attendees:
         return list(spans)
     listed_by_letters = _index_by_initials(text, attendees)
     shared = _list_shared_initials(text, people, register)
     # A guess that takes a post for a name would give "GP" the label of Gail Porter.
-    guessed_posts = {span for span in people if _is_guessed_post(text, span, listed_by_letters)}
+    unexplained = listed_by_letters.keys() - (explained - shared)
+    guessed_posts = {span for span in people if _is_guessed_post(text, span, unexplained)}
     kept = [span for span in spans if span not in guessed_posts]
     taken = Covered((span.start, span.end) for span in spans)
 
@@ -68,7 +74,8 @@ def add_attendees_initials(text: str, spans: Sequence[Span], register: Register)
         if _is_no_name(text, found):
             continue
         attendee = listed_by_letters[letters][0]
-        if letters in shared or _may_mean_something_else(text, found):
+        is_doubtful = letters not in explained and _may_mean_something_else(text, found)
+        if letters in shared or is_doubtful:
             proposals.append(propose_unclear_initials(*found.span()))
         else:
             proposals.append(_propose_for(attendee, text, found))
@@ -80,6 +87,25 @@ def _is_guessed_post(text: str, span: Span, initials: Container[str]) -> bool:
     letters = text[span.start : span.end]
     is_explained = bool(span.entry) or span.rule == "initialled"
     return letters in initials and is_post(letters) and not is_explained
+
+
+def _list_people_with_initials(text: str, people: Sequence[Span]) -> Iterator[tuple[Span, str]]:
+    """Yield each person whose row has their letters under the heading "Initials", with those."""
+    if not _INITIALS.search(text):
+        return
+    starts = [person.start for person in people]
+    columns: dict[int, int] = {}
+    for row in rows_of(text):
+        cells = [text[start:end] for start, end in row.cells]
+        for column, cell in enumerate(cells):
+            if _INITIALS.fullmatch(cell):
+                columns[row.table] = column
+            elif columns.get(row.table) == column:
+                letters = cell.replace(".", "")
+                named = people[bisect_left(starts, row.start) : bisect_left(starts, row.end)]
+                for person in _index_by_initials(text, named).get(letters, ()):
+                    if text[person.start : person.end] != cell:
+                        yield person, letters
 
 
 def _list_attendees(text: str, people: Sequence[Span]) -> Iterator[Span]:
@@ -125,7 +151,9 @@ def _list_shared_initials(text: str, people: Sequence[Span], register: Register)
     registered = initials_of(register.entries)
     shared = set()
     for letters, mentions in _index_by_initials(text, people).items():
-        owners = {_identify(text, mention) for mention in mentions}
+        # The letters themselves, where a rule has found them, are no second owner.
+        named = [span for span in mentions if span.entry or text[span.start : span.end] != letters]
+        owners = {_identify(text, mention) for mention in named}
         owners.update(register.entries[number].label for number in registered.get(letters, ()))
         if len(owners) > 1:
             shared.add(letters)
