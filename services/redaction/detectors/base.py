@@ -38,6 +38,8 @@ from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
 from services.redaction.detectors.ner.weak_guesses import lower_weak_guesses
 from services.redaction.detectors.ner.weighing import rank_spans
+from services.redaction.detectors.people._name_fields import stop_at_labels
+from services.redaction.detectors.people._row_posts import settle_posts
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
 from services.redaction.detectors.registered.as_written import find_as_written
@@ -123,7 +125,7 @@ def detect(
     """
     scores = model(text, register.case) if model and _asks_model.get() else None
     with _one_text():
-        found = list(split_names(text, _proposals(text, register, detectors)))
+        found = list(split_names(text, stop_at_labels(text, _proposals(text, register, detectors))))
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
         spans = rank_spans(text, spans, scores)
         if scores is not None:
@@ -134,7 +136,7 @@ def detect(
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)
-        proposed = add_attendees_initials(text, resolve(spans, text), register)
+        proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
         proposed = mark_births_after_names(text, proposed, register)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))

@@ -2,13 +2,16 @@
 
 What comes out follows from the words and the case's people, so it can be worked out again from its
 own result. A name that only one unregistered person can bear is left for ``policy.labelled``.
+
+A name that only a form joins to a registered person gets that person's label and not their entry,
+so nobody may read it as their own or as their child's.
 """
 
 from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
 
 from services.redaction.detectors.entities.posts import find_role
@@ -23,9 +26,10 @@ from services.redaction.detectors.people.resolver import Candidates, resolve_men
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.registered.naming import is_shared_name
+from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain import person_labels
 from services.redaction.domain.labels import Labeller, without_number
-from services.redaction.domain.name_forms import NameForm, owners
+from services.redaction.domain.name_forms import NameForm, owners, shortens
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.policy import is_numbered
 from services.redaction.domain.register import Register
@@ -80,20 +84,85 @@ def identify_names(
     found = dict(zip(mentions, resolve_mentions(mentions, everybody, match), strict=True))
     homes = owners(one.form for one in mentions if is_numbered(one.span) and not one.joined)
     here = {one.form for one in own}
-    changing = {
-        one: its
-        for one, its in found.items()
-        if one.span.detector not in _LEFT_ALONE
-        and one.words
-        and not _stands(one, its, homes.get(one.form), here)
-    }
+    joined_by_guess = _select_joined_by_guess(text, found, everybody, list_bearers)
+    changing = {}
+    for mention, candidates in found.items():
+        if mention.span.detector in _LEFT_ALONE or not mention.words:
+            continue
+        home = homes.get(mention.form)
+        if mention in joined_by_guess or not _stands(mention, candidates, home, here):
+            changing[mention] = candidates
     label = _prepare_labels(mentions, changing, register, labeller)
-    return {
-        span: _describe(text, one, changing[one], register, label)
-        if one in changing
-        else (one.span, ())
-        for span, one in zip(names, mentions, strict=True)
+
+    identified: dict[Span, Identified] = {}
+    for span, mention in zip(names, mentions, strict=True):
+        if mention not in changing:
+            identified[span] = mention.span, ()
+        elif mention in joined_by_guess:
+            identified[span] = _lend_label(mention.span, changing[mention].people[0], label), ()
+        else:
+            identified[span] = _describe(text, mention, changing[mention], register, label)
+    return identified
+
+
+def _select_joined_by_guess(
+    text: str,
+    found: Mapping[Mention, Candidates],
+    everybody: Everybody,
+    list_bearers: Callable[[str], Collection[str]],
+) -> set[Mention]:
+    """Return the mentions that are one person's by a form, a short first name or initials."""
+    only = {
+        mention: candidates.people[0]
+        for mention, candidates in found.items()
+        if len(candidates.people) == 1
     }
+    named_in_full = {person for mention, person in only.items() if mention.is_full}
+    # "Her cousin Liz" is somebody else than the Elizabeth who wrote the note.
+    introduced = {mention.words for mention in found if mention.kin or mention.post}
+    matched = {mention.words for mention in found if mention.span.detector == REGISTERED.name}
+
+    joined = set()
+    for mention, person in only.items():
+        if found[mention].another:
+            continue
+        is_matched = mention.span.detector == REGISTERED.name
+        if everybody.is_other_name(mention, person):
+            # Where the file does not name the person, a first name alone is left to the officer.
+            is_joined = person in named_in_full or is_matched
+        elif mention.from_fields and person.entry:
+            written = text[mention.span.start : mention.span.end]
+            is_joined = not is_matched or set(list_bearers(written)) != {person.entry}
+        elif person.entry:
+            # The register's matcher takes initials only in some sentences of a file.
+            is_initials = all(len(word) == 1 for word in mention.words)
+            is_known = person in named_in_full and mention.words in matched
+            is_joined = is_initials and is_known and not is_matched
+        else:
+            is_known = person in named_in_full and mention.words not in introduced
+            is_joined = is_known and _is_short_first_name(mention, person)
+        if is_joined:
+            joined.add(mention)
+    return joined
+
+
+def _is_short_first_name(mention: Mention, person: Person) -> bool:
+    """Return whether a mention is "Bev" of an unregistered Beverley."""
+    if mention.title or len(mention.words) != 1:
+        return False
+    [word] = mention.words
+    first_names = [name[0] for name in person.names]
+    return any(len(word) < len(name) and word in NICKNAMES.get(name, ()) for name in first_names)
+
+
+def _lend_label(span: Span, person: Person, label: Callable[[Person], str]) -> Span:
+    """Return the span with a person's label, and without what lets anybody read it."""
+    return span._replace(
+        category=Category.STAFF if person.post and not person.entry else Category.PERSON,
+        label=label(person),
+        detector=span.detector if span.detector == REGISTERED.name else BY_RESOLVER,
+        entry="",
+    )
 
 
 def _doubt_posts(text: str, spans: Iterable[Span]) -> dict[Span, Span]:
@@ -130,6 +199,9 @@ def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: se
         return False
     if not people or found.another or people[0].form not in here:
         return home is not None
+    if home == mention.form and not mention.is_full:
+        # Labelling cannot join "Nadia" to a name whose halves stand apart: "Rehman, Nadia".
+        return not shortens(home, NameForm.from_key(people[0].form))
     return home is not None and (home.key == people[0].form or home == mention.form)
 
 
@@ -160,7 +232,7 @@ def _prepare_labels(
         if person.entry:
             return person.entry
         label_in_order()
-        if len(person.names[0]) == 1:  # whoever it is, it is none of their namesakes
+        if all(len(name) == 1 for name in person.names):  # it is none of their namesakes
             key = f"?|{person.form}"
             if key not in labeller.assigned:
                 labeller.keep(key, labeller.unused(person.post or "Person"))

@@ -90,3 +90,14 @@ def test_the_last_list_has_no_grammar(case):
     case.upload("note", "she said to be there on the 4 th, and he said so to zorvik by the door")
     listed = case.ask("officer", "GET", f"/cases/{case.id}/table/words")
     assert not re.search("'words': '(said|to|be|th)'", str(listed))
+
+
+def test_a_name_that_a_later_form_gives_her_gets_her_label_and_is_not_hers_to_read(case):
+    """Only the register says which names are her own."""
+    case.upload("note", "Donna Reeve saw the bruise.")
+    case.upload("form", "Name: Carys Pugh\nAlso known as: Donna Reeve")
+    for name in ("note", "form"):
+        case.share(name, "mother")
+
+    assert "[Mother] saw" in case.read("note", "mother")
+    assert re.search(r"Carys Pugh.*\[Mother\]", case.read("form", "mother"), re.DOTALL)

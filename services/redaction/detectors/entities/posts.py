@@ -1,13 +1,14 @@
 """The role that a text gives to the person of one name.
 
 A post is read whole, and its last words say what it is: a "Principal Social Worker" is no
-headteacher. A post that only stands near a name ("Tom Reid - GP appointment") is nobody's.
+headteacher. A post that only stands near a name ("Tom Reid - GP appointment") is nobody's, nor is
+one in another cell: ``people._row_posts`` reads those by their headings. Initials are no post.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from itertools import takewhile
 
 from services.redaction.detectors.scoring import context
@@ -20,6 +21,7 @@ from services.redaction.detectors.tables.function_words import (
     ENGLISH,
     PREPOSITIONS,
 )
+from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
 
 _REACH = 60  # characters of a post
@@ -27,14 +29,15 @@ _LONGEST = 5  # words of a post after a name
 _SHORT = 4  # letters of an abbreviation or a short form, which is one post whatever leads it
 _WORDS = r"(?:[A-Za-z'\u2019-]+ )*[A-Za-z'\u2019-]+"
 _BEFORE = re.compile(rf"(?<![A-Za-z'\u2019-])({_WORDS})([ ,:(-]+)\Z")
-_AFTER = re.compile(
-    rf"[ \t]{{0,2}}[,(|:/\t-][ \t]{{0,2}}({_WORDS})|[ \t]*\n[ \t]*({_WORDS})(?=\n|$)"
-)
+_AFTER = re.compile(rf" {{0,2}}[,(:/-] {{0,2}}({_WORDS})")
+_LINE_BELOW = re.compile(rf" *\n *({_WORDS})(?:\n *([A-Za-z]*)|\Z)")
+_LINE_ABOVE = re.compile(r"(?:\A|([^\n]*)\n) *\Z")
 _FIELD = re.compile(
-    rf"(?:^|[\n\t|;(])[ \t]*({_WORDS})[ \t]*(?:\([^)\n]{{0,12}}\))?[ \t]*[:=\t|-][ \t]*\Z"
+    rf"(?:^|[\n\t|;(])[ \t]*({_WORDS})[ \t]*(?:\([^)\n]{{0,12}}\))?(?:[ \t]*:[ \t]*| *[=-] *)\Z"
 )
 _LISTED = re.compile(r"[A-Z][a-z]+ [A-Z][a-z]+(?:, | - )\Z")
 _WORD = re.compile(r"[A-Za-z]+")
+_CAPITALS = re.compile(r" ?\(([A-Z]{2,3})\)|\b([A-Z]{2,3})\b")
 _JOINS = ENGLISH | PREPOSITIONS | words("or whom")
 _NO_QUALIFIERS = _JOINS | DETERMINERS | AUXILIARIES | context.VERBS | TITLES
 _TELLS = words("told tell tells telling informed advised")
@@ -43,12 +46,38 @@ _OWN = words("name signature")
 
 def find_role(text: str, start: int, end: int) -> str:
     """The role of the name in a range, by its title or the post beside it; else nothing."""
+    return _find_role_without(_list_initials(text[start:end]), text, start, end)
+
+
+def _find_role_without(initials: Container[str], text: str, start: int, end: int) -> str:
+    """Return the role of a name, reading none of these letters beside it as a post."""
+
+    def mask(found: re.Match[str]) -> str:
+        if found[1] in initials:
+            return ""  # the post may follow: "Tom Ackroyd (TA), health visitor"
+        return "XX" if found[2] in initials else found[0]
+
+    before = _CAPITALS.sub(mask, text[max(0, start - 3 * _REACH) : start])
+    after = _CAPITALS.sub(mask, text[end : end + 2 * _REACH])
+    passage = before + text[start:end] + after
+    start, end = len(before), len(passage) - len(after)
     return (
-        _read_title(text, start, end)
-        or _read_before(text, start, end)
-        or _read_after(text, end)
-        or _read_field(text, start)
+        _read_title(passage, start, end)
+        or _read_before(passage, start, end)
+        or _read_after(passage, end)
+        or _read_signature(passage, start, end)
+        or _read_field(passage, start)
     )
+
+
+def _list_initials(name: str) -> set[str]:
+    """Return the ways to write the initials of a name, which may have its surname first."""
+    surname, _comma, given = name.partition(",")
+    name_words = _WORD.findall(f"{given} {surname}")
+    letters = "".join(word[0] for word in name_words if word.lower() not in TITLES).upper()
+    if len(letters) <= 1:
+        return set()
+    return {letters, letters[:2], letters[0] + letters[-1]}
 
 
 def _read_title(text: str, start: int, end: int) -> str:
@@ -76,9 +105,26 @@ def _read_before(text: str, start: int, end: int) -> str:
 
 def _read_after(text: str, end: int) -> str:
     found = _AFTER.match(text, end, end + _REACH)
-    if found is None:
+    return _read_post(found[1]) if found else ""
+
+
+def _read_signature(text: str, start: int, end: int) -> str:
+    """Return the post on the line below a name that has a line to itself.
+
+    In a list of posts and names, nothing says whether a post is of the name above or below it.
+    """
+    below = _LINE_BELOW.match(text, end)
+    above = _LINE_ABOVE.search(text, 0, start) if below else None
+    if not below or not above:
         return ""
-    said = (found[1] or found[2]).split()
+    next_word = (below[2] or "").lower()
+    is_list = next_word in GIVEN_NAMES or next_word in TITLES or _read_post(above[1] or "")
+    return "" if is_list else _read_post(below[1])
+
+
+def _read_post(phrase: str) -> str:
+    """Return the role that a phrase begins with: "health visitor for the twins"."""
+    said = phrase.split()
     while said and said[0].lower() in DETERMINERS:
         del said[0]
     post = list(takewhile(lambda word: word.lower() not in _JOINS and word != "-", said))

@@ -10,16 +10,22 @@ from rapidfuzz.distance import OSA
 from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Person, describe_entry
 from services.redaction.domain.labels import without_number
-from services.redaction.domain.name_forms import NameForm, owners
+from services.redaction.domain.name_forms import NameForm, owners, shortens
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.domain.spans import Category
 from services.redaction.domain.uncertain_labels import is_uncertain
 
 _SHORTEST_NEAR = 3  # letters
+ALSO_KNOWN = "also known as"
+"""The cue of a description that says only that a main name and another are one person's."""
 
 
 def list_strangers(mentions: Iterable[Mention]) -> list[tuple[Person, list[int]]]:
-    """The unregistered people whom a text names in full, each with the starts of those names."""
+    """The unregistered people whom a text names in full, each with the starts of those names.
+
+    With them comes what its forms say of anybody's other names, as people with ``ALSO_KNOWN``.
+    """
+    mentions = list(mentions)
     named = [
         one
         for one in mentions
@@ -28,11 +34,22 @@ def list_strangers(mentions: Iterable[Mention]) -> list[tuple[Person, list[int]]
     homes, gathered = owners(one.form for one in named), defaultdict(list)
     for one in named:
         gathered[homes[one.form]].append(one)
-    return [
+    strangers = [
         (describe_stranger(home, its), [one.span.start for one in its])
         for home, its in gathered.items()
         if home
     ]
+    for mention in mentions:
+        if mention.main_name:
+            form, names = mention.main_name.form, (mention.main_name.words, mention.other_name)
+        elif mention.from_fields and mention.words[2:]:
+            # The register may lack the middle name.
+            form, names = mention.form, (mention.words, mention.words)
+        else:
+            continue
+        home = homes.get(form) or form
+        strangers.append((Person("", home.key, names, (ALSO_KNOWN,), ""), [mention.span.start]))
+    return strangers
 
 
 def describe_stranger(form: NameForm, own: Sequence[Mention]) -> Person:
@@ -83,7 +100,17 @@ def select_connected(strangers: Sequence[Person], names: Iterable[tuple[str, ...
 
 def _list_own_keys(stranger: Person) -> set[str]:
     """Return the keys by which ``Everybody`` looks for other descriptions of a stranger."""
+    if ALSO_KNOWN in stranger.cues:
+        return set().union(*map(list_keys, stranger.names))
     return list_keys(max(stranger.names, key=len))
+
+
+def _bears(person: Person, name: tuple[str, ...]) -> bool:
+    """Return whether a whole name is a person's, with or without a middle name."""
+    own_names = (NameForm(own) for own in person.names if len(own) > 1)
+    return bool(person.judge_name(name, "")) or any(
+        shortens(own, NameForm(name)) for own in own_names
+    )
 
 
 class Everybody:
@@ -95,12 +122,48 @@ class Everybody:
         self._by_word: dict[str, list[Person]] = defaultdict(list)
         for one in self.registered.values():
             self._add(one)
-        for one in strangers:
-            self._add_stranger(one)
+        self._without_other_names: dict[tuple[str, str], Person] = {}
+        # Other names come first, so that nobody is added as a stranger under one of them.
+        for stranger in sorted(strangers, key=lambda person: ALSO_KNOWN not in person.cues):
+            if ALSO_KNOWN in stranger.cues:
+                self._add_other_name(stranger)
+            else:
+                self._add_stranger(stranger)
 
     def _add(self, person: Person) -> None:
         for word in person.list_words():
             self._by_word[word].append(person)
+
+    def _remove(self, person: Person) -> None:
+        for word in person.list_words():
+            self._by_word[word].remove(person)
+
+    def _add_other_name(self, known_as: Person) -> None:
+        """Give the bearer of one of some names the others. Two people are never made one."""
+        bearers: set[Person] = set()
+        for name in known_as.names:
+            if len(name) > 1:
+                bearers.update(person for person in self.list_bearers(name) if _bears(person, name))
+        if len(bearers) > 1:
+            return
+        if bearers:
+            person = bearers.pop()
+            self._remove(person)
+        else:
+            person = known_as._replace(names=known_as.names[:1], cues=())
+        self._without_other_names.setdefault((person.entry, person.form), person)
+        person = person._replace(names=tuple(dict.fromkeys((*person.names, *known_as.names))))
+        self._add(person)
+        if person.entry:
+            self.registered[person.entry] = person
+
+    def is_other_name(self, mention: Mention, person: Person) -> bool:
+        """Return whether a mention fits a person only by a name that a form gives them."""
+        before = self._without_other_names.get((person.entry, person.form))
+        if before is None:
+            return False
+        words, title = mention.words, mention.title
+        return person.judge_name(words, title) > before.judge_name(words, title)
 
     def _add_stranger(self, new: Person) -> None:
         name = max(new.names, key=len)
@@ -114,8 +177,7 @@ class Everybody:
         if not same:
             self._add(new)
         elif len(same) == 1 and not (old := same[0]).entry:
-            for word in old.list_words():
-                self._by_word[word].remove(old)
+            self._remove(old)
             names, told = sorted({*old.names, *new.names}), sorted({*old.cues, *new.cues})
             self._add(Person("", old.form, tuple(names), tuple(told), old.post or new.post))
 

@@ -5,10 +5,12 @@ from __future__ import annotations
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name
+from services.redaction.detectors.people._name_fields import OTHERS, Field, Part, group_fields
 from services.redaction.detectors.registered.name_fit import split_name
 from services.redaction.detectors.structured.nominals import NOMINAL
 from services.redaction.detectors.tables import cues, heads
@@ -31,13 +33,23 @@ _LIST_GOES_ON = re.compile(r", [A-Z][a-z]| and | & |['\u2019]s")
 _SURNAMES = re.compile(r"(?i)\b(?:sur|last ?|family )name\b")
 _ENDS_CELL = re.compile(r"[\t\n]|\Z")
 _ENDS_ENTRY = re.compile(r"[;.\t\n]|,? [(\d-]|\Z")
+_MAIL_ADDRESS = re.compile(r"(?: \([^()\n]*\))?(\"?) ?<([^<>@\s]+)@")
+
+
+class _Name(NamedTuple):
+    """A name's words as they are compared, and its form as labels are kept by it."""
+
+    words: tuple[str, ...]
+    form: NameForm
 
 
 class Mention(NamedTuple):
     """A name in a text. ``words`` are its given, middle and last names, as far as it has them.
 
     ``kin`` and ``post`` stand right beside it. Sentences and paragraphs are counted from the start.
-    Each half of a ``joined`` name has the words of both.
+    Each half of a ``joined`` name has the words of both. So has a name that is ``from_fields``,
+    of which a form's neighbouring fields say the rest. One in a field such as "Also known as" is
+    an ``other_name`` of the person whose ``main_name`` it has.
     """
 
     span: Span
@@ -49,6 +61,9 @@ class Mention(NamedTuple):
     sentence: int
     paragraph: int
     joined: bool = False
+    from_fields: bool = False
+    main_name: _Name | None = None
+    other_name: tuple[str, ...] = ()
 
     @property
     def is_full(self) -> bool:
@@ -71,7 +86,100 @@ def read_mentions(
             Mention(span, words, form, *_read_cues(text, span, title), sentence, paragraph)
         )
         done = span.end
-    return _join_halves(text, found)
+    mentions = _join_halves(text, list(found))
+    places = [(span.start, span.end) for span in spans]
+    for fields in group_fields(text, places):
+        for index, mention in _join_fields(fields, found, mentions).items():
+            mentions[index] = mention
+    return mentions
+
+
+def _join_fields(
+    fields: Sequence[Field], written: Sequence[Mention], paired: Sequence[Mention]
+) -> dict[int, Mention]:
+    """Return by index the mentions in one person's fields, as the fields together read them.
+
+    ``written`` has each mention by itself, and ``paired`` has neighbouring halves joined.
+    """
+    main_fields = {field.label.part: field for field in fields if field.label.part not in OTHERS}
+    other_fields = [field for field in fields if field.label.part in OTHERS]
+    parts = {}
+    for part, field in main_fields.items():
+        parts[part] = _read_answer(field, written, paired)
+        if not parts[part].words:
+            return {}
+    if Part.SURNAME not in parts:
+        parts.pop(Part.MIDDLE, None)
+    elif Part.WHOLE in parts and _has_surname(parts[Part.WHOLE], parts[Part.SURNAME]):
+        other_fields.append(main_fields[Part.SURNAME])
+        del parts[Part.SURNAME]
+    main = _add_up([parts[part] for part in Part if part in parts])
+    if len(main.words) <= 1 or parts.keys().isdisjoint({Part.WHOLE, Part.GIVEN}):
+        return {}
+
+    joined = _read_other_names(other_fields, written, main)
+    for part in parts if len(parts) > 1 else ():
+        for index in chain.from_iterable(main_fields[part].names):
+            joined[index] = _take_name(written[index], main)
+    return joined
+
+
+def _read_answer(field: Field, written: Sequence[Mention], paired: Sequence[Mention]) -> _Name:
+    """Return the one name in a field. It has no words if the field lists several people."""
+    first, last = field.names[0][0], field.names[-1][-1]
+    if len(field.names) == 1:
+        return _add_up(written[first : last + 1])
+    is_surname_first = last == first + 1 and paired[first].joined and paired[last].joined
+    return _add_up([paired[first]] if is_surname_first else [])
+
+
+def _read_other_names(
+    fields: Sequence[Field], written: Sequence[Mention], main: _Name
+) -> dict[int, Mention]:
+    """Return by index the mentions in fields such as "Also known as"."""
+    mentions = {}
+    for field in fields:
+        is_surname = field.label.part is not Part.OTHER_NAME
+        for indexes in field.names:
+            name = _add_up([written[index] for index in indexes])
+            for index in indexes:
+                mentions[index] = _as_other_name(written[index], name, main, is_surname=is_surname)
+    return mentions
+
+
+def _has_surname(whole: _Name, surname: _Name) -> bool:
+    """Return whether the answer to "Name" is more than the first names to a "Surname" after it."""
+    last = whole.words[-1]
+    return len(whole.words) > 1 and (last == surname.words[-1] or not is_given_name(last))
+
+
+def _add_up(names: Sequence[Mention | _Name]) -> _Name:
+    words: tuple[str, ...] = ()
+    form_words: tuple[str, ...] = ()
+    for name in names:
+        words += name.words
+        form_words += name.form.words
+    return _Name(words, NameForm(form_words, names[0].form.sex if names else ""))
+
+
+def _take_name(mention: Mention, name: _Name) -> Mention:
+    return mention._replace(words=name.words, form=name.form, joined=True, from_fields=True)
+
+
+def _as_other_name(mention: Mention, name: _Name, main: _Name, *, is_surname: bool) -> Mention:
+    """Return a mention that is all or a part of another ``name`` of the person called ``main``."""
+    is_initials = all(len(word) == 1 for word in name.words)
+    if is_initials:
+        return _take_name(mention, main)
+    other_name = name.words
+    if is_surname and name.words[0] != main.words[0]:
+        other_name = (main.words[0], *name.words)
+    if len(name.words) == 1 or other_name != name.words:
+        mention = _take_name(mention, main)
+    elif mention.words != name.words:
+        mention = _take_name(mention, name)
+    # A whole name keeps its own words, in case the register gives them to somebody else.
+    return mention._replace(main_name=main, other_name=other_name)
 
 
 def _read_cues(text: str, span: Span, title: str) -> tuple[str, str, str]:
@@ -116,6 +224,15 @@ def _join_halves(text: str, found: list[Mention]) -> list[Mention]:
     return found
 
 
+def _is_mail_name(text: str, surname: Mention, given: Mention) -> bool:
+    """Return whether two words are the one name that a mail gives to the address after them."""
+    address = _MAIL_ADDRESS.match(text, given.span.end)
+    if address is None:
+        return False
+    is_quoted = bool(address[1]) and text.endswith('"', 0, surname.span.start)
+    return is_quoted or surname.words[0] in address[2].lower()
+
+
 def _order_halves(
     text: str, one: Mention, two: Mention, whole: set[tuple[str, str]], headed: int
 ) -> tuple[Mention, Mention] | None:
@@ -132,7 +249,7 @@ def _order_halves(
     orders = [(two, one)] if gap == ", " else [(one, two), (two, one)][: 1 + (gap == "\t")]
     ends = {", ": _ENDS_ENTRY, "\t": _ENDS_CELL if headed <= one.span.start else None}.get(gap)
     for given, last in orders:
-        if given.words + last.words in whole:
+        if given.words + last.words in whole or (gap == ", " and _is_mail_name(text, one, two)):
             return given, last
     if one.title or not ends or not ends.match(text, two.span.end):
         return None

@@ -15,7 +15,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from services.redaction._cache import MINUTE, Cache
-from services.redaction.detectors.people.everybody import list_keys
+from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
 from services.redaction.detectors.registered.name_fit import Person, split_name
 from services.redaction.detectors.registered.naming import is_shared_name
 from services.redaction.domain.decisions import is_identified, reopen_as_doubt, span_of
@@ -182,13 +182,15 @@ class _Summary(NamedTuple):
     """The people whom a file names in full, and the words of its short names, such as "Mr Doyle".
 
     ``unmatched_words`` are of names whose label follows from the file's other names.
-    ``matched_words`` are of names that have a whole label already.
+    ``matched_words`` are of names that have a whole label already. ``full_name_words`` are of full
+    names, which a form elsewhere may give as somebody's other name.
     """
 
     file: NotedFile
     people: set[Person]
     unmatched_words: set[str]
     matched_words: set[str]
+    full_name_words: set[str]
 
 
 class _Namesakes:
@@ -202,7 +204,10 @@ class _Namesakes:
         self._salt = salt
         self._all_words = set(people_by_word)
         self._shared_words = set()
+        self._other_name_words = set()
         for word, bearers in people_by_word.items():
+            if any(ALSO_KNOWN in person.cues for person in bearers):
+                self._other_name_words.add(word)
             if len({person.names for person in bearers}) > 1:
                 self._shared_words.add(word)
         self._describe = cache(lambda word: repr((word, people_by_word[word])))
@@ -220,6 +225,7 @@ class _Namesakes:
     def _compute_hash(self, summary: _Summary) -> str | None:
         words = summary.matched_words & self._all_words
         words |= summary.unmatched_words & self._shared_words
+        words |= summary.full_name_words & self._other_name_words
         if not words:
             return None
         # The hash is stored, so any change to this text has every file resolved again.
@@ -249,6 +255,7 @@ def _summarise_files(case: str, salt: bytes, files: Iterable[NotedFile]) -> dict
 def _summarise(file: NotedFile) -> _Summary:
     unmatched_words: set[str] = set()
     matched_words: set[str] = set()
+    full_name_words: set[str] = set()
     for marks in file.marks:
         key = marks.key
         if not file.words or key.category not in PEOPLE:
@@ -256,12 +263,12 @@ def _summarise(file: NotedFile) -> _Summary:
         _title, words = split_name(file.words.get_words(key))
         words_but_initials = [word for word in words if len(word) > 1]
         if len(words_but_initials) > 1:
-            continue
-        if is_stranger(key.category, key.entry, key.detector):
+            full_name_words.update(words_but_initials)
+        elif is_stranger(key.category, key.entry, key.detector):
             unmatched_words.update(list_keys(words))
         else:
             matched_words.update(list_keys(words))
-    return _Summary(file, set(_list_people(file)), unmatched_words, matched_words)
+    return _Summary(file, set(_list_people(file)), unmatched_words, matched_words, full_name_words)
 
 
 class _ChangedName(NamedTuple):
