@@ -27,7 +27,7 @@ from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.model.weights import decode
 from services.redaction.domain.register import Entry, EntryKind, Register
-from services.redaction.domain.spans import Span
+from services.redaction.domain.spans import Category, Span
 from services.redaction.engine.verifier_matches import with_disputed
 
 PUBLISHED = """published on the test split, which is neither of these parts:
@@ -151,7 +151,9 @@ def report(
     """Prints the figures at one threshold."""
     score = Score()
     for document, spans in zip(held, found, strict=True):
-        score.add(document, [s for s in spans if s.confidence >= threshold])
+        # A possible name does not count as found: professionals read it.
+        hiding = [span for span in spans if span.category is not Category.POSSIBLE_NAME]
+        score.add(document, [span for span in hiding if span.confidence >= threshold])
     print(
         f"at {threshold}: direct {score.recall('DIRECT'):.4f}  quasi {score.recall('QUASI'):.4f}"
         f"  precision words {score.right / max(1, score.words):.3f}"

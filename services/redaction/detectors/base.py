@@ -6,7 +6,8 @@ with Lockgate's own detectors never raises for any text. Detectors see plain, fo
 ``find`` can take part. What an operator brings comes through ``plugged``, which raises Invalid
 rather than miss something. Of a table they are also shown cells with headings (``cells``).
 
-A ``model`` is shown the whole text once. It adds names and ranks the rules' guesses (``ner``).
+A ``model`` is shown the whole text once. It adds names and ranks the rules' guesses, and its judge
+sets the weakest aside (``ner``).
 
 Every span names its rule: the one that its detector gave it, else the detector or the step here
 that made it. A step that only moves or cuts a span keeps the name.
@@ -29,6 +30,11 @@ from services.redaction.detectors.entities.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.ner._judging import (
+    list_likelihoods,
+    list_set_aside,
+    set_aside_rejected,
+)
 from services.redaction.detectors.ner.abbreviations import spare_abbreviations
 from services.redaction.detectors.ner.attendees import add_attendees_initials
 from services.redaction.detectors.ner.finding import find_names
@@ -68,7 +74,7 @@ from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category, Findings, Span, stamped
+from services.redaction.domain.spans import Category, Detect, Findings, Span, stamped
 from shared.heap import collector_paused
 from shared.text.folding import fold
 
@@ -111,6 +117,7 @@ DEFAULT: tuple[Detector, ...] = (
 )
 
 _asks_model = ContextVar("asks_model", default=True)
+_asks_judge = ContextVar("asks_judge", default=True)
 
 
 def detect(
@@ -138,9 +145,31 @@ def detect(
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)
         proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
         proposed = mark_births_after_names(text, proposed, register)
+        if scores and _asks_judge.get():
+            proposed = set_aside_rejected(text, proposed, found, scores)
+            names -= list_set_aside(text, proposed)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
-    return Findings(proposed, resolve(listed, text, LISTED), names, by_model=scores is not None)
+    return Findings(
+        proposed,
+        resolve(listed, text, LISTED),
+        names,
+        by_model=scores is not None,
+        likelihoods=list_likelihoods(text, scores) if scores else None,
+    )
+
+
+def _without_judge(find: Detect) -> Detect:
+    """Return a way to detect that sets no guess aside, for a paper, in which each is a line."""
+
+    def find_all(text: str, register: Register) -> list[Span]:
+        token = _asks_judge.set(False)
+        try:
+            return find(text, register)
+        finally:
+            _asks_judge.reset(token)
+
+    return find_all
 
 
 @contextmanager

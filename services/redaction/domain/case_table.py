@@ -14,7 +14,7 @@ from enum import StrEnum
 from functools import cached_property
 
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.records import ProposalState
 from services.redaction.domain.residual import Answer
@@ -31,7 +31,7 @@ KEEP_REASONS = {
 }
 """Only reasons that hold for every recipient."""
 _PLACES = frozenset({Category.PLACE, Category.ADDRESS, Category.POSTCODE})
-_DETAILS = frozenset({Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.OTHER})
+_DETAILS = DETAILS | {Category.OTHER}
 
 
 class Section(StrEnum):

@@ -340,10 +340,21 @@ def _with_decision(
     decided = replace(
         fresh, state=earlier.state, decided_by=earlier.decided_by, decided_at=earlier.decided_at
     )
+    is_set_aside = fresh.category == Category.POSSIBLE_NAME
+    if is_set_aside and fresh.item != earlier.item and _is_hidden_name(earlier):
+        # The judge must not show what a person took out. In the same file the old mark stays.
+        return replace(
+            decided, category=earlier.category, label=earlier.label, reason=earlier.reason
+        )
     if earlier.detector != BY_HAND or fresh.entry or fresh.category != earlier.category:
         return decided
     # A rule finds by now what a person had to add: what the person said of it still holds.
     return replace(decided, detector=BY_HAND, label=earlier.label, reason=earlier.reason)
+
+
+def _is_hidden_name(mark: Proposal) -> bool:
+    """Return whether a mark is taken out, and of a kind that professionals lose too."""
+    return mark.state is ProposalState.ACCEPTED and mark.category not in DETAILS
 
 
 def places_of(text: str, words: str) -> list[tuple[int, int]]:

@@ -24,7 +24,8 @@ LISTED = 0.1
 """The confidence of words that may be a name, and are listed for a person but not proposed."""
 _PREFIX = 2  # "O'" before a surname, no more
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
-DETAILS = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT))
+DETAILS = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.POSSIBLE_NAME))
+"""The kinds that professionals read as written."""
 _READABLE = DETAILS | {Category.AGE}
 READ_BY_SOME = _READABLE | {Category.DATE}
 """Marks of these kinds hide nothing from some audiences, unless a person made them."""
@@ -129,12 +130,8 @@ def _settle(group: list[Span], text: str) -> list[Span]:
     found_by = {span.detector for span in group}
     if BY_SENDER in found_by and len(found_by) > 1:
         return _settle_around_sender(group, text)
-    held = _held_first if "register" in found_by else _rank
     numbers = [span for span in group if span.detector == "register" and span.category in _NUMBERS]
-    is_added = numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD}
-    rank: _Rank = _added_first if is_added else held
-    if any(span.category is Category.DATE_OF_BIRTH for span in group):
-        rank = partial(_rank_dates_last, rank)
+    rank = _choose_rank(group, found_by, has_numbers=bool(numbers))
     best = min(group, key=rank)
     if best.start == group[0].start and all(span.end <= best.end for span in group):
         return [best]  # it covers all the others
@@ -157,12 +154,32 @@ def _settle(group: list[Span], text: str) -> list[Span]:
     return sorted(kept, key=_START)
 
 
+def _choose_rank(group: list[Span], found_by: set[str], *, has_numbers: bool) -> _Rank:
+    """Return the order in which the spans of a group get their places."""
+    held = _held_first if "register" in found_by else _rank
+    is_added = has_numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD}
+    rank: _Rank = _added_first if is_added else held
+    if any(span.category is Category.DATE_OF_BIRTH for span in group):
+        rank = partial(_rank_dates_last, rank)
+    if any(span.category is Category.POSSIBLE_NAME for span in group):
+        rank = partial(_rank_possible_names_last, rank)
+    return rank
+
+
 def _rank_dates_last(rank: _Rank, span: Span) -> tuple[bool, tuple[Any, ...]]:
     """An ordinary date, which a reviewer reads, never hides what may be a birth."""
     if span.label == UNCLEAR:
         # It is surely a date, and no reference. Only whether it is a birth is in doubt.
         span = span._replace(confidence=_SURELY_A_DATE)
     return span.category is Category.DATE and span.detector != BY_HAND, rank(span)
+
+
+def _rank_possible_names_last(rank: _Rank, span: Span) -> tuple[int, tuple[Any, ...]]:
+    """A possible name yields to whatever professionals lose, and not to what relatives read."""
+    if span.category is Category.POSSIBLE_NAME and span.detector != BY_HAND:
+        return 1, rank(span)
+    is_read_by_more = span.category in DETAILS and span.detector != BY_HAND
+    return (2 if is_read_by_more else 0), rank(span)
 
 
 def _settle_around_sender(group: list[Span], text: str) -> list[Span]:

@@ -74,6 +74,7 @@ _ROWS: dict[Category, tuple[Treatment, ...]] = {
     _C.TRAIT: (_K, _K, _K, _K, _L),
     _C.RELATIONSHIP: (_K, _K, _K, _K, _L),
     _C.EVENT: (_K, _K, _K, _L, _L),
+    _C.POSSIBLE_NAME: (_K, _K, _K, _L, _L),
 }
 TABLE: dict[tuple[Category, AudienceKind], Treatment] = {
     (category, kind): _ROWS.get(category, _EVERYBODY)[column]

@@ -352,7 +352,7 @@ def _kept(item: str, visible: Sequence[Visible]) -> Iterator[Risk]:
 
 
 def _kind_kept(category: Category) -> RiskKind | None:
-    if category in _PEOPLE:
+    if category in _PEOPLE or category is _C.POSSIBLE_NAME:
         return RiskKind.NAME_KEPT
     if category in _WHERE:
         return RiskKind.PLACE_KEPT

@@ -6,7 +6,7 @@ editions replace them; this module holds the shapes and the pure rules for combi
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cache
@@ -47,6 +47,7 @@ class Category(StrEnum):
     RELATIONSHIP = "relationship"
     TRAIT = "trait"
     EVENT = "event"
+    POSSIBLE_NAME = "possible-name"
     OTHER = "other"
 
 
@@ -131,7 +132,8 @@ class Findings(list[Span]):
 
     ``listed`` are words that may be names, but are not proposed. ``names`` are the words, folded,
     of the people who were firmly found and are to be sought in the rest of the case. Unless
-    ``by_model``, the rules worked alone.
+    ``by_model``, the rules worked alone. ``likelihoods`` has the judge's score for each folded word
+    that the model read.
     """
 
     def __init__(
@@ -141,14 +143,18 @@ class Findings(list[Span]):
         names: Iterable[str] = (),
         *,
         by_model: bool = False,
+        likelihoods: Mapping[str, float] | None = None,
     ) -> None:
         super().__init__(spans)
         self.listed, self.names, self.by_model = list(listed), frozenset(names), by_model
+        self.likelihoods = likelihoods or {}
 
     def with_spans(self, spans: Iterable[Span], listed: Iterable[Span] | None = None) -> Findings:
         """The same findings with other proposals, and with other listed words if given."""
         others = self.listed if listed is None else listed
-        return Findings(spans, others, self.names, by_model=self.by_model)
+        return Findings(
+            spans, others, self.names, by_model=self.by_model, likelihoods=self.likelihoods
+        )
 
     @classmethod
     def of(cls, spans: list[Span]) -> Findings:

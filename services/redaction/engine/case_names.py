@@ -17,7 +17,15 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.register import Register
 from services.redaction.domain.senders_words import SendersWords
-from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, BY_SENDER, Findings, Span, made_by
+from services.redaction.domain.spans import (
+    BY_HAND,
+    BY_RESOLVER,
+    BY_SENDER,
+    Category,
+    Findings,
+    Span,
+    made_by,
+)
 from services.redaction.engine.guessed_words import allow_for_misreading
 from services.redaction.engine.past_notes import restore_spans
 from shared.text.folding import fold_word
@@ -49,7 +57,7 @@ def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
     """The folded words outside the spans: only these can become mentions."""
     words: set[str] = set()
     done = 0
-    for start, end in sorted(one[:2] for one in spans if one.detector != BY_SENDER):
+    for start, end in sorted(one[:2] for one in spans if _leaves_no_name(one)):
         words.update(one[0] for one in LETTER_WORD.finditer(text, done, start))
         done = max(done, end)
     words.update(one[0] for one in LETTER_WORD.finditer(text, done))
@@ -71,9 +79,15 @@ def find_case_mentions(reading: Reading, names: Collection[str]) -> list[Span]:
 
 
 def drop_proposed(mentions: Iterable[Span], spans: Iterable[Span]) -> list[Span]:
-    """The mentions that no span touches. One in what the sender hid stays: that may be shown."""
-    taken = Covered(one[:2] for one in spans if one.detector != BY_SENDER)
+    """The mentions that no span hides."""
+    taken = Covered(one[:2] for one in spans if _leaves_no_name(one))
     return [one for one in mentions if not taken.touches(one.start, one.end)]
+
+
+def _leaves_no_name(span: Span) -> bool:
+    """What the sender hid may be shown, and professionals read a possible name."""
+    is_set_aside = span.category is Category.POSSIBLE_NAME and span.detector != BY_HAND
+    return span.detector != BY_SENDER and not is_set_aside
 
 
 def join_mentions(

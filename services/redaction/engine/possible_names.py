@@ -26,7 +26,7 @@ from services.redaction.detectors.tables.dictionary import load_words
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.spans import Findings
+from services.redaction.domain.spans import Category, Findings
 from services.redaction.engine.taken_words import mask_proposed
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD
@@ -34,6 +34,7 @@ from shared.text.words import LETTER_WORD
 _APOSTROPHES = ("'", "\u2019")
 _ENDINGS = frozenset({"ll", "re", "ve"})
 _NOT = tuple(f"{sign}{letter}" for sign in _APOSTROPHES for letter in "tT")
+_FOR_A_CERTAIN_NAME = 1000  # far more than a shape can give
 _NEUTRAL = 6  # so that no rank is negative
 
 
@@ -42,10 +43,12 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
 
     A word is listed if no dictionary has it, it has a capital within a sentence, it is a known
     first name, or detection listed it. So is a known surname, unless its small letter speaks.
+    The judge's score gives the rank. A word's shape ranks the rest, and parts equal scores.
     """
     text, judge = reading.text, cache(_judge_word)
     mask, notes = mask_proposed(len(text), found), Covered(list_notes(reading))
-    listed = Covered(one[:2] for one in found.listed)
+    set_aside = [span for span in found if span.category is Category.POSSIBLE_NAME]
+    listed = Covered(span[:2] for span in (*found.listed, *set_aside))
     for word in LETTER_WORD.finditer(text):
         (start, end), (low, always, named, rank) = word.span(), judge(word[0])
         if not low or mask[start] or _is_piece(text, start, end, low):
@@ -62,6 +65,7 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
         if (always or capital or doubted or uncased) and not notes.touches(start, end):
             rank += 2 * capital + 2 * doubted + is_cued(text, start, end)
             rank -= 2 * is_acronym(text, start, end) + has_article(text, start)
+            rank += round(_FOR_A_CERTAIN_NAME * found.likelihoods.get(low, 0))
             yield low, start, end, rank
 
 

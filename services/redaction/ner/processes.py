@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import json
+import math
 from array import array
 from collections.abc import Sequence
 from functools import partial
-from itertools import islice
+from typing import Any
 
 from services.redaction.detectors.ner.scores import LEAST
+from services.redaction.ner._judge import LAYER, Judge
 from services.redaction.ner.installed import Installed
 from services.redaction.ner.program import KINDS
 from services.redaction.ner.scoring import Answer
@@ -28,16 +30,22 @@ _CERTAIN = 1.001  # a sum of rounded chances
 class ModelProcesses:
     """Up to ``jobs`` threads, two to a copy of the model, started at first use; safe to share.
 
-    The ``sandbox`` must let its programs read the graph.
+    The ``sandbox`` must let its programs read the graph. With a ``judge``, an answer has a row for
+    every token, which ends with the judge's log-odds.
     """
 
-    def __init__(self, installed: Installed, sandbox: Sandbox, jobs: int = 1) -> None:
-        request = {
+    def __init__(
+        self, installed: Installed, sandbox: Sandbox, jobs: int = 1, judge: Judge | None = None
+    ) -> None:
+        request: dict[str, Any] = {
             "graph": str(installed.graph),
             "sha256": installed.sha256,
             "labels": installed.labels,
             "threads": min(jobs, 2),
         }
+        if judge:
+            request["judge"] = {"layer": LAYER, "by_state": judge.by_state, "bias": judge.bias}
+        self._is_judged = judge is not None
         self._start = partial(sandbox.run, PROGRAM, request, limits=LIMITS)
         self._jobs = min(max(jobs // 2, 1), MOST_PROCESSES)
         self._pool = SandboxPool(self._jobs)
@@ -56,23 +64,35 @@ class ModelProcesses:
             frame = self._pool.ask(self._start, json.dumps(sequences).encode())
         except (Invalid, Unavailable) as error:
             raise _make_failure(error.code) from error
-        return _read_answers(frame, sequences)
+        return _read_answers(frame, sequences, is_judged=self._is_judged)
 
 
-def _read_answers(untrusted_frame: Frame, sequences: Sequence[Sequence[int]]) -> list[Answer]:
-    chances = array("f")
-    size = sum(map(len, sequences)) * len(KINDS) * chances.itemsize
+def _read_answers(
+    untrusted_frame: Frame, sequences: Sequence[Sequence[int]], *, is_judged: bool = False
+) -> list[Answer]:
+    numbers = array("f")
+    width = len(KINDS) + is_judged
+    size = sum(map(len, sequences)) * width * numbers.itemsize
     if not isinstance(untrusted_frame, bytes) or len(untrusted_frame) != size:
         raise _make_failure("nonsense")
-    chances.frombytes(untrusted_frame)
-    if not all(0 <= one <= _CERTAIN for one in chances):
+    numbers.frombytes(untrusted_frame)
+    if not all(map(math.isfinite, numbers)):
         raise _make_failure("nonsense")
-    each = iter(chances)
-    rows = zip(each, each, each, each, strict=True)
-    return [
-        [(at, *row) for at, row in enumerate(islice(rows, len(tokens))) if sum(row) >= LEAST]
-        for tokens in sequences
-    ]
+
+    answers: list[Answer] = []
+    first = 0
+    for tokens in sequences:
+        answer = []
+        for place in range(len(tokens)):
+            row = numbers[first : first + width]
+            first += width
+            chances = row[: len(KINDS)]
+            if min(chances) < 0 or max(chances) > _CERTAIN:
+                raise _make_failure("nonsense")
+            if is_judged or sum(chances) >= LEAST:
+                answer.append((place, *row))
+        answers.append(answer)
+    return answers
 
 
 def _make_failure(reason: str) -> Unavailable:

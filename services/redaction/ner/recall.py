@@ -10,8 +10,9 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 
-Answer = Sequence[tuple[int, float, float, float, float]]
-"""Each token that may be a name: its place in the sequence, then the four fields of a ``Score``."""
+Answer = Sequence[tuple[int, *tuple[float, ...]]]
+"""Each token that may be a name: its place in the sequence, then the four fields of a ``Score``,
+and last the judge's log-odds if there is a judge."""
 Answers = Mapping[bytes, Answer]
 """By a hash of the case and of a passage's tokens."""
 

@@ -11,12 +11,14 @@ import re
 import threading
 from array import array
 from collections import OrderedDict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import accumulate
+from statistics import fmean
 
-from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.ner.scores import LEAST, Likelihood, Score, Scores
 from services.redaction.detectors.ner.sentences import is_plain_sentence
 from services.redaction.detectors.text.layout import evened, unwrapped
+from services.redaction.ner._judge import Judge
 from services.redaction.ner.recall import Answer as Answer  # noqa: PLC0414
 from services.redaction.ner.recall import get_recall
 from services.redaction.ner.wordpiece import WORD, Vocabulary
@@ -30,31 +32,52 @@ _ENOUGH, _MOST = 64, 256  # tokens at which a passage ends with its sentence, an
 _AT_ONCE = 32  # passages
 _REMEMBERED = 200_000  # passages: those of some 10,000 pages
 
+_SURELY_NO_NAME = -5.0
+"""The judge's log-odds under which a word is not remembered, and its score is 0."""
+
 _Word = tuple[int, int, tuple[int, ...]]
+"""A word's range and its tokens."""
+_ReadWord = tuple[int, int, Sequence[float]]
+"""A word's range and the numbers of its row in an answer, if it has one."""
 
 
 class Scorer:
     """Scores texts with the model whose checksum is ``model``; safe to share between threads."""
 
-    def __init__(self, vocabulary: Vocabulary, ask: Ask, model: str = "") -> None:
+    def __init__(
+        self, vocabulary: Vocabulary, ask: Ask, model: str = "", judge: Judge | None = None
+    ) -> None:
         self._vocabulary, self._ask, self._model = vocabulary, ask, model
+        self._judge = judge
+        if judge:
+            # Stored answers hold what the judge said, so they are of no use with other weights.
+            self._model = hashlib.sha256(f"{model} {judge.sha256}".encode()).hexdigest()
         self._known: OrderedDict[bytes, Answer] = OrderedDict()
         self._lock = threading.Lock()
 
     def __call__(self, text: str, case: str) -> Scores:
         """The scorer as the detectors' ``Model``."""
-        return Scores(self.score_words(text, case), self._vocabulary.is_known)
+        scores, likelihoods = [], []
+        for start, end, row in self._read_words(text, case):
+            if sum(row[:4]) >= LEAST:
+                scores.append(Score(start, end, *row[:4]))
+            if self._judge and text[start].isalpha():
+                score = self._judge.score(row[4], text, start, end) if row else 0.0
+                likelihoods.append(Likelihood(start, end, score))
+        return Scores(scores, self._vocabulary.is_known, likelihoods)
 
     def score_words(self, text: str, case: str = "") -> list[Score]:
         """The words that may be names, in order; raises what ``ask`` raises."""
-        scores: list[Score] = []
+        return list(self(text, case).all)
+
+    def _read_words(self, text: str, case: str) -> Iterator[_ReadWord]:
         batch: list[list[_Word]] = []
         for passage in self._list_passages(text):
             batch.append(passage)
             if len(batch) == _AT_ONCE:
-                scores += self._score_passages(batch, case)
+                yield from self._read_passages(batch, case)
                 batch = []
-        return [*scores, *self._score_passages(batch, case)]
+        yield from self._read_passages(batch, case)
 
     def _list_passages(self, text: str) -> Iterator[list[_Word]]:
         flowing = unwrapped(evened(text))
@@ -83,23 +106,30 @@ class Scorer:
         if words:
             yield words
 
-    def _score_passages(self, passages: Sequence[list[_Word]], case: str) -> Iterator[Score]:
-        ends = self._vocabulary.opening, self._vocabulary.closing
-        tokens = [[ends[0], *(at for *_, its in one for at in its), ends[1]] for one in passages]
-        keys = [
-            hashlib.blake2b(
-                f"{case}\0".encode() + array("i", one).tobytes(), digest_size=16
-            ).digest()
-            for one in tokens
-        ]
+    def _list_tokens(self, passage: Sequence[_Word]) -> list[int]:
+        inner = (token for _, _, tokens in passage for token in tokens)
+        return [self._vocabulary.opening, *inner, self._vocabulary.closing]
+
+    def _read_passages(self, passages: Sequence[list[_Word]], case: str) -> Iterator[_ReadWord]:
+        keys = [_derive_key(case, self._list_tokens(passage)) for passage in passages]
+        answers = self._find_answers(dict(zip(keys, passages, strict=True)))
+        for passage, key in zip(passages, keys, strict=True):
+            rows = {row[0]: row[1:] for row in answers[key]}
+            for (start, end, _), first in zip(passage, _list_first_tokens(passage), strict=False):
+                yield start, end, rows.get(first, ())
+
+    def _find_answers(self, passages: Mapping[bytes, list[_Word]]) -> dict[bytes, Answer]:
+        """Return each passage's answer: from memory, from the stored ones, or from the model."""
         with self._lock:
-            answers = {key: self._known[key] for key in keys if key in self._known}
+            answers = {key: self._known[key] for key in passages if key in self._known}
         recall = get_recall()
-        if lacking := set(keys) - answers.keys():
+        if lacking := passages.keys() - answers.keys():
             stored = recall.find(self._model)
             answers |= {key: stored[key] for key in lacking & stored.keys()}
-        new = {key: one for key, one in zip(keys, tokens, strict=True) if key not in answers}
-        answers |= zip(new, self._ask(list(new.values())) if new else (), strict=True)
+        new = [key for key in passages if key not in answers]
+        asked = self._ask([self._list_tokens(passages[key]) for key in new]) if new else ()
+        for key, answer in zip(new, asked, strict=True):
+            answers[key] = _average_by_word(passages[key], answer) if self._judge else answer
         recall.model = self._model
         recall.used |= answers
         with self._lock:
@@ -108,12 +138,31 @@ class Scorer:
                 self._known.move_to_end(key)
             while len(self._known) > _REMEMBERED:
                 self._known.popitem(last=False)
-        for words, key in zip(passages, keys, strict=True):
-            firsts = accumulate((len(its) for *_, its in words), initial=1)
-            by_token = dict(zip(firsts, words, strict=False))  # a word is judged by its first token
-            yield from (
-                Score(*by_token[at][:2], *said) for at, *said in answers[key] if at in by_token
-            )
+        return answers
+
+
+def _derive_key(case: str, tokens: Sequence[int]) -> bytes:
+    content = f"{case}\0".encode() + array("i", tokens).tobytes()
+    return hashlib.blake2b(content, digest_size=16).digest()
+
+
+def _list_first_tokens(passage: Sequence[_Word]) -> Iterator[int]:
+    """Yield the place of each word's first token, by which the model names the whole word."""
+    return accumulate((len(tokens) for _, _, tokens in passage), initial=1)
+
+
+def _average_by_word(passage: Sequence[_Word], answer: Answer) -> Answer:
+    """Return, of a row for every token, one for each word that may be a name.
+
+    It has the chances of the word's first token, and the mean of the judge's log-odds for all.
+    """
+    rows = []
+    for (_, _, tokens), first in zip(passage, _list_first_tokens(passage), strict=False):
+        chances = answer[first][1:-1]
+        log_odds = fmean(row[-1] for row in answer[first : first + len(tokens)])
+        if sum(chances) >= LEAST or log_odds >= _SURELY_NO_NAME:
+            rows.append((first, *chances, round(log_odds, 2)))
+    return rows
 
 
 def _is_short(word: _Word) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.base import detect
-from services.redaction.detectors.ner.scores import Score, Scores
+from services.redaction.detectors.ner.scores import Likelihood, Score, Scores
 from services.redaction.domain.register import Register
 from services.redaction.engine.detection import detection
 
@@ -25,6 +25,17 @@ def make_detect(seen: list[str] | None = None):
         return Scores([Score(*one.span(), 0.98, 0, 0, 0) for one in words], lambda _word: False)
 
     return detection(model=model)
+
+
+def judge_by(**scores):
+    """A model that names nobody, and whose judge gives these words these scores and others 0."""
+
+    def model(text, _case):
+        words = re.finditer(r"[^\W\d_]+", text)
+        likelihoods = [Likelihood(*word.span(), scores.get(word[0].lower(), 0)) for word in words]
+        return Scores([], lambda _word: False, likelihoods)
+
+    return model
 
 
 def find(text, known=(), **scores):

@@ -124,7 +124,7 @@ class Exchange:
     verifier was last asked to look for in a copy, and ``hashes_sought`` the hashed part of that.
     """
 
-    def __init__(self, folder: Path, page_dpi: int = _DPI) -> None:
+    def __init__(self, folder: Path, page_dpi: int = _DPI, **built_with: Any) -> None:
         self._room = builders.Room(builders.sqlite_url(folder))
         self.clock, sandbox = self._room.clock, _RememberingSandbox()
         self.sandbox = sandbox
@@ -139,6 +139,7 @@ class Exchange:
             signing_key=Ed25519PrivateKey.generate(), sign_pdf=lambda pdf, _at: pdf,
             web=WebSettings(secret_key=b"k" * 32, mount="", rate_limit=""), verify=fake_verify,
             prove=self._prove, page_dpi=page_dpi, releases=released.over(self._room.units, self.clock),
+            **built_with,
         )  # fmt: skip
         self._services = {one.name: one for one in (redaction, storage)}
         for one in self._services.values():

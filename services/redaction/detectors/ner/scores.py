@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 LEAST = 0.01
@@ -29,12 +30,34 @@ class Score(NamedTuple):
         return self.person + self.place + self.body
 
 
-class Scores:
-    """The scores of one text, in order. ``is_known`` says whether the model has a word whole."""
+class Likelihood(NamedTuple):
+    """A word's range, and the judge's ``score`` for its being a person's or a place's name."""
 
-    def __init__(self, scores: Sequence[Score], is_known: Callable[[str], bool]) -> None:
-        self.all, self.is_known = scores, is_known
+    start: int
+    end: int
+    score: float
+
+
+class Scores:
+    """The scores of one text, in order. ``is_known`` says whether the model has a word whole.
+
+    ``likelihoods`` has every word that the judge read, in order.
+    """
+
+    def __init__(
+        self,
+        scores: Sequence[Score],
+        is_known: Callable[[str], bool],
+        likelihoods: Sequence[Likelihood] = (),
+    ) -> None:
+        self.all, self.is_known, self.likelihoods = scores, is_known, likelihoods
         self._ends = [one.end for one in scores]
+
+    def find_likelihood(self, start: int, end: int) -> float | None:
+        """Return the judge's highest score in a range, or None if it read no word there."""
+        first = bisect_right(self.likelihoods, start, key=attrgetter("end"))
+        last = bisect_left(self.likelihoods, end, key=attrgetter("start"))
+        return max((word.score for word in self.likelihoods[first:last]), default=None)
 
     def find_best(self, start: int, end: int) -> Score:
         """For each kind, the highest score of a word that touches a range."""

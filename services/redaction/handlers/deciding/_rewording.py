@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain._paper_records import REWORDING, Rewording, name_rewording
 from services.redaction.domain._paper_wording import find_start
@@ -77,7 +78,8 @@ class WordingChecker:
         sentence = text[first:start] + words + text[mark.end : last]
         typed = Covered([(start - first, start - first + len(words))])
         register = self.rules.register
-        spans = [span for span in self.detect(sentence, register) if typed.touches(*span[:2])]
+        detected = _without_judge(self.detect)(sentence, register)
+        spans = [span for span in detected if typed.touches(*span[:2])]
         with self.units() as uow:
             marks = proposed(item, sentence, spans, open_salt(item.case, uow, self.vault))
             in_records = list_in_records(self.review, sentence, marks, uow, self.vault)

@@ -18,6 +18,7 @@ from datetime import datetime
 from functools import partial
 
 from services.redaction.chronology.lines import row_blocks
+from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
@@ -174,7 +175,8 @@ def on_document_accepted(
 
     secrets = _open_or_start_register(event, units, vault)
     added_by_hand = list_added_by_hand(review, units, vault)
-    detected = detect_in_files(files, secrets, detect, added_by_hand, verifier, units, vault)
+    find = _without_judge(detect) if is_partnerships else detect
+    detected = detect_in_files(files, secrets, find, added_by_hand, verifier, units, vault)
     document = _compare_with_case(review, detected, secrets, units, vault)
     document = replace(document, publisher=publisher)
     commit_with_retry(partial(_store, document, event, certain, uow, vault), uow)

@@ -10,6 +10,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
+from services.redaction.detectors.base import _without_judge
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered, carry_forward, span_of
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.overlap import PEOPLE
@@ -116,7 +118,8 @@ def read_again(
     for review in stale:
         # A twin of a wrong child's file is searched when the manager releases it.
         open_items = [item for item in items[review.id] if item.id not in twin_items]
-        found = _search_again(open_items, secrets, vault, detect, verifier, index_key)
+        find = _without_judge(detect) if review.agency == PARTNERSHIP else detect
+        found = _search_again(open_items, secrets, vault, find, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)
         version = review.register_version if left else record.version

@@ -1,0 +1,198 @@
+"""Sets aside the weak guesses that the judge takes for nobody's name.
+
+Such a guess becomes a ``POSSIBLE_NAME``: professionals read it, relatives and the public do not,
+and it is listed among the words that could be names. The judge is asked only where nothing but a
+word's look made the guess. Whatever else shows a name protects that word in the whole text.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+
+from services.redaction.detectors.model import detector as learned
+from services.redaction.detectors.ner import finding, spreading
+from services.redaction.detectors.ner.scores import BELIEVED, Scores
+from services.redaction.detectors.ner.words import (
+    is_cued,
+    is_everyday,
+    is_given_name,
+    is_listed_name,
+    is_role,
+    is_shouted,
+)
+from services.redaction.detectors.scoring.chat_style import unkempt
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.overlap import DETAILS, DROP_BELOW, PEOPLE
+from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.folding import fold_word
+from shared.text.words import LETTER_WORD
+
+REJECT_BELOW = 0.3
+"""The judge's score under which a weak guess is set aside."""
+
+_BY_LOOK = frozenset(
+    {
+        learned.NAME,
+        finding.NAME,
+        spreading.NAME,
+        "named_again",
+        "recalled",
+        "run.body",
+        "run.named",
+        "run.people",
+        "run.place",
+        "small_pairs",
+    }
+)
+"""The rules that can propose a word for its capital or spelling alone, or repeat such a guess."""
+_JUDGED = frozenset({Category.PERSON, Category.PLACE, Category.ORGANISATION})
+_ADDRESSES = frozenset({Category.ADDRESS, Category.POSTCODE})
+_WITHIN_AN_ADDRESS = re.compile(r",?\s{1,2}")
+_LETTERS = re.compile(r"[A-Z]{3,4}")
+_END_OF_LINE = re.compile(r"[ ,.!:-]*(?:\n|\Z)")
+_INITIALS = re.compile(r"[A-Z]{1,2}")
+_BEFORE_A_PERSON = re.compile(r"[ -]|(?:[,;]|,? (?:and|or|&)) (?:[A-Z][a-z]+\.? )?")
+_AFTER_A_PERSON = re.compile(r"[ -]|,? (?:and|or|&) ")  # a comma alone more often leads to a post
+
+
+def set_aside_rejected(
+    text: str, spans: Sequence[Span], found: Iterable[Span], scores: Scores
+) -> list[Span]:
+    """Return the resolved ``spans``, each guess that the judge rejects as a possible name.
+
+    ``found`` is all that the rules proposed: a span keeps only its own rule, though a column's
+    heading may have shown the same name.
+    """
+    shown = Covered(span[:2] for span in found if _rests_on_more_than_looks(span))
+    guesses = {span for span in spans if _is_weak_guess(text, span, shown, scores)}
+    guesses -= _select_attached(text, spans, guesses)
+
+    best = _find_best_scores(text, guesses, scores)
+    rejected = set()
+    for span in guesses:
+        is_nobody = all(best[word] < REJECT_BELOW for word in _list_words(text, span))
+        if is_nobody and _is_in_mixed_case(text, span) and not is_cued(text, span.start, span.end):
+            rejected.add(span)
+
+    # A name that is hidden in one place must not be readable in another.
+    names: set[str] = set()
+    for span in spans:
+        if span.category in NAMED and span not in rejected:
+            names.update(_list_naming_words(text, span, is_guess=span in guesses))
+    rejected = {span for span in rejected if names.isdisjoint(_list_words(text, span))}
+    return [_as_possible_name(span) if span in rejected else span for span in spans]
+
+
+def list_set_aside(text: str, spans: Iterable[Span]) -> set[str]:
+    """Return the folded words of the possible names, which are no names to seek in other files."""
+    possible_names = [span for span in spans if span.category is Category.POSSIBLE_NAME]
+    return {word for span in possible_names for word in _list_words(text, span)}
+
+
+def list_likelihoods(text: str, scores: Scores) -> dict[str, float]:
+    """Return the judge's best score for each folded word that may be a name at all."""
+    best: dict[str, float] = {}
+    for start, end, score in scores.likelihoods:
+        if score:
+            word = fold_word(text[start:end])
+            best[word] = max(score, best.get(word, 0))
+    return best
+
+
+def _find_best_scores(text: str, guesses: Iterable[Span], scores: Scores) -> dict[str, float]:
+    """Return the best score of each folded word in the guesses. One that was never read has 1."""
+    read: dict[str, list[float]] = {}
+    for span in guesses:
+        for word in LETTER_WORD.finditer(text, span.start, span.end):
+            mentions = read.setdefault(fold_word(word[0]), [])
+            score = scores.find_likelihood(*word.span())
+            if score is not None:
+                mentions.append(score)
+    return {word: max(mentions, default=1) for word, mentions in read.items()}
+
+
+def _rests_on_more_than_looks(span: Span) -> bool:
+    """Return whether a span hides something by the register, a pattern, a cue or a heading."""
+    if span.confidence < DROP_BELOW or span.category in DETAILS:
+        return False
+    return bool(span.entry) or span.rule not in _BY_LOOK or span.category not in _JUDGED
+
+
+def _is_weak_guess(text: str, span: Span, shown: Covered, scores: Scores) -> bool:
+    """Return whether nothing in or under a span says more than the look of its words."""
+    if span.category in DETAILS or _rests_on_more_than_looks(span) or shown.touches(*span[:2]):
+        return False
+    if scores.find_best(span.start, span.end).person >= BELIEVED or _may_greet(text, span):
+        return False
+    words = LETTER_WORD.findall(text, span.start, span.end)
+    return bool(words) and not any(map(_shows_a_person, words))
+
+
+def _may_greet(text: str, span: Span) -> bool:
+    """Return whether an unknown word has a line to itself, as in a greeting or a signature.
+
+    The judge has no sentence to go by there.
+    """
+    word = text[span.start : span.end]
+    opens_line = span.start == 0 or text[span.start - 1] == "\n"
+    is_alone = opens_line and _END_OF_LINE.match(text, span.end)
+    return bool(is_alone) and word.isalpha() and not is_everyday(fold_word(word))
+
+
+def _shows_a_person(word: str) -> bool:
+    """Return whether a word may be initials, or is a title or a given name with its capital."""
+    folded = fold_word(word)
+    return (
+        bool(_INITIALS.fullmatch(word))
+        or is_role(folded)
+        or (word[0].isupper() and is_given_name(folded))
+    )
+
+
+def _select_attached(text: str, spans: Sequence[Span], guesses: set[Span]) -> set[Span]:
+    """Return the guesses that may be a part of an address, of a name, or of a list of people."""
+    attached = set()
+    for first, second in pairwise(spans):
+        if (first in guesses) == (second in guesses):
+            continue
+        guess, other = (first, second) if first in guesses else (second, first)
+        if other.category in _ADDRESSES:
+            gap = _WITHIN_AN_ADDRESS
+        elif other.category in PEOPLE:
+            gap = _BEFORE_A_PERSON if guess is first else _AFTER_A_PERSON
+        else:
+            continue
+        if gap.fullmatch(text, first.end, second.start):
+            attached.add(guess)
+    return attached
+
+
+def _is_in_mixed_case(text: str, span: Span) -> bool:
+    """Return whether the writer uses capitals here. Without them the judge loses names."""
+    is_hurried = text[span.start].islower() and unkempt(text, span.start)
+    return not (is_hurried or is_shouted(text, span.start, span.end))
+
+
+def _list_naming_words(text: str, span: Span, *, is_guess: bool) -> Iterator[str]:
+    """Yield the folded words of a span that would give its name away if they stood elsewhere."""
+    is_person = span.category in PEOPLE
+    for word in LETTER_WORD.finditer(text, span.start, span.end):
+        folded = fold_word(word[0])
+        is_persons_name = is_person and word[0].istitle()
+        if is_person and not is_guess:
+            yield folded
+        elif _LETTERS.fullmatch(word[0]) and not is_listed_name(folded):
+            continue  # a system or a firm "reports" and "asks" as a person does
+        elif not is_everyday(folded) or word.span() == span[:2] or is_persons_name:
+            yield folded
+
+
+def _list_words(text: str, span: Span) -> list[str]:
+    return [fold_word(word) for word in LETTER_WORD.findall(text, span.start, span.end)]
+
+
+def _as_possible_name(span: Span) -> Span:
+    return span._replace(category=Category.POSSIBLE_NAME, label="Name", reason=Reason.QUASI_ID)

@@ -1,0 +1,80 @@
+"""What the judge may set aside. This one rejects every word, unless a test gives it a score."""
+
+import pytest
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.ner.scores import Scores
+from services.redaction.domain.overlap import resolve
+from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.spans import Category, Reason, Span
+from tests.builders.detectors.written_model import judge_by
+
+pytestmark = pytest.mark.rules_alone
+
+GUESS = "The notes were copied from Zorvath last week."
+
+
+def list_kinds(text, model, register=Register("")):
+    """The category of each proposal, by its words."""
+    return [(text[s.start : s.end], s.category) for s in detect(text, register, model=model)]
+
+
+def test_a_weak_guess_that_the_judge_rejects_is_a_possible_name():
+    """And it is sought in no other file."""
+    found = detect(GUESS, Register(""), model=judge_by(zorvath=0.29))
+
+    assert [(span.category, span.label) for span in found] == [(Category.POSSIBLE_NAME, "Name")]
+    assert not found.names
+    assert found.likelihoods == {"zorvath": 0.29}
+
+
+@pytest.mark.parametrize(
+    "model",
+    [judge_by(zorvath=0.3), lambda _text, _case: Scores([], lambda _word: False), None],
+    ids=["believed", "not read", "no model"],
+)
+def test_a_guess_stays_unless_the_judge_read_and_rejected_it(model):
+    """A model without a judge has read nothing."""
+    assert list_kinds(GUESS, model) == [("Zorvath", Category.PLACE)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"Mrs Zorvath came to the door. {GUESS}",
+        f"Zorvath said that she was tired. {GUESS}",
+        f"Her brother Zorvath was there. {GUESS}",
+        "The notes were copied from Amelia last week.",
+        "Surname\tYear\nZorvath\t4\nQuillane\t5\n",
+        "THE NOTES WERE COPIED FROM ZORVATH QUILLANE LAST WEEK AND PUT ON THE FILE.",
+        "the bag was with zorvath quillane and it is still there",
+        "Ring 07700 900123 or write to Zorvath, 12 Burton Road, Leeds LS1 4AB.",
+        "The notes were copied from Zorvath and Mrs Lloyd last week.",
+        "Zorvath,\nThese look fine to me.",
+    ],
+    ids="title speaks kin given-name column capitals small address list greeting".split(),
+)
+def test_the_judge_never_touches_what_more_than_a_look_shows(text):
+    """The same is proposed as by a model that has no judge."""
+    unjudged = list_kinds(text, lambda _text, _case: Scores([], lambda _word: False))
+
+    assert any("zorvath" in words.lower() or words == "Amelia" for words, _ in unjudged)
+    assert list_kinds(text, judge_by()) == unjudged
+
+
+def test_the_judge_never_touches_the_register():
+    """Nor a slip of a registered name."""
+    register = Register("", (Entry("Child A", EntryKind.PERSON, "child", ("Mia Zorvath",)),))
+    kinds = list_kinds(f"{GUESS} So were those from Zorvaht.", judge_by(), register)
+
+    assert [kind for _, kind in kinds] == [Category.PERSON] * 2
+
+
+@pytest.mark.parametrize("other", [Category.PERSON, Category.DATE, Category.ADDRESS])
+def test_a_possible_name_never_covers_what_professionals_lose(other):
+    """Although it is longer and surer."""
+    text = "Zorvath Field"
+    possible = Span(0, 13, Category.POSSIBLE_NAME, "Name", Reason.QUASI_ID, "learned", 0.9)
+    hidden = Span(0, 7, other, "Label", Reason.QUASI_ID, "found-in-case", 0.5)
+
+    assert resolve([possible, hidden], text) == [hidden, possible._replace(start=8)]
