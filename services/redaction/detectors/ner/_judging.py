@@ -19,6 +19,7 @@ from services.redaction.detectors.ner.words import (
     is_everyday,
     is_given_name,
     is_listed_name,
+    is_mere_word,
     is_role,
     is_shouted,
 )
@@ -53,6 +54,9 @@ _ADDRESSES = frozenset({Category.ADDRESS, Category.POSTCODE})
 _WITHIN_AN_ADDRESS = re.compile(r",?\s{1,2}")
 _LETTERS = re.compile(r"[A-Z]{3,4}")
 _END_OF_LINE = re.compile(r"[ ,.!:-]*(?:\n|\Z)")
+_OPENS_A_CELL = re.compile(r"\t\S*\Z")
+_ENDS_A_CELL = re.compile(r"\S*(?:[\t\n]|\Z)")
+_REACH = 80  # characters
 _INITIALS = re.compile(r"[A-Z]{1,2}")
 _BEFORE_A_PERSON = re.compile(r"[ -]|(?:[,;]|,? (?:and|or|&)) (?:[A-Z][a-z]+\.? )?")
 _AFTER_A_PERSON = re.compile(r"[ -]|,? (?:and|or|&) ")  # a comma alone more often leads to a post
@@ -125,7 +129,9 @@ def _is_weak_guess(text: str, span: Span, shown: Covered, scores: Scores) -> boo
     """Return whether nothing in or under a span says more than the look of its words."""
     if span.category in DETAILS or _rests_on_more_than_looks(span) or shown.touches(*span[:2]):
         return False
-    if scores.find_best(span.start, span.end).person >= BELIEVED or _may_greet(text, span):
+    # The name model cannot see capitals, so only a word that has one needs no second opinion.
+    is_believed = text[span.start].isupper() and scores.find_best(*span[:2]).person >= BELIEVED
+    if is_believed or _may_greet(text, span):
         return False
     words = LETTER_WORD.findall(text, span.start, span.end)
     return bool(words) and not any(map(_shows_a_person, words))
@@ -159,9 +165,10 @@ def _select_attached(text: str, spans: Sequence[Span], guesses: set[Span]) -> se
         if (first in guesses) == (second in guesses):
             continue
         guess, other = (first, second) if first in guesses else (second, first)
+        is_no_name = is_mere_word(fold_word(text[guess.start : guess.end]))  # "Morning Tom"
         if other.category in _ADDRESSES:
             gap = _WITHIN_AN_ADDRESS
-        elif other.category in PEOPLE:
+        elif other.category in PEOPLE and not is_no_name:
             gap = _BEFORE_A_PERSON if guess is first else _AFTER_A_PERSON
         else:
             continue
@@ -172,8 +179,18 @@ def _select_attached(text: str, spans: Sequence[Span], guesses: set[Span]) -> se
 
 def _is_in_mixed_case(text: str, span: Span) -> bool:
     """Return whether the writer uses capitals here. Without them the judge loses names."""
-    is_hurried = text[span.start].islower() and unkempt(text, span.start)
-    return not (is_hurried or is_shouted(text, span.start, span.end))
+    if not text[span.start].islower():
+        return not is_shouted(text, span.start, span.end)
+    # A word alone in its cell is no hurried message: the cells around it tell.
+    if _is_whole_cell(text, span):
+        return not text[max(0, span.start - _REACH) : span.end + _REACH].islower()
+    return not unkempt(text, span.start)
+
+
+def _is_whole_cell(text: str, span: Span) -> bool:
+    """Return whether a span is in a cell that has no space, such as "asap" or "nmol/L"."""
+    opens_cell = _OPENS_A_CELL.search(text, max(0, span.start - _REACH), span.start)
+    return bool(opens_cell and _ENDS_A_CELL.match(text, span.end))
 
 
 def _list_naming_words(text: str, span: Span, *, is_guess: bool) -> Iterator[str]:
