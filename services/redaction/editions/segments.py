@@ -34,6 +34,7 @@ from services.redaction.editions.pixels import Region
 from services.redaction.imaging.ruled_lines import Rules
 
 _WIDE_GAP = 1.3  # of the line height: wider than any justified space, narrower than a column gap
+_TYPED_SPACE = 2.0  # letters
 _SPACE, _OFF_LINE = 0.6, 0.8  # of the line height: the widest space, the furthest from a base line
 _UNLIKE = 3.0  # times as high as its neighbour: a word that runs down the page
 _NARROW, _ON_SIDE = 3, 1.5  # letters, and height to width: no longer word stands so upright
@@ -298,7 +299,10 @@ class Segmenter:
 
     def _split(self, line: list[Word], walls: Sequence[float]) -> list[list[Word]]:
         line.sort(key=attrgetter("x0", "start"))
-        wide = _WIDE_GAP * median([w.y1 - w.y0 for w in line])
+        height = median([w.y1 - w.y0 for w in line])
+        letter = median([(w.x1 - w.x0) / max(w.end - w.start, 1) for w in line])
+        # A typewritten space is as wide as a letter, and looks wider after a full stop.
+        wide = max(_WIDE_GAP * height, _TYPED_SPACE * min(letter, height))
         cells = bool(walls or self._cell_starts)
         runs = [[line[0]]]
         for last, word in pairwise(line):

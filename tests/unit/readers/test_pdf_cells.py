@@ -122,3 +122,27 @@ def test_no_break_is_made_where_a_line_was_only_full(read, align, leading):
     )
     found = rows(read(typeset("#pagebreak()".join(pages))).reading)
     assert {row[1] for row in found[1::2]} == {said}
+
+
+def type_lines(lines):
+    """A page of typewriting, whose spaces are as wide as its letters."""
+    page = canvas.Canvas(out := io.BytesIO(), invariant=1)
+    page.setFont("Courier", 11)
+    for number, line in enumerate(lines):
+        page.drawString(60, 760 - 14 * number, line)
+    page.save()
+    return out.getvalue()
+
+
+def test_one_typewritten_space_parts_no_cells(read):
+    """A list whose words line up is no table, and each of its lines is one name."""
+    names = ["Dr. A. Ellingham", "Dr. D. Ford", "Dr. P. Wood"]
+    reading = read(type_lines(names)).reading
+    assert rows(reading) == []
+    assert list_proposed(reading) == names
+
+
+def test_typewritten_columns_are_cells(read):
+    """Two spaces are enough where they line up."""
+    table = [["Dr. A. Hall", "Present"], ["Dr. D. Ford", "Absent"], ["Dr. P. Wood", "Present"]]
+    assert rows(read(type_lines(["  ".join(row) for row in table])).reading) == table

@@ -22,6 +22,11 @@ _FRAGMENT, _MOSTLY, _BESIDE = 2, 0.6, 2
 _CLEARLY_WIDER = 1.8
 _SAME_EDGE, _EVEN = 2.0, 0.5
 _TOUCHING = 0.5
+_BEARINGS = 0.15  # of a typewritten character: the white on both sides of its ink
+_OFF_PITCH = 0.4  # of a typewritten character
+_TWO_SPACES = 2
+_LEAST_LETTERS = 3
+_MOST_WORDS = 0.8  # the others may be misread
 
 Box = tuple[float, float, float, float]
 
@@ -144,11 +149,14 @@ class Line:
         if max(steps, default=0.0) <= widest and all(map(le, lefts, lefts[1:])):
             return [self.words]  # the common case, all at once
         first = self.words[0]
+        pitch = _measure_pitch(self.words)
         cut = [[first]]
         left, right = first.x0, first.x1
         for before, word in pairwise(self.words):
             x0, x1 = word.x0, word.x1
             wide = x0 - right > widest or left - x1 > widest  # lines may run either way
+            if wide and pitch and _is_one_space(before, word, pitch):
+                wide = False
             if wide and not (before is first and _is_bullet(before.text)):
                 cut.append([])
                 left, right = x0, x1
@@ -156,6 +164,34 @@ class Line:
             left = min(left, x0)
             right = max(right, x1)
         return cut
+
+
+def _measure_pitch(words: Sequence[RawWord]) -> float:
+    """Return the width of every character in a line of typewriting, or 0 for other type."""
+    longest = max(words, key=lambda word: len(word.text))
+    if sum(map(str.isalpha, longest.text)) < _LEAST_LETTERS:
+        return 0.0  # figures have one width in any type
+    pitch = (longest.x1 - longest.x0) / (len(longest.text) - _BEARINGS)
+    if pitch <= 0:
+        return 0.0
+    fitting = [_has_pitch(word, pitch) for word in words]
+    for before, word in pairwise(words):
+        if word.x0 - before.x1 < _TWO_SPACES * pitch:
+            fitting.append(_is_one_space(before, word, pitch))
+    return pitch if sum(fitting) >= _MOST_WORDS * len(fitting) else 0.0
+
+
+def _has_pitch(word: RawWord, pitch: float) -> bool:
+    """Return whether a word is as wide as its characters. A stop or a bracket has little ink."""
+    unused = len(word.text) - (word.x1 - word.x0) / pitch - _BEARINGS
+    thin_ends = [end for end in (word.text[0], word.text[-1]) if not end.isalnum()]
+    return -_OFF_PITCH < unused < _OFF_PITCH * (1 + len(thin_ends))
+
+
+def _is_one_space(before: RawWord, word: RawWord, pitch: float) -> bool:
+    """Return whether one typewritten space parts two words. It is as wide as a letter."""
+    characters = (word.x0 - before.x0) / pitch
+    return abs(characters - len(before.text) - 1) < _OFF_PITCH
 
 
 def around(boxes: Iterable[Sequence[float]]) -> Box:
