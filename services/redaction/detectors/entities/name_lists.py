@@ -62,7 +62,11 @@ def listed_people(text: str, public: Mapping[int, int]) -> Iterator[Span]:
         if value and _led(text, at):
             stop = _STOP.search(text, value.end(), value.end() + _LONGEST)
             end = stop.start() if stop else value.end()
-            yield from (s for s in _people(text, value.end(), end) if s.start not in public)
+            for person in _people(text, value.end(), end):
+                # What is public may begin with its bracket: "(Hons)".
+                start = person.start - (text[person.start - 1] == "(")
+                if person.start not in public and start not in public:
+                    yield person
 
 
 def _led(text: str, at: int) -> bool:

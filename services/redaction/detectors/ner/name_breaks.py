@@ -19,12 +19,16 @@ from shared.text.folding import fold_word
 
 _WORD = re.compile(r"[^\s,&]+")
 _GOES_ON = re.compile(r", \w| and | & ", re.IGNORECASE)
+_LETTERS = r"(?:[BM]Sc|[BM]Ed|PhD|[CMO]BE|PGCE|NPQH|\(Hons\))"
+# "BA" and "MA" are surnames too, so they count only before other letters.
+_QUALIFICATIONS = re.compile(rf"(?<=[a-z])(?:(?:,? [BM]A)*,? {_LETTERS})+(?!\w)")
 _WHOLE = 2  # words of a name with its surname
 
 
 def split_names(text: str, spans: Iterable[Span]) -> Iterator[Span]:
     """The spans; one that holds several unregistered people is cut into one for each."""
-    for span in spans:
+    for guess in spans:
+        span = _drop_qualifications(text, guess)
         names = list(_list_names(text, span)) if span.category in PEOPLE and not span.entry else []
         if names in ([], [span[:2]]):
             yield span
@@ -39,6 +43,16 @@ def split_names(text: str, spans: Iterable[Span]) -> Iterator[Span]:
                 )
             else:
                 yield name
+
+
+def _drop_qualifications(text: str, span: Span) -> Span:
+    """Return a guessed name without the letters after it, which would make it another person's."""
+    if span.category not in PEOPLE or span.entry:
+        return span
+    letters = _QUALIFICATIONS.search(text, span.start, span.end + len(" (Hons)"))
+    if letters is None or letters.start() >= span.end or letters.end() < span.end:
+        return span
+    return moved(span, span.start, letters.start())
 
 
 def _list_names(text: str, span: Span) -> Iterator[tuple[int, int]]:
