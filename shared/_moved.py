@@ -324,6 +324,7 @@ _UNUSED = {
     "intake.domain.decisions": "missing_seats",
     "intake.review.handlers.taking_part": "on_release_recalled",
     "redaction.chronology.when": "strip_remarks",
+    "redaction.detectors.registered.name_ends": "cut_at_line_ends",
     "redaction.domain.decisions": "whole_words",
     "redaction.domain.reader_notes": "find_notes strip_notes",
     "redaction.domain.terms": "make_named_term",

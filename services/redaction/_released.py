@@ -10,10 +10,12 @@ from decimal import Decimal
 
 from PIL import Image
 
+from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.detectors.ner._guess_ends import end_at_gaps
 from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
 from services.redaction.domain.labels import EARLIER, Labeller
 from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -26,7 +28,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH, RiskKind
 from services.redaction.domain.second_reading import Approval
-from services.redaction.domain.spans import BY_HAND, Category
+from services.redaction.domain.spans import BY_HAND, Category, Span
 from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.terms import MarkKey, Term, Terms
 from services.redaction.domain.workbench_records import CaseDecision
@@ -360,3 +362,9 @@ def list_by_paragraph(desk: Desk, looked: Clearance) -> dict[str, int]:  # noqa:
     asked = [question for question in looked.risks if question.risk.kind in BY_PARAGRAPH]
     relatives = map(str, looked.selections)
     return {whom: sum(whom in question.open_for for question in asked) for whom in relatives}
+
+
+def cut_at_line_ends(text: str, pages: Sequence[Page], found: list[Span]) -> list[Span]:
+    """Return ``found`` with each guess ended where its words are set apart."""
+    laid_out = with_cells(Reading("pdf", text, (), tuple(pages)))
+    return end_at_gaps(laid_out, found)

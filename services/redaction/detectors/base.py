@@ -23,13 +23,13 @@ from functools import partial
 from typing import Any, Protocol, TypeGuard
 
 from services.redaction.detectors.cells.across_seams import add_across_seams
-from services.redaction.detectors.cells.rows import get_pages
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
 from services.redaction.detectors.entities.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.ner._guess_ends import end_at_gaps, find_surnames_after_titles
 from services.redaction.detectors.ner._judging import (
     list_likelihoods,
     list_set_aside,
@@ -53,7 +53,6 @@ from services.redaction.detectors.registered.lists import parted
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.name_ends import (
     close_full_names,
-    cut_at_line_ends,
     drop_borrowed_surnames,
     lower_opening_words,
 )
@@ -136,7 +135,7 @@ def detect(
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
         spans = rank_spans(text, spans, scores)
         if scores is not None:
-            spans += split_names(text, find_names(text, spans, scores))
+            spans += split_names(text, end_at_gaps(text, find_names(text, spans, scores)))
         spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         spans = lower_weak_guesses(text, spans, scores)
@@ -203,7 +202,8 @@ def unresolved(text: str, register: Register) -> list[Span]:
 
 def _proposals(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
     read = partial(_in_lines, register=register, detectors=detectors)
-    found = cut_at_line_ends(text, get_pages(text), tabled(text, register, read))
+    found = tabled(text, register, read, partial(end_at_gaps, text, read=read))
+    found += find_surnames_after_titles(text)
     return stamped("seams", add_across_seams(text, register, found, read))
 
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import re
-from bisect import bisect_left, bisect_right, insort
+from bisect import bisect_left, insort
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from dataclasses import replace
 
 from rapidfuzz.distance import Levenshtein
 
-from services.redaction.detectors.scoring.vocabulary import wordy
+from services.redaction.detectors.structured import labelled
 from services.redaction.domain.overlap import PEOPLE, READ_BY_SOME, moved
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
@@ -19,7 +19,11 @@ from services.redaction.readers.marks.mark import OPTIONS
 
 UNCLEAR, UNCLEAR_NUMBER = "unclear word", "unclear number"
 _NAMED = PEOPLE | {Category.ORGANISATION}
-_FIELD_GAP = 2.0  # of a word's height
+_MISREAD_DATE = re.compile(
+    r"(?<![\w/.-])(0[1-9]|[12]\d|3[01])[1/](0[1-9]|1[0-2])[1/]((?:19|20)?\d\d)(?![\w/-])"
+)
+_ASKS_FOR_DATE = re.compile(r"(?i)\b(?:dated?|d\.?o\.?b|born)\b")
+_FORM = 200  # characters within which a field or a column has its name
 _WORD = re.compile(r"[^\W\d_]{3,}(?:['\u2019]\w+)?")
 _FIGURES = re.compile(
     r"(?<![\d:./])[(+]?\d[\dOoIlS()-]*(?: [\d(][\dOoIlS()-]*){0,4}(?![\w/:])(?![.,]\d)"
@@ -37,12 +41,7 @@ def allow_for_misreading(reading: Reading, spans: Sequence[Span], register: Regi
     starts, done = [span.start for span in spans], 0
     for page in (page for page in reading.pages if page.source is PageSource.OCR):
         first, end = bisect_left(starts, page.start), bisect_left(starts, page.end)
-        fields = [
-            (before.end, word.start)
-            for before, word in pairwise(page.words)
-            if word.line == before.line and word.x0 - before.x1 > _FIELD_GAP * (word.y1 - word.y0)
-        ]
-        own = [one for span in spans[first:end] for one in _judge_name(reading, span, fields)]
+        own = [one for span in spans[first:end] for one in _judge_name(reading, span)]
         for number in _FIGURES.finditer(reading.text, page.start, page.end):
             if not _DIGITS[0] <= len(_keep_digits(number[0])) <= _DIGITS[1]:
                 continue
@@ -60,26 +59,40 @@ def allow_for_misreading(reading: Reading, spans: Sequence[Span], register: Regi
     return [*judged, *spans[done:]]
 
 
-def _judge_name(reading: Reading, span: Span, fields: Sequence[tuple[int, int]]) -> Iterator[Span]:
-    """A stranger's name ends with its field, and needs one word that was surely read.
+def _judge_name(reading: Reading, span: Span) -> Iterator[Span]:
+    """A stranger's name needs one word that was surely read.
 
-    Other words still go, as what they are, unless they are a ticked answer or the next heading.
+    Other words still go, as what they are, unless they are a ticked answer.
     """
     if span.entry or span.category not in _NAMED:
         yield span
         return
-    inside = fields[bisect_right(fields, (span.start,)) : bisect_left(fields, (span.end,))]
-    edges = [span.start, *(edge for gap in inside for edge in gap), span.end]
-    for start, end in zip(edges[::2], edges[1::2], strict=True):
-        words = list(_WORD.finditer(reading.text, start, end))
-        heading = bool(inside) and reading.text[end : end + 1] == ":"
-        if start >= end or (heading and words and all(wordy(word[0].lower()) for word in words)):
-            continue
-        sure = any(not overlaps(reading.doubtful, *word.span()) for word in words)
-        if sure or not overlaps(reading.doubtful, start, end):
-            yield moved(span, start, end)
-        elif reading.text[start:end].casefold() not in OPTIONS:
-            yield moved(span, start, end)._replace(category=Category.OTHER, label=UNCLEAR)
+    words = _WORD.finditer(reading.text, span.start, span.end)
+    sure = any(not overlaps(reading.doubtful, *word.span()) for word in words)
+    if sure or not overlaps(reading.doubtful, span.start, span.end):
+        yield span
+    elif reading.text[span.start : span.end].casefold() not in OPTIONS:
+        yield span._replace(category=Category.OTHER, label=UNCLEAR)
+
+
+def _mend_dates(reading: Reading) -> Reading:
+    """Return the reading for detection, with the strokes of dates that were read as ones.
+
+    "08105/25" has the shape of a court's number. As "08/05/25" it is judged like any date, and so
+    is still hidden if it is a birth. A number that a word announces is left as it was read.
+    """
+    guesses = list_guesses(reading)
+
+    def mend(found: re.Match[str]) -> str:
+        start, end = found.span()
+        is_asked_for = _ASKS_FOR_DATE.search(reading.text, max(0, start - _FORM), start)
+        if not is_asked_for or labelled.before(reading.text, start):
+            return found[0]
+        is_guessed = overlaps(guesses, start, end)
+        return "/".join(found.groups()) if is_guessed and "/" in found[0] else found[0]
+
+    text = _MISREAD_DATE.sub(mend, reading.text) if guesses else reading.text
+    return reading if text == reading.text else replace(reading, text=text)
 
 
 def _judge_number(text: str, start: int, *, guessed: bool, register: Register) -> Span | None:

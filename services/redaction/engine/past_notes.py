@@ -18,7 +18,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.register import Register
 from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import Detect, Findings, Span
-from services.redaction.engine.guessed_words import allow_for_misreading
+from services.redaction.engine.guessed_words import _mend_dates, allow_for_misreading
 
 
 def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> list[Span]:
@@ -26,10 +26,11 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
 
     They are ``Findings``.
     """
+    mended = _mend_dates(reading)
 
     def detect_without(more: Sequence[Range]) -> Findings:
         notes = list_notes(reading)
-        own = SendersWords(reading, merge_ranges([*notes, *more]) if more else notes)
+        own = SendersWords(mended, merge_ranges([*notes, *more]) if more else notes)
         found = Findings.of(detect(with_cells(own.make_reading()), register))
         if not own.cuts:
             return found

@@ -73,14 +73,22 @@ _UNSURE = "date of birth (the month may stand first)"
 _START = itemgetter(0)
 
 
-def tabled(text: str, register: Register, read: Read) -> list[Span]:
-    """What ``read`` finds, mended by what the text's tables say; the spans may overlap."""
+def tabled(
+    text: str,
+    register: Register,
+    read: Read,
+    end_guesses: Callable[[list[Span]], list[Span]] = list,
+) -> list[Span]:
+    """What ``read`` finds, mended by what the text's tables say; the spans may overlap.
+
+    ``end_guesses`` is given what was found while it still runs across cells.
+    """
     blocks, sheets = rows_of(text), list(sheet_names(text))
     if not blocks and not sheets:
-        return read(text)
+        return end_guesses(read(text))
     columns = Columns(text)
     ends = sorted([*_row_ends(blocks, columns), *(end for _, end in sheets)])
-    found = _closed(text, ends, read)
+    found = end_guesses(_closed(text, ends, read))
     table = _Table(text, register, columns, found)
     for start, end in sheets:
         if _DEFAULT_NAME.fullmatch(text, start, end):

@@ -7,9 +7,7 @@ A word that may be one more surname is left in the run, and goes with it.
 from __future__ import annotations
 
 import re
-from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
-from operator import attrgetter
 
 from services.redaction.detectors.entities.runs import head
 from services.redaction.detectors.registered.naming import NAME
@@ -24,7 +22,6 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.heads import FIELDS
 from services.redaction.detectors.tables.word_names import CARRY_ON, WORD_NAMES
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.reading import Page
 from services.redaction.domain.spans import Span
 
 _FULL = 0.95  # how sure the register is of two parts of a name
@@ -58,22 +55,6 @@ def close_full_names(text: str, registered: Iterable[Span]) -> str:
     return "\n".join(text[start + 1 : end] for start, end in pieces) if cuts else text
 
 
-def cut_at_line_ends(text: str, pages: Sequence[Page], found: list[Span]) -> list[Span]:
-    """``found`` without guesses that join a full name to an everyday word set apart on the page."""
-    apart = {
-        word.end(): (name.start, word.start(1))
-        for name, word in _find_next_words(text, found if pages else ())
-        if _is_plain(word[1].lower()) and _is_set_apart(pages, word.start(1))
-    }
-    return [
-        span
-        for span in found
-        if span.start not in apart.get(span.end, ())
-        or span.category not in PEOPLE
-        or span.detector == NAME
-    ]
-
-
 def lower_opening_words(text: str, registered: Iterable[Span]) -> str:
     """The text without the capital of an everyday word that opens a cell before a full name.
 
@@ -90,16 +71,6 @@ def lower_opening_words(text: str, registered: Iterable[Span]) -> str:
 
 def _is_full_name(span: Span) -> bool:
     return span.confidence >= _FULL and span.detector == NAME and span.category in PEOPLE
-
-
-def _is_set_apart(pages: Sequence[Page], start: int) -> bool:
-    """Whether the word at a place begins a line, or follows a gap as wide as it is high."""
-    words = pages[bisect_right(pages, start, key=attrgetter("start")) - 1].words
-    at = bisect_left(words, start, key=attrgetter("start"))
-    if not 0 < at < len(words):
-        return False
-    before, word = words[at - 1], words[at]
-    return before.line != word.line or word.x0 - before.x1 > word.y1 - word.y0
 
 
 def _find_next_words(text: str, spans: Iterable[Span]) -> Iterator[tuple[Span, re.Match[str]]]:

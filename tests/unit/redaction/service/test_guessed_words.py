@@ -10,10 +10,12 @@ from PIL import ImageFilter
 
 from services.commands.demo.cast import REGISTER
 from services.redaction.commands import redact
+from services.redaction.detectors.base import detect
 from services.redaction.domain.reading import Page, PageSource, Reading, Word
 from services.redaction.domain.register import Entry, EntryKind, Register, load_register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.guessed_words import allow_for_misreading
+from services.redaction.engine.past_notes import detect_past_notes
 from shared.domain.audience import Audience
 from tests.build_once import SANDBOX
 from tests.builders.handwriting import save_png, write_by_hand
@@ -93,10 +95,26 @@ def test_a_signature_goes_although_it_is_one_letter_from_a_word(signature):
     assert allow_for_misreading(reading, [proposed], MOTHER) == [proposed]
 
 
-def test_a_name_ends_with_its_field():
-    """The next field's heading stays; a second name beyond the gap goes too."""
-    assert judge("Ann Lee      From: x", "Ann Lee      From") == [("Ann Lee", Category.PERSON)]
-    assert len(judge("Ann Lee      Hope x", "Ann Lee      Hope")) == 2
+def read_form(label, value):
+    """The categories of what is proposed in a handwritten value under its label."""
+    text = f"{label}\n{value}"
+    page = Page(1, 595, 842, 0, len(text), PageSource.OCR)
+    reading = Reading("png", text, (), (page,), handwritten=((len(label) + 1, len(text)),))
+    return [span.category for span in detect_past_notes(detect, reading, MOTHER)]
+
+
+@pytest.mark.parametrize("value", ["08105/25", "23/11124", "14103/2024"])
+def test_a_date_whose_stroke_was_read_as_one_is_a_date(value):
+    """It is no court's number, and a birth is still a birth."""
+    assert read_form("Date", value) == [Category.DATE]
+    assert read_form("Date of birth:", value) == [Category.DATE_OF_BIRTH]
+
+
+@pytest.mark.parametrize("label", ["Application", "Date seen, and crime number:"])
+def test_a_number_that_is_not_asked_for_as_a_date_is_not_made_one(label):
+    """A reviewer reads dates."""
+    [category] = read_form(label, "12105/24")
+    assert category is not Category.DATE
 
 
 @pytest.mark.slow

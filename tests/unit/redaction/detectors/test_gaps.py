@@ -1,0 +1,151 @@
+"""A cell's edge, a wide gap and the end of a short line end a guess, and leave no half of a name."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+
+from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.domain.overlap import READ_BY_SOME
+from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from tests.builders.detectors.case_register import CASE
+from tests.builders.detectors.detecting import detect
+
+LETTER, HEIGHT = 5.0, 10.0
+FULL = "The health visitor called at the flat twice in March and then she spoke at length with"
+
+
+def print_page(*lines, source=PageSource.TEXT):
+    """A paragraph as a page's reader gives it: one space between words, wherever they stand."""
+    written, words, start = [], [], 0
+    for number, line in enumerate(lines):
+        top = 60 + 1.2 * HEIGHT * number
+        for word in re.finditer(r"\S+", line):
+            left, right = (50 + LETTER * edge for edge in word.span())
+            words.append(Word(start, start + len(word[0]), left, top, right, top + HEIGHT, number))
+            written.append(word[0])
+            start += len(word[0]) + 1
+    text = " ".join(written)
+    return with_cells(Reading("pdf", text, (), (Page(1, 595, 842, 0, len(text), source, words),)))
+
+
+LAYOUTS = {
+    "typed page": lambda *fields: print_page("      ".join(fields)),
+    "scan": lambda *fields: print_page("      ".join(fields), source=PageSource.OCR),
+    "spaces": lambda *fields: "      ".join(fields),
+    "tabs": lambda *fields: "\t".join(fields),
+}
+in_every_layout = pytest.mark.parametrize("lay_out", LAYOUTS.values(), ids=LAYOUTS)
+
+
+def list_hidden(text):
+    """The words of each proposal that nobody may read."""
+    spans = detect(text, CASE)
+    return [text[span.start : span.end] for span in spans if span.category not in READ_BY_SOME]
+
+
+@in_every_layout
+@pytest.mark.parametrize(
+    ("fields", "hidden"),
+    [
+        (["Worker", "Gavin Tordoff", "Priority", "Urgent", "Concern"], ["Gavin Tordoff"]),
+        (["Karen Mills", "Imtiaz Butt", "Apologies"], ["Karen Mills", "Imtiaz Butt"]),
+        (["Ann Lee", "From: the office"], ["Ann Lee"]),
+        (
+            ["Keith Langley", "Oakfield Primary School"],
+            ["Keith Langley", "Oakfield Primary School"],
+        ),
+        (["Amelia Okafor", "Amelia Okafor"], ["Amelia Okafor", "Amelia Okafor"]),
+        (["Paid", "2437", "2486", "2600", "2400"], []),
+        (["Totals", "07/49", "12/03/2024"], []),
+    ],
+)
+def test_a_guess_ends_with_its_field(lay_out, fields, hidden):
+    """It takes no word, name or figure of the next."""
+    assert list_hidden(lay_out(*fields)) == hidden
+
+
+def test_fields_of_everyday_words_are_nobody():
+    """A forename that answers a field about something else is the everyday word."""
+    page = print_page(
+        "Patient    OKAFOR, Amelia (Miss)        Unit    Cedar        Bay     Four",
+        "Concern    Bruising",
+    )
+    assert list_hidden(page) == ["OKAFOR, Amelia (Miss)"]
+
+
+@in_every_layout
+@pytest.mark.parametrize(
+    "fields",
+    [
+        ["Denise", "Wood"],
+        ["Olumide", "Sparrow"],
+        ["Wood", "Denise"],
+        ["Mrs", "Ford"],
+        ["Dr.", "D.", "Ford"],
+        ["Amelia", "Okafor"],
+        ["07700", "900123"],
+    ],
+)
+def test_both_halves_stay_hidden(lay_out, fields):
+    """A surname in the next field goes, even if it is an everyday word."""
+    hidden = " ".join(list_hidden(lay_out(*fields)))
+    assert [word for word in fields if len(word) > len("Mrs") and word not in hidden] == []
+
+
+def test_a_school_is_not_named_by_the_field_before_its_kind():
+    """Its name goes, though it is made of everyday words."""
+    page = print_page("Attends      Green Lane      Primary School")
+    assert "Green Lane" in " ".join(list_hidden(page))
+
+
+def test_figures_that_a_word_announces_are_one_reference():
+    """Their gaps may be those of a form's boxes."""
+    page = print_page("Case number:   2437     2486     2600     2400")
+    assert "2437 2486 2600 2400" in list_hidden(page)
+
+
+def test_the_post_under_a_signature_is_no_part_of_the_name():
+    """It gives the name its label."""
+    page = print_page("Yours sincerely", "Richard Normington", "Headteacher")
+    found = [(page[span.start : span.end], span.label) for span in detect(page, CASE)]
+    assert found == [("Richard Normington", "Headteacher")]
+
+
+@pytest.mark.parametrize("letters", ["BA (Hons) NPQH", "MA PGCE", "OBE"])
+def test_qualifications_are_no_part_of_a_name(letters):
+    """With them the letterhead and the signature would name two people."""
+    assert list_hidden(f"Headteacher: Mr R Normington {letters}") == ["Mr R Normington"]
+
+
+def test_a_surname_that_reads_like_a_degree_goes():
+    """Some write their surname in capitals."""
+    assert list_hidden("Interpreter: Mr Amadou BA") == ["Mr Amadou BA"]
+
+
+def test_a_field_after_a_full_line_is_no_surname():
+    """The letter before the stop is no initial either."""
+    page = print_page(f"{FULL} mum. No D&V.", "Examination: chest clear.")
+    assert list_hidden(page) == []
+
+
+def test_a_header_takes_no_word_of_the_title_below():
+    """Both mentions are whole."""
+    text = "Student Report - Amelia Okafor\nAmelia Okafor (Year 4)"
+    assert list_hidden(text) == ["Amelia Okafor", "Amelia Okafor"]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        [f"{FULL} Maria Garcia", "Lopez about it."],
+        ["She spoke at", "length with Maria Garcia", "Lopez about it."],
+        ["with    Maria    Garcia    Lopez    on", "the day that she came to see the flat."],
+        ["She left.  Maria  Garcia  Lopez came in."],
+    ],
+    ids=["full line", "narrow column", "justified", "two spaces"],
+)
+def test_a_name_in_running_text_stays_one_name(lines):
+    """Neither a full line nor a stretched space is a gap."""
+    assert list_hidden(print_page(*lines)) == ["Maria Garcia Lopez"]
