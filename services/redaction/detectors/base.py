@@ -22,6 +22,7 @@ from contextvars import ContextVar
 from functools import partial
 from typing import Any, Protocol, TypeGuard
 
+from services.redaction.detectors.cells._codes import spare_codes
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
@@ -139,6 +140,7 @@ def detect(
         spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         spans = lower_weak_guesses(text, spans, scores)
+        spans = spare_codes(text, spans, found, scores)
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)

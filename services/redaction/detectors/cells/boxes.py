@@ -1,4 +1,4 @@
-"""Values that a form has written one character to a cell."""
+"""Values that a form has written one character, or one piece, to a cell."""
 
 from __future__ import annotations
 
@@ -7,11 +7,17 @@ from collections.abc import Callable, Iterator, Sequence
 from string import ascii_uppercase
 from typing import NamedTuple
 
+from services.redaction.detectors.cells import headings
+from services.redaction.detectors.cells._values import count_figures
 from services.redaction.detectors.cells.columns import Row
-from services.redaction.detectors.cells.headings import Heading, Holds
+from services.redaction.detectors.cells.headings import Heading, Holds, is_plain
 
 _FEWEST, _FEWEST_UNNAMED = 2, 4
 _GROUP = re.compile(r"[0-9]{2,4}")
+_PIECE = re.compile(r"[A-Z]{2,4}|[A-Z]{0,3}[0-9]{1,8}[A-Z]{0,2}")
+_FEWEST_FIGURES = 5  # of a whole reference
+_NUMBER_WORDS = frozenset(("number", "reference", "identifier"))
+_ABBREVIATION = 3  # letters at most, as in "no", "ref" and "URN"
 _BY_FIGURES = frozenset((Holds.BIRTH, Holds.NUMBER))
 _TICKS = frozenset("YNX")
 _SCALES = ("01234567890123456789", "9876543210", ascii_uppercase, "SMTWTFSS", "MTWTF" * 6)
@@ -38,22 +44,50 @@ def boxed(row: Row, cells: Sequence[str], said: Callable[[str], Heading | None])
                 yield Boxed(spread[places[0]][0], spread[places[-1]][1], value, heading)
 
 
+def _is_reference(boxes: Boxed) -> bool:
+    """Return whether boxes hold a reference, even if it has no form that a rule knows."""
+    is_announced = boxes.heading is not None and _asks_for_reference(boxes.heading)
+    return is_announced and count_figures(boxes.value) >= _FEWEST_FIGURES
+
+
 def _runs(
     cells: Sequence[str], said: Callable[[str], Heading | None]
 ) -> Iterator[tuple[Heading | None, list[int]]]:
-    """Cells on end that hold one character, or a group of the figures that their label asks for."""
+    """Cells on end that hold one character, or a piece of the number that their label asks for."""
     before = ""
     places: list[int] = []
-    for at, cell in enumerate(cells):
-        label = said(before) if _GROUP.fullmatch(cell) and before[:1].isalpha() else None
-        if len(cell) == 1 or (label and label.holds in _BY_FIGURES):
-            places.append(at)
+    for position, cell in enumerate(cells):
+        may_be_piece = _PIECE.fullmatch(cell) and before[:1].isalpha()
+        label = said(before) if may_be_piece else None
+        earlier = [cells[place] for place in places] if label else []
+        if len(cell) == 1 or (label and _is_piece(cell, label, earlier)):
+            places.append(position)
         elif cell:
             if places:
                 yield said(before), places
             before, places = cell, []
     if places:
         yield said(before), places
+
+
+def _is_piece(cell: str, label: Heading, earlier: Sequence[str]) -> bool:
+    """Return whether a cell goes on with the number or the birth date that a label asks for."""
+    if _GROUP.fullmatch(cell):
+        return label.holds in _BY_FIGURES
+    if not _asks_for_reference(label):
+        return False
+    if cell.isalpha():
+        # "DOB" and "SEX" begin the next field.
+        return len(cell) == _FEWEST or not (is_plain(cell) or headings.heading(cell))
+    # Two long numbers side by side are two people's.
+    return all(len(piece) < _FEWEST_FIGURES for piece in earlier)
+
+
+def _asks_for_reference(label: Heading) -> bool:
+    """Return whether a label asks for a reference. "Referral" may head a row of counts."""
+    last_word = label.label.rpartition(" ")[2]
+    is_explicit = last_word in _NUMBER_WORDS or len(last_word) <= _ABBREVIATION
+    return label.holds is Holds.NUMBER and is_explicit
 
 
 def _is_value(value: str, heading: Heading | None, over: Sequence[str]) -> bool:

@@ -15,7 +15,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.cells import headings
-from services.redaction.detectors.cells.headings import Heading, Holds
+from services.redaction.detectors.cells.headings import _NO_ANSWER, Heading, Holds
 from services.redaction.detectors.cells.rows import Range
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.reading import Block
@@ -46,6 +46,14 @@ class Row(NamedTuple):
     own: Sequence[Range] = ()
 
 
+def _goes_on(text: str, last: Block, block: Block) -> bool:
+    """Return whether a table may be the one before it, on the next page or as its hidden rows."""
+    if block.start - last.end > _MARGINS:
+        return False
+    alike = len(last.cells) == len(block.cells) > _TWO
+    return alike or text[last.end : block.start] == _HIDDEN
+
+
 class Columns:
     """Reads the rows of one text; remembers what it made of a cell for as long as it lives."""
 
@@ -64,7 +72,8 @@ class Columns:
         last: Row | None = None
         for at, block in enumerate(blocks):
             if last is None or last.block.table != block.table:
-                carried = last.speaking if last and self._goes_on(last.block, block) else {}
+                goes_on = last and _goes_on(self._text, last.block, block)
+                carried = last.speaking if last and goes_on else {}
                 last = Row(block, carried, (), {})
             cells = self.cells(block)
             top = not last.over and sum(map(bool, cells)) >= _TWO
@@ -101,13 +110,6 @@ class Columns:
             if len(plain) > _TWO and 4 * len(plain) >= 3 * len(firsts):
                 yield from plain
 
-    def _goes_on(self, last: Block, block: Block) -> bool:
-        """Whether a table may be the one before it, on the next page or as its hidden rows."""
-        if block.start - last.end > _MARGINS:
-            return False
-        alike = len(last.cells) == len(block.cells) > _TWO
-        return alike or self._text[last.end : block.start] == _HIDDEN
-
     def _heads(self, cells: Sequence[str]) -> bool:
         """Whether a row further down begins another table."""
         said = [cell for cell in cells if cell[:1].isalpha() and self.heading(cell)]
@@ -123,6 +125,8 @@ class Columns:
         for at, cell in enumerate(cells):
             said = self.heading(cell) if cell else None
             beside = next(filter(None, cells[at + 1 :]), "") if said else ""
+            if _NO_ANSWER.fullmatch(beside):
+                continue  # "DOB", "Unknown": the field has its answer, and heads nothing
             if said and (said.holds in _BY_FIGURES or at in titles or self._is_label(beside)):
                 sure = said.holds is not Holds.PART_OF_NAME or at in titles
                 speaking[at] = said if sure else said._replace(holds=Holds.NAME)

@@ -40,6 +40,16 @@ _WHOSE = heads.FIELDS | heads.ROLE_NOUNS | cues.RELATIONS | words("of other lega
 _NO_HOME = words("email e mail ip web mac")
 _TIMES = words("date dates dated time times")
 _SMALL_UNITS = re.compile(r"(?i)month|mth|week|wk|day|gestation")
+_NO_ANSWER = re.compile(
+    r"(?i)(?:withheld|refused|declined|unknown|not (?:known|given|stated|recorded|provided)"
+    r"|n/?[ak]|u/k|tbc)\.?"
+)
+"""What is written in a field for want of an answer."""
+_ANSWERED = re.compile(
+    rf"(?i).*[ :]{_NO_ANSWER.pattern.removeprefix('(?i)')}"  # "DOB not known"
+    r"|[^:]+: *[A-Z]{0,4}\d[\d/.: -]*[A-Z]?"  # "Operator: 641208"
+    r"|[^:]+:[^:]+ [^:]+: *\S.*"  # "Born: ask again Sex: M"
+)
 _COUNTED = words("no nos num number numbers")
 
 
@@ -86,6 +96,8 @@ def heading(cell: str) -> Heading | None:
     if not 1 < len(cell) <= LONGEST:
         return None
     bare = _REMARK.sub("", fold(cell).text)
+    if _ANSWERED.fullmatch(bare):
+        return None  # a field that holds its own answer heads nothing
     said = words_of(bare)
     line = " ".join(said)
     if _BIRTH.search(line) or line.replace(" ", "") == "dob" or announces_birth(bare):

@@ -3,7 +3,8 @@
 The rules read the text once, with every row closed so that nothing reaches into the next. A cell
 that a heading speaks for and that is still open is then read as a line of a form would be
 ("Date of birth: 09/03/2016"), and so is a value in boxes. A finding is cut where cells part, so
-that each keeps a label of its own. What the register holds is never excused.
+that each keeps a label of its own. Each column then has its say, by its kind (``_kinds``). What the
+register holds is never excused.
 """
 
 from __future__ import annotations
@@ -16,7 +17,13 @@ from itertools import groupby, islice, pairwise
 from operator import attrgetter, itemgetter
 
 from services.redaction.detectors.cells import headings
-from services.redaction.detectors.cells.boxes import Boxed, boxed
+from services.redaction.detectors.cells._kinds import (
+    Column,
+    Kind,
+    list_columns,
+)
+from services.redaction.detectors.cells._values import is_only_a_name
+from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import Heading, Holds
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
@@ -67,7 +74,7 @@ _DATED = re.compile(r"\d{1,4}([/.-])\d{1,2}\1\d{2,4}(?![\d/-])|\d{1,2}[ -][A-Za-
 _YEARS = re.compile(r"\d{1,2}(?:\.\d+)?")
 _MONTH_FIRST = re.compile(r"(?<![^\t\n])(?:0?[1-9]|1[0-2])/(?:1[3-9]|2\d|3[01])/\d\d")
 _EITHER_WAY = re.compile(r"(0?[1-9]|1[0-2])[/.-](?!\1\b)(?:0?[1-9]|1[0-2])[/.-]\d{2,4}")
-_ANNOUNCED = 0.9
+_ANNOUNCED, _SURE, _LIKELY = 0.9, 0.8, 0.4
 _UNSURE = "date of birth (the month may stand first)"
 """Of a label with a remark no month is shown."""
 _START = itemgetter(0)
@@ -96,8 +103,11 @@ def tabled(
         elif columns.is_plain(text[start:end]) and not headings.may_be_a_name(text[start:end]):
             table.excused[start, end] = PEOPLE
     table.excused |= dict.fromkeys(columns.side_headings(blocks), PEOPLE)
-    for row in columns.read(blocks):
+    rows = list(columns.read(blocks))
+    for row in rows:
         table.look(row)
+    for column in list_columns(text, rows):
+        table.look_down(column)
     return table.mended(_cut(text, found, blocks), read)
 
 
@@ -192,21 +202,54 @@ class _Table:
         self.excused |= marks
         boxes = boxed(row, cells, columns.heading)
         self._boxes += (one for one in boxes if not (one[:2] in marks and one.value.isalpha()))
-        for at, said in (*row.speaking.items(), *self._beside(row, cells)):
+        answers = list(self._beside(row, cells))
+        for position, said in answers:
+            if said.holds is not Holds.NUMBER:  # the label of a number may head a row of counts
+                answer = {places[position]: cells[position]}
+                self.look_down(Column("", has_sure_title=False, announced=said, cells=answer))
+        for at, said in (*row.speaking.items(), *answers):
             if (
                 at < len(cells)
                 and cells[at]
                 and not (self._is_subheading(cells) or self._is_question(cells[at]))
             ):
                 self._under(said, places[at][0], cells[at])
-        for at, title in row.titles.items():
-            named = at < len(cells) and cells[at] and self._people[places[at][0]]
-            if named and self._is_word(cells[at], title):
-                self.excused[places[at]] = PEOPLE
-            elif at < len(cells) and _MEASURE.fullmatch(cells[at]) and self._is_measured(title):
-                self.excused[places[at]] = frozenset((_C.STAFF_NUMBER,))
-            elif not named and at < len(cells) and self._is_namesake(cells[at], title):
-                self._under(Heading(Holds.NAME, "Name"), places[at][0], cells[at])
+
+    def look_down(self, column: Column) -> None:
+        """Note what the kind of a column says about each of its cells."""
+        kind = column.judge()
+        for start, end in column.list_identifiers(kind):
+            self._add_identifier(start, end, column.announced)
+        for place in column.list_codes(kind):
+            if column.is_no_reference(column.cells[place]):
+                self.excused[place] = frozenset((_C.CASE_NUMBER,))
+        for place, cell in column.cells.items():
+            if kind is Kind.CODE and is_only_a_name(cell):
+                self._more.append(_span(*place, _C.PERSON, "Person", Reason.THIRD_PARTY, _LIKELY))
+            elif column.has_sure_title:
+                self._look_under_title(column.title, kind, place, cell)
+
+    def _look_under_title(self, title: str, kind: Kind, place: Range, cell: str) -> None:
+        """Find a name that no rule took for one, or excuse a word or a count that one did."""
+        is_named = self._people[place[0]]
+        if kind is Kind.PEOPLE:
+            # A parent may be called like somebody whom everybody knows.
+            if not is_named and is_whole_name(cell.lower()):
+                self._under(Heading(Holds.NAME, "Name"), place[0], cell)
+        elif self._columns.of_people(title):
+            return
+        elif is_named and self._is_word(cell, title):
+            self.excused[place] = PEOPLE
+        elif _MEASURE.fullmatch(cell) and not self._columns.heading(title):
+            excused = self.excused.get(place, frozenset())
+            self.excused[place] = excused | {_C.STAFF_NUMBER}
+
+    def _add_identifier(self, start: int, end: int, said: Heading | None) -> None:
+        """Propose a cell as a number. It yields to a rule that can say what number it is."""
+        is_named_by_heading = said is not None and said.holds is Holds.NUMBER
+        is_found = self._taken.find(0, start, end) < 0
+        confidence = _LIKELY if is_named_by_heading or is_found else _SURE
+        self._more.append(_span(start, end, _C.CASE_NUMBER, "number", Reason.DIRECT_ID, confidence))
 
     def _find_marks(self, row: Row, cells: Sequence[str]) -> Iterator[Range]:
         """Each run of single characters under headings of their own that ask for nobody."""
@@ -236,14 +279,6 @@ class _Table:
         is_phrase = cells[0][:1].isupper() and cells[0].partition(" ")[2].islower()
         return is_phrase and not any(cells[1:]) and self._columns.is_plain(cells[0])
 
-    def _is_measured(self, title: str) -> bool:
-        """Whether a heading asks neither for somebody nor for a reference."""
-        return not (self._columns.of_people(title) or self._columns.heading(title))
-
-    def _is_namesake(self, cell: str, title: str) -> bool:
-        """Whether a whole name stands under "Mother" or "Seen by", be it one everybody knows."""
-        return self._columns.of_people(title) and is_whole_name(cell.lower())
-
     def _beside(self, row: Row, cells: Sequence[str]) -> Iterator[tuple[int, Heading]]:
         """The cells that the first of a row speaks for: up to the next label."""
         filled = (at for at, cell in enumerate(cells) if cell)
@@ -266,10 +301,10 @@ class _Table:
         return self._columns.is_plain(cell) or self._columns.heading(cell) is not None
 
     def _is_word(self, cell: str, title: str) -> bool:
-        """Whether a cell is everyday words under a heading that asks for nobody: "Female"."""
+        """Whether a cell is everyday words under a heading that announces no name: "Female"."""
         plain = self._columns.is_plain(cell) and not headings.may_be_a_name(cell)
         said = self._columns.heading(title)
-        return plain and not headings.of_people(title) and (not said or said.holds is Holds.NUMBER)
+        return plain and (not said or said.holds is Holds.NUMBER)
 
     def _under(self, said: Heading, start: int, cell: str) -> None:
         end = start + len(cell)
@@ -313,7 +348,13 @@ class _Table:
         """The spans that no heading excuses, with those that headings and boxes add."""
         excused = sorted(self.excused)
         spans = [span for span in found if not self._is_excused(span, excused)]
-        spans += [*self._more, *self._in_cells(read), *self._in_boxes(read)]
+        # "Review code" announces a reference, but its values may show that they are codes.
+        spans += [
+            span
+            for span in self._in_cells(read)
+            if span.category is not _C.CASE_NUMBER or not self._is_excused(span, excused)
+        ]
+        spans += [*self._more, *self._in_boxes(read)]
         for at, span in enumerate(spans):
             if span.category in {_C.DATE, _C.DATE_OF_BIRTH} and span.start < span.end:
                 spans[at] = self._born(span) if self._births[span.end - 1] else span
@@ -354,6 +395,8 @@ class _Table:
             spans = [span for span in (*written, *titled) if span.category in _ANY]
             if one.heading and one.heading.holds is Holds.PART_OF_NAME and one.value[0].isalpha():
                 spans.append(_span(0, 0, _C.PERSON, "Person", Reason.THIRD_PARTY))
+            if not spans and _is_reference(one):
+                spans.append(_span(0, 0, _C.CASE_NUMBER, "number", Reason.DIRECT_ID))
             if spans:
                 best = max(spans, key=lambda s: (bool(s.entry), s.end - s.start, s.confidence))
                 yield moved(best, one.start, one.end)
@@ -385,6 +428,6 @@ def _as_lines(lines: Iterator[tuple[str, str]], read: Read) -> Iterator[list[Spa
 
 
 def _span(
-    start: int, end: int, category: Category, label: str, reason: Reason, sure: float = 0.8
+    start: int, end: int, category: Category, label: str, reason: Reason, sure: float = _SURE
 ) -> Span:
     return made_by(NAME)(start, end, category, label, reason, NAME, sure)

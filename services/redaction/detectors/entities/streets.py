@@ -192,6 +192,8 @@ def _field(text: str, start: int, end: int) -> Iterator[Span]:
     if value is None or not _FIELD_BEFORE.search(text, max(0, start - 40), start):
         return
     written = value.group("v")
+    if _is_part_of_a_hospital(written):
+        return
     is_question = "\t" in text[end : value.start("v")] and written.rstrip().endswith((":", "?"))
     if _HAS_FIGURE.search(written) or (_CAPITALS.search(written) and not is_question):
         first = value.start("v")
@@ -199,4 +201,15 @@ def _field(text: str, start: int, end: int) -> Iterator[Span]:
         yield Span(first, last, Category.ADDRESS, "address", Reason.DIRECT_ID, NAME, 0.85)
 
 
+def _is_part_of_a_hospital(value: str) -> bool:
+    """Return whether a location is a ward or a department, with no name that says where it is."""
+    part = _PART_OF_A_HOSPITAL.fullmatch(value.strip().lower())
+    if part is None:
+        return False
+    return all(ordinary(word.removesuffix("'s")) for word in (part["kind"] or "").split())
+
+
 _CAPITALS = re.compile(r"[A-Z][A-Za-z]+ [A-Z]")
+_PART_OF_A_HOSPITAL = re.compile(
+    r"(?P<kind>[a-z' -]+ )?(?:ward(?: [a-z]?\d{1,2}[a-z]?)?|unit|department|dept|clinic|outpatients)"
+)
