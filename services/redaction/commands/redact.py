@@ -32,6 +32,7 @@ from services.redaction.commands.spool import Spool
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.found_names import BY_CASE
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.policy import POLICY_VERSION, date_style
@@ -44,13 +45,14 @@ from services.redaction.domain.recognised import (
 )
 from services.redaction.domain.register import DateStyle, Register, dump_register
 from services.redaction.domain.sender_marks import find_sender_marks
-from services.redaction.domain.spans import Detect, Findings, Replacement, Span
+from services.redaction.domain.spans import BY_NUMBER, Detect, Findings, Replacement, Span
 from services.redaction.editions.page_edition import Region
 from services.redaction.editions.pixels import cover_spot
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
 from services.redaction.engine._stops import locate_stops
 from services.redaction.engine.case_names import (
+    _list_doubtful_numbers,
     drop_proposed,
     find_case_mentions,
     join_mentions,
@@ -103,6 +105,7 @@ _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "region
     "blacked-out",
     "handwriting",
     "portal-notice",
+    "short-numbers",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
 }
 """Warnings that are printed beside what the editions say of themselves; the report has all."""
@@ -126,6 +129,10 @@ _MOSTLY_UNREAD = (
 _NOT_CHECKED = (
     "Handwriting was not checked: no person has read it, and a machine can miss a name in it "
     "(page {}). Read the copy before you pass it on, or send the file through a review."
+)
+_SHORT_NUMBERS = (
+    "A number that is hidden elsewhere as an identifier may be a quantity here, so it was left. "
+    'Check the numbers under "listed" in report.json, or send the file through a review.'
 )
 _NO_WORDS = (
     "It is a picture without words that a machine can read, so a person must look at it. Send "
@@ -271,6 +278,12 @@ class RunNames:
         text = part.reading.text
         names = self._files.keys() - {one for one in part.names if self._files[one] == 1}
         mentions = drop_proposed(find_case_mentions(part.reading, names), part.spans)
+        doubts = drop_proposed(
+            _list_doubtful_numbers(part.reading, names), [*part.spans, *mentions]
+        )
+        known = {span.start for span in part.listed}
+        doubts = [span for span in doubts if span.start not in known]
+        part = replace(part, listed=sorted([*part.listed, *doubts]))
         if not (more := join_mentions(text, mentions, part.spans, names.__contains__)):
             return part
         return replace(part, spans=resolve([*part.spans, *more], text, threshold=0.0))
@@ -453,6 +466,9 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
         told["handwriting"] = _NOT_CHECKED.format(", ".join(map(str, pages)))
     if covered := _covered(part.reading):
         told["regions-covered"] = covered
+    numbers = [span for span in part.listed if span.detector in {BY_NUMBER, BY_CASE}]
+    if drop_proposed(numbers, part.spans):
+        told["short-numbers"] = _SHORT_NUMBERS
     for code, message in told.items():
         yield {"part": part.path[1:], "code": code, "message": message}
 

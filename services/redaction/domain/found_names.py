@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from shared.ports.records import Record
 
 BY_CASE = "found-in-case"
-"""The detector of a name that another file of the case gave away."""
+"""The detector of a name or an identifier that another file of the case gave away."""
 INDEX_PURPOSE = "redaction-index-key"
 
 

@@ -17,7 +17,16 @@ from operator import itemgetter
 from typing import Any
 
 from services.redaction.domain.birth_dates import UNCLEAR
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category, Span
+from services.redaction.domain.found_names import BY_CASE
+from services.redaction.domain.spans import (
+    BY_HAND,
+    BY_NUMBER,
+    BY_SENDER,
+    BY_VERIFIER,
+    SPREAD,
+    Category,
+    Span,
+)
 
 DROP_BELOW = 0.3
 LISTED = 0.1
@@ -157,7 +166,7 @@ def _settle(group: list[Span], text: str) -> list[Span]:
 def _choose_rank(group: list[Span], found_by: set[str], *, has_numbers: bool) -> _Rank:
     """Return the order in which the spans of a group get their places."""
     held = _held_first if "register" in found_by else _rank
-    is_added = has_numbers or found_by & {BY_HAND, BY_VERIFIER, *SPREAD}
+    is_added = has_numbers or found_by & {BY_HAND, BY_VERIFIER, BY_NUMBER, BY_CASE, *SPREAD}
     rank: _Rank = _added_first if is_added else held
     if any(span.category is Category.DATE_OF_BIRTH for span in group):
         rank = partial(_rank_dates_last, rank)

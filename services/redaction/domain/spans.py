@@ -77,6 +77,8 @@ BY_EVERYDAY = "everyday-words-taken-out-elsewhere"
 """The same where they may be everyday words here."""
 BY_RESOLVER = "resolver"
 """The detector of an unregistered name that has a whole label, since it fits several people."""
+BY_NUMBER = "same-number"
+"""The detector of a number that another place of its file shows to be an identifier."""
 SPREAD = (BY_TAKEN, BY_EVERYDAY)
 
 

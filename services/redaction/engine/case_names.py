@@ -1,6 +1,7 @@
 """The names that were found in one file of a case, sought in another. No model runs here.
 
-A name is a folded word, or two words that were found as one person's name.
+A name is a folded word, or two words that were found as one person's name. The bare form of an
+identifier is a name too.
 """
 
 from __future__ import annotations
@@ -9,10 +10,17 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 
 from services.redaction.detectors.ner.spreading import FIRM, find_mentions
+from services.redaction.detectors.structured._same_numbers import (
+    find_hidden,
+    fold_number,
+    is_identifier,
+    list_forms,
+    list_open_places,
+)
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import BY_CASE
-from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.overlap import LISTED, PEOPLE
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.register import Register
@@ -50,38 +58,68 @@ def locate_names(reading: Reading, found: Findings) -> dict[str, list[int]]:
         if span.confidence >= FIRM:
             clear = [low for low in words if not overlaps(reading.doubtful, *words[low].span())]
             sure.update(_add_pairs(clear))
+    for span in found:
+        for number in found.names.intersection(list_forms(reading.text, span)):
+            starts.setdefault(number, []).append(span.start)
+            sure.add(number)
     return {name: starts[name] for name in sure}
 
 
 def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
-    """The folded words outside the spans: only these can become mentions."""
+    """The folded words and numbers outside the spans: only these can become mentions."""
+    spans = list(filter(_leaves_no_name, spans))
+    numbers = {place.number for place in list_open_places(text, spans)}
     words: set[str] = set()
     done = 0
-    for start, end in sorted(one[:2] for one in spans if _leaves_no_name(one)):
+    for start, end in sorted(span[:2] for span in spans):
         words.update(one[0] for one in LETTER_WORD.finditer(text, done, start))
         done = max(done, end)
     words.update(one[0] for one in LETTER_WORD.finditer(text, done))
-    return set(map(fold_word, words))
+    return numbers.union(map(fold_word, words))
 
 
 def find_case_mentions(reading: Reading, names: Collection[str]) -> list[Span]:
     """Each of the sender's words that stands as one of these names, proposed already or not."""
+    return [span for span in _find_in_senders_words(reading, names) if span.confidence != LISTED]
+
+
+def _list_doubtful_numbers(reading: Reading, names: Collection[str]) -> list[Span]:
+    """Return the places of the identifiers among these names that may be quantities."""
+    numbers = {name for name in names if any(map(str.isdigit, name))}
+    return [span for span in _find_in_senders_words(reading, numbers) if span.confidence == LISTED]
+
+
+def _find_in_senders_words(reading: Reading, names: Collection[str]) -> list[Span]:
     if not names:
         return []
     own, make = SendersWords(reading), made_by(BY_CASE)._make
     try:
-        found = [make(one._replace(detector=BY_CASE)) for one in find_mentions(own.text, names, ())]
+        mentions = sorted(find_mentions(own.text, names, ()))
     finally:
         finished()
+    found = [make(mention._replace(detector=BY_CASE)) for mention in mentions]
     found = list(restore_spans(found, own, reading.text))
     judged = allow_for_misreading(reading, found, Register("")) if found else []
-    return [one for one in judged if one.detector == BY_CASE]
+    return [span for span in judged if span.detector == BY_CASE]
+
+
+def _fold_mention(text: str, mention: Span) -> str:
+    """Return the name that a mention is of."""
+    written = text[mention.start : mention.end]
+    return fold_number(written) if is_identifier(mention) else fold_word(written)
 
 
 def drop_proposed(mentions: Iterable[Span], spans: Iterable[Span]) -> list[Span]:
-    """The mentions that no span hides."""
-    taken = Covered(one[:2] for one in spans if _leaves_no_name(one))
-    return [one for one in mentions if not taken.touches(one.start, one.end)]
+    """The mentions that no span hides. A number stays unless all of it is hidden from everybody."""
+    spans = list(filter(_leaves_no_name, spans))
+    taken, hidden = Covered(span[:2] for span in spans), find_hidden(spans)
+
+    def is_proposed(mention: Span) -> bool:
+        if is_identifier(mention):
+            return hidden.holds(mention.start, mention.end)
+        return taken.touches(mention.start, mention.end)
+
+    return [mention for mention in mentions if not is_proposed(mention)]
 
 
 def _leaves_no_name(span: Span) -> bool:

@@ -31,6 +31,7 @@ from services.redaction.detectors.ner.words import (
     is_shouted,
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
+from services.redaction.detectors.structured._same_numbers import is_identifier, reads_as_quantity
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.domain import earlier_text
 from services.redaction.domain.decisions import Covered, list_covering
@@ -415,7 +416,7 @@ def _find_unproposed_places(
 
 
 def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
-    """Yield each place of the words. One that may be everyday words is marked as unsure."""
+    """Yield each place of the words. One that may be everyday words or a dose is unsure."""
     fold_once = cache(fold_word)
     folded_text = FoldedText(text)
     tokens = list(TOKEN.finditer(text))
@@ -438,7 +439,8 @@ def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
 
         for start, end in sorted(places):
             span = taken.like._replace(start=start, end=end)
-            if taken.is_everyday and not _reads_as_taken(text, span, taken):
+            may_be_words = taken.is_everyday and not _reads_as_taken(text, span, taken)
+            if may_be_words or (is_identifier(span) and reads_as_quantity(text, start, end)):
                 span = span._replace(detector=BY_EVERYDAY, confidence=UNSURE)
             yield _Match(taken, span)
 

@@ -1,4 +1,4 @@
-"""A name that was found once, at its other mentions, in any letter case.
+"""A name or an identifier that was found once, at its other mentions, in any letter case.
 
 A name that is also an everyday word ("Hope", "will") is judged in its sentence. One that is a
 function word ("In", "No") is a mention only where that sentence itself shows a name.
@@ -27,6 +27,7 @@ from services.redaction.detectors.scoring import function_names
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import after, before, judge, opens_sentence
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.structured._same_numbers import find_numbers, list_forms
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
@@ -49,7 +50,7 @@ _SHORTEST = 3  # letters; anything shorter is judged in its sentence
 
 
 def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -> set[str]:
-    """The words, folded, of the unregistered people who were firmly found.
+    """The words, folded, of the unregistered people who were firmly found, and the identifiers.
 
     An everyday word is among them if the model believes it, or else its capital and a list do.
     """
@@ -65,15 +66,22 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
             return True
         return scores is not None and scores.find_best(*word.span()).person >= FIRM
 
+    spans = list(spans)
+    numbers = {form for span in spans for form in list_forms(text, span)}
     people = (s for s in spans if s.category in PEOPLE and not s.entry and s.confidence >= FIRM)
     words = ((word, span) for span in people for word in LETTER_WORD.finditer(text, *span[:2]))
-    return {low for word, span in words if is_name(word, low := fold_word(word[0]), span)}
+    return numbers | {low for word, span in words if is_name(word, low := fold_word(word[0]), span)}
 
 
 def find_mentions(
     text: str, names: Collection[str], spans: Iterable[Span], scores: Scores | None = None
 ) -> Iterator[Span]:
-    """Where these words of ``list_names`` stand as names, outside the proposals."""
+    """Where these words of ``list_names`` stand as names, outside the proposals.
+
+    A number that may be a quantity in its place has the confidence ``LISTED``.
+    """
+    spans = list(spans)
+    yield from find_numbers(text, names, spans)
     taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
     for word in LETTER_WORD.finditer(text) if names else ():
         low, (start, end) = fold_word(word[0]), word.span()

@@ -21,9 +21,7 @@ from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.shapes import Row, in_postcode_area, rows_in, shape
 from services.redaction.detectors.tables.helplines import HELPLINES
 from services.redaction.detectors.text.folding import lowered
-from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.rescan import again
-from services.redaction.domain.overlap import moved
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import MONTHS, SHORT_MONTHS
@@ -118,7 +116,6 @@ class IdentifierDetector:
                 found.extend([reading.span() for reading in _of_group(text, start, end)])
         found.extend(_as_thousands(text))
         found.extend(contacts(text, lowered(text)))
-        found.extend(_signed_again(text, found))
         return found
 
 
@@ -128,18 +125,6 @@ def _as_thousands(text: str) -> Iterator[Span]:
         start = rest.start() - 1
         if checksums.nhs(text[start : rest.end()]):
             yield Reading(start, rest.end(), _NHS).span()
-
-
-def _signed_again(text: str, found: list[Span]) -> Iterator[Span]:
-    """Collar numbers of four figures and more, wherever they stand again: "CLOSED 6604"."""
-    numbers = {
-        text[span.start : span.end]: span
-        for span in found
-        if span.category is Category.STAFF_NUMBER and span.end - span.start >= _YEAR
-    }
-    for start, end, number in occurrences(text, numbers):
-        if not (text[start - 1 : start].isalnum() or text[end : end + 1].isalnum()):
-            yield moved(numbers[number], start, end)
 
 
 def _worth(text: str, start: int, end: int) -> bool:

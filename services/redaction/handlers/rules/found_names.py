@@ -1,8 +1,9 @@
 """Works out which names a case has, from what was found and decided in its documents.
 
-A file gives a name to its case until an officer has kept all its proposals of that name. A name is
-handled only as its key, a hash under the case's salt. If a name turns up after a document was sent
-on, it cannot be proposed there, so this module turns it into a question for the second reader.
+A file gives a name to its case until an officer has kept all its proposals of that name. An
+identifier counts as a name. A name is handled only as its key, a hash under the case's salt. If a
+name turns up after a document was sent on, it cannot be proposed there, so this module turns it
+into a question for the second reader.
 """
 
 from __future__ import annotations
@@ -14,6 +15,7 @@ from functools import cache, partial
 from itertools import chain
 from typing import NamedTuple
 
+from services.redaction.detectors.structured._same_numbers import IDENTIFIERS
 from services.redaction.domain.decisions import Covered, list_covering
 from services.redaction.domain.found_names import (
     BY_CASE,
@@ -141,7 +143,7 @@ def _load_file_names(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, lis
         ("item", "start"),
         document=documents,
         state=ProposalState.REJECTED,
-        category=tuple(PEOPLE),
+        category=tuple(PEOPLE | IDENTIFIERS),
     )
     kept_starts = defaultdict(set)
     for item, start in kept_names:

@@ -40,6 +40,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, SPREAD, Findings, Span
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.case_names import (
+    _fold_mention,
     drop_proposed,
     find_case_mentions,
     join_mentions,
@@ -75,7 +76,6 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.sealed_text import ignore_destroyed_key
-from shared.text.folding import fold_word
 
 SEARCHER = Actor("redaction", "find-names")
 _OUTDATED = "outdated"
@@ -145,7 +145,7 @@ class _Search:
         spans = join_mentions(text, unmarked_mentions, not_kept, is_name)
         mentions = []
         for span in self.mentions:
-            key = derive_key(self.salt, fold_word(text[span.start : span.end]))
+            key = derive_key(self.salt, _fold_mention(text, span))
             mentions.append(_Mention(key, span.start, span.end))
 
         # 3. Words that were taken out elsewhere are proposed in the places that are left.

@@ -167,7 +167,7 @@ function mark(bench, thing) {
     facts: [
       known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer holds for this name in the whole case. If not:`,
       thing.label.toLowerCase() === kind.toLowerCase() || !thing.label ? `${kind}.` : `${kind}, written as [${thing.label}].`,
-      thing.found_in && `Found as a name in ${thing.found_in}.`,
+      thing.found_in && `Found as ${thing.category === "case-number" ? "an identifier" : "a name"} in ${thing.found_in}.`,
       guess,
       readers,
       hidden && "It lies in what the sender hid, which nobody reads unless you keep that too.",

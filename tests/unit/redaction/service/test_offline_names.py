@@ -109,3 +109,15 @@ def test_what_waits_is_neither_in_memory_nor_readable_on_disk(tmp_path):
         assert b"Quillane" not in spool.file.read()
         assert not list(tmp_path.iterdir())
     assert peak < 10_000_000
+
+
+@pytest.mark.parametrize("step", [1, -1])
+def test_a_number_is_taken_out_of_every_file_and_a_short_one_is_pointed_out(run, tmp_path, step):
+    """Nobody is there to ask whether the short one is a dose."""
+    notes = ["Operator: 730915 and PC 2750", "passed on by 730915 and given 2750 mg"]
+    files, said = write_notes(tmp_path, *notes), []
+    rows = redact.redact(run, files[::step], said.append)[::step]
+    copy = (run.out / rows[1]["output"][0]).read_text()
+    assert "passed on by [number] and given 2750 mg" in copy
+    assert [span["label"] for span in rows[1]["listed"]] == ["number"]
+    assert "may be a quantity" in said[::step][1]
