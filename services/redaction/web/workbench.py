@@ -236,6 +236,7 @@ class Workbench:
             "styles": _list_styles(file.reading.formatting, page),
             "handwritten": _clip_ranges(file.reading.handwritten, page),
             "paragraphs": _clip_ranges(paragraphs, page),
+            "cells": _clip_ranges((cell for block in blocks for cell in block.cells), page),
             "blocks": [_some(block, _BLOCK) for block in page.blocks],
         }
 

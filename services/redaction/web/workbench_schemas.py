@@ -77,6 +77,7 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
         "label": _label(required=False),
         "everywhere": _EVERYWHERE,
     },
+    "column": {"item": _ITEM, "start": _number(0, required=True)},
     "box": {"item": _ITEM, "page": _PAGE, **_EDGES, "label": _label(required=False), "mark": _id()},
     "move-box": {"box": _id(required=True), **_EDGES},
     "label-box": {"box": _id(required=True), "label": _label(required=True)},
@@ -245,6 +246,7 @@ class PageSchema(Schema):
     styles = _shape("Style", "ink highlight", "start end", "italic underlined struck")
     handwritten = fields.List(fields.List(fields.Integer()))
     paragraphs = fields.List(fields.List(fields.Integer()))
+    cells = fields.List(fields.List(fields.Integer()))
     blocks = _shape(
         "Block", "kind", "level start end table", "header",
         cells=fields.List(fields.List(fields.Integer())),

@@ -47,6 +47,7 @@ from services.redaction.domain.term_records import FOR_CASE, TermDecision
 from services.redaction.domain.terms import IN_PLACE, MarkKey
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import (
+    _columns,
     page_views,
     proposals,
     renaming,
@@ -244,7 +245,7 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> None:
         }
     if (
         not marks
-        or change["op"] in {"undo", "identify", "confirm-birth"}
+        or change["op"] in {"undo", "identify", "confirm-birth", "column"}
         or (change.get("scope") == "here" and not for_case)
     ):
         return
@@ -444,6 +445,15 @@ def _select(work: _Work, change: Change) -> int:
     changed = sum(proposals.add_accepted(one, by.person, uow, by.clock) for one in made)
     work.for_case = uow.find(Proposal, id=first.id) if change["everywhere"] else []
     return changed
+
+
+def _take_out_column(work: _Work, change: Change) -> int:
+    by, uow = work.by, work.uow
+    record = uow.get(CaseRegister, work.review.case)
+    salt = by.vault.open_value(record.id, SALT, record.sealed_salt)
+    return _columns.take_out_column(
+        work.file(change["item"]), change["start"], salt, person=by.person, uow=uow, clock=by.clock
+    )
 
 
 def _new_label(work: _Work, mark: Proposal, text: str, record: CaseRegister) -> str:
@@ -660,6 +670,7 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], int]] = {
     "identify": _identify,
     "confirm-birth": _confirm_birth,
     "select": _select,
+    "column": _take_out_column,
     "box": _box,
     "move-box": _move_box,
     "label-box": _label_box,

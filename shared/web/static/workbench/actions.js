@@ -1,6 +1,7 @@
 // What can be done with the thing that is chosen. The card's buttons and the keys are this one table:
 // for each type, what it is called and a list of [key, words, what to do], the first being the usual one.
 
+import { offerColumn } from "./columns.js";
 import { askKeeping, askKind, askLabel, askWho, askWithholding } from "./dialogs.js";
 import { counted, part } from "./dom.js";
 import { alike, decision, marksOf, REMOVED, UNREAD } from "./model.js";
@@ -334,5 +335,5 @@ const TYPES = {
 /** `{title, state, facts, actions, also}` of a thing. What is not saved yet can only be undone, but for a box: its id is known. */
 export function described(bench, thing) {
   const { facts, actions, ...rest } = TYPES[thing.type](bench, thing);
-  return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && (!thing.unsaved || thing.type === "box") ? actions.filter(Boolean) : [] };
+  return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && (!thing.unsaved || thing.type === "box") ? [...actions, offerColumn(bench, thing)].filter(Boolean) : [] };
 }
