@@ -426,8 +426,12 @@ def _list_matches(text: str, sought: Sequence[Taken]) -> Iterator[_Match]:
 
     for taken in sought:
         places = []
-        for position in positions_by_word[fold_once(taken.parts[0])]:
-            place = _match_run(text, tokens[position : position + len(taken.parts)], taken)
+        # The cells of a column often begin alike, so the search starts from the rarest word.
+        positions = [positions_by_word[fold_once(part)] for part in taken.parts]
+        rarest = min(positions, key=len)
+        words_before = positions.index(rarest)
+        for first in (position - words_before for position in rarest if position >= words_before):
+            place = _match_run(text, tokens[first : first + len(taken.parts)], taken)
             if place:
                 places.append(place)
         if not taken.is_everyday:

@@ -6,10 +6,10 @@ import re
 
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name, is_town
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables.short_surnames import SHORT_SURNAMES
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
-from services.redaction.detectors.wordlist import WordFile
 
-_SURNAMES = WordFile("short_surnames").words("surnames") | SPELLINGS.keys()
+_SURNAMES = SHORT_SURNAMES | SPELLINGS.keys()
 _LONGEST_CODE = 16  # characters
 _LONGEST_PART = 4  # letters on end in a code; more are a word or a name
 _INITIALS = 3  # letters at most

@@ -22,6 +22,7 @@ IDENTIFIERS = frozenset({
     Category.FINANCIAL, Category.HEALTH_NUMBER, Category.PHONE, Category.POLICE_NUMBER,
     Category.STAFF_NUMBER, Category.STATE_NUMBER, Category.VEHICLE,
 })  # fmt: skip
+_OF_STAFF = frozenset({Category.STAFF, Category.STAFF_NUMBER})
 _CONFIDENCE = 0.7
 _FIRM = 0.6  # a short number that is less surely an identifier does not spread
 _SHORTEST = 3  # characters of a number that is sought at all
@@ -32,11 +33,12 @@ _MOST_GROUPS = 6  # that spaces part in one number
 
 # Letters and figures with the signs between them, or a few capitals: "13/BD/07731", "QQ".
 _GROUP = re.compile(
-    r"(?<![A-Za-z0-9])(?:(?=[A-Za-z/.-]{0,12}[0-9])[A-Za-z0-9]++(?:[-/.,][A-Za-z0-9]++)*+"
+    r"(?<![A-Za-z0-9])(?:(?=[A-Za-z/.-]{0,12}[0-9])[A-Za-z0-9]+(?:[-/.,][A-Za-z0-9]+)*"
     r"|[A-Z]{1,4}(?![A-Za-z0-9]))"
 )
 _DAY_OR_FRACTION = re.compile(r"\d{1,4}([-/.])\d{1,2}\1\d{1,4}|[\d,]+\.(?:\d{1,2})|\d\.\d+")
 _FIGURES = re.compile(r"(?<![0-9])(?<!\b[0-9]\.)[0-9]{5,}")
+_COLLAR = re.compile(r"\b[0-9]{3,5}\b")
 _NO_PART = re.compile(r"[^A-Za-z0-9]")
 _TWO_FIGURES = re.compile(r"[0-9][^0-9]*[0-9]")
 _CURRENCY = re.compile(r"(?:[£$€]|GBP) ?\Z")
@@ -69,6 +71,8 @@ def is_identifier(span: Span) -> bool:
 
 def list_forms(text: str, span: Span) -> list[str]:
     """Return the bare forms that a span gives to be sought: itself, and its long run of figures."""
+    if span.category is Category.STAFF and span.confidence >= _FIRM:
+        return _COLLAR.findall(text, span.start, span.end)  # "PC 2265 Marsh"
     # The register seeks its own numbers, and a place that was only spread to vouches for no other.
     is_source = is_identifier(span) and not span.entry and span.detector != BY_NUMBER
     if not is_source or span.confidence < DROP_BELOW:
@@ -112,7 +116,9 @@ def find_numbers(text: str, numbers: Collection[str], spans: Sequence[Span]) -> 
         done = end
         source = sources.get(number)
         confidence = _CONFIDENCE if _is_surely_meant(text, start, end, source) else LISTED
-        if source:
+        if source and source.category is Category.STAFF:
+            kind = Category.STAFF_NUMBER, "collar number", Reason.STAFF
+        elif source:
             kind = source.category, source.label, source.reason
         else:
             kind = Category.CASE_NUMBER, "number", Reason.DIRECT_ID
@@ -144,7 +150,7 @@ def _is_surely_meant(text: str, start: int, end: int, source: Span | None) -> bo
     if number[0].isalpha():
         return True
     # An officer signs each line of her own log with her collar number.
-    signs_this_file = source is not None and source.category is Category.STAFF_NUMBER
+    signs_this_file = source is not None and source.category in _OF_STAFF
     return signs_this_file and not _YEAR_OR_TIME.fullmatch(number)
 
 

@@ -23,11 +23,13 @@ def list_after(first_line, second_line):
     [
         ("Operator: 730915", "it was passed on by 730915 at once", "730915"),
         ("Mosaic ID 48213", "see 48213 for the rest", "48213"),
+        ("Mosaic ID 48213", "the rest is under 48213.", "48213"),
         ("Tel: 555 2965", "try 5552965 after six", "5552965"),
         ("Hospital No: K447190", "the notes say 447190 on top", "447190"),
         ("Staff no 730915", "it was saved under 730915.pdf by them", "730915"),
         ("Case number 730915", "it shows as 730,915 in the sheet", "730,915"),
         ("PC 6674 attended.", "it was closed by 6674", "6674"),
+        ("PC 6674 Marsh attended.", "it was closed by 6674", "6674"),
     ],
 )
 def test_a_number_goes_where_no_label_announces_it(source, line, number):
