@@ -31,6 +31,10 @@ _FIGURE = re.compile(r" ?\d[\d.,]{0,30}\d")
 _FIGURE_BACK = re.compile(
     r"(?: (?:nairtsuA|hsidewS|naigewroN|weN|wen))? ?(\d[\d.,]{0,30})(?!\w)"
 )  # read backwards
+_ANY_FIGURE = re.compile(r"\d[\d.,]*")
+# Six figures or more without a comma may be a telephone or an account.
+_SUM = re.compile(r"(?:0|[1-9]\d{0,4}|[1-9]\d{0,2}(?:[.,]\d{3})+)(?:[.,]\d{1,2})?")
+_GROUPED = re.compile(r"\d[ /-]\d")
 _IS_A = re.compile(
     r"(?:\b(?:is|was|were|being|became|who is|who was) (?:a|an)"
     r"|\b(?:works?|worked|working|employed|job|trained|retired|profession|occupation|career|serving|served) (?:\w+ ){0,2}?(?:as |is |was |: ?)?(?:an?|the))"
@@ -123,7 +127,7 @@ def _sum_after(text: str, start: int, end: int) -> Iterator[Span]:
         yield from _sum_before(text, start)
         return
     tail = _AFTER.match(text, figure.end())
-    yield _money(start, tail.end() if tail else figure.end())
+    yield _money(text, start, tail.end() if tail else figure.end())
 
 
 def _sum_before(text: str, start: int) -> Iterator[Span]:
@@ -134,8 +138,19 @@ def _sum_before(text: str, start: int) -> Iterator[Span]:
     coin = _COIN.match(text, first + len(back.group(1)))
     if coin is not None:
         tail = _AFTER.match(text, coin.end())
-        yield _money(first, tail.end() if tail else coin.end())
+        yield _money(text, first, tail.end() if tail else coin.end())
 
 
-def _money(start: int, end: int) -> Span:
-    return Span(start, end, Category.FINANCIAL, "amount", Reason.QUASI_ID, NAME, 0.4)
+def _money(text: str, start: int, end: int) -> Span:
+    """Return a sum as a trait, which most recipients read, unless it may be something else.
+
+    A currency's code also stands before an account or a card. Those are hidden from everybody.
+    """
+    figures = [figure.rstrip(".,") for figure in _ANY_FIGURE.findall(text, start, end)]
+    is_written_as_sum = all(_SUM.fullmatch(figure) for figure in figures)
+    with_neighbours = text[max(0, start - 2) : end + 2]
+    is_part_of_number = bool(_GROUPED.search(with_neighbours))
+    may_be_name = "RON" in text[start:end]  # Romania's currency, or a man in capitals
+    is_sum = is_written_as_sum and not is_part_of_number and not may_be_name
+    category = Category.TRAIT if is_sum else Category.FINANCIAL
+    return Span(start, end, category, "amount", Reason.QUASI_ID, NAME, 0.4)
