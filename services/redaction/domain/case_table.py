@@ -13,6 +13,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property
 
+from services.redaction.domain.decisions import is_given
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.pictures import PICTURE
@@ -241,6 +242,21 @@ class Row:
     def waits_for_second_reader(self) -> bool:
         """Whether it is decided, and no second reader has spoken."""
         return self.state is not RowState.OPEN and self.confirmation is None
+
+    @property
+    def is_plain_take_out(self) -> bool:
+        """Whether it only hides words, so that a second reader may confirm it along with others.
+
+        It does more if a place is kept, if recipients are to read a typed role, or if it gives
+        words to a registered person who might then read them. A picture has to be seen.
+        """
+        if self.state is not RowState.TAKEN_OUT or self.category == PICTURE or self.sealed_role:
+            return False
+        if self.counts[_KEPT] or any(not decision.take_out for decision in self.made):
+            return False
+        keys = (marks.key for term in self.terms for marks in term.marks)
+        is_claimed = self.key.doubt or any(is_given(key.detector, key.entry) for key in keys)
+        return not (self.key.owner is Owner.ENTRY and is_claimed)
 
     def list_unanswered(self) -> list[Marks]:
         """Its undecided names that may be more than one person's."""

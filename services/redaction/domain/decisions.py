@@ -213,7 +213,12 @@ def is_colleagues(found: Proposal | Spot, person: str) -> bool:
 
 def follows_rules(proposal: Proposal) -> bool:
     """Whether it is a date or an age, and more than a weak guess, so that nobody is asked."""
-    return proposal.category in BY_RULES and proposal.confidence >= _WEAK_BELOW
+    return is_dated_by_rule(proposal.category, proposal.confidence)
+
+
+def is_dated_by_rule(category: str, confidence: float) -> bool:
+    """Return the same for a mark of which only the kind and the confidence are at hand."""
+    return category in BY_RULES and confidence >= _WEAK_BELOW
 
 
 def taken_out_if_certain(proposal: Proposal, certain: float, at: datetime) -> Proposal:

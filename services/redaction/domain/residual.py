@@ -212,6 +212,7 @@ def residual_risks(
     own: Collection[tuple[int, int]] = (),
     agreed: Collection[tuple[int, int]] = (),
     wordings: Wordings | None = None,
+    agreed_for_public: Collection[tuple[int, int]] = (),
 ) -> list[Risk]:
     """What the approver must answer for one file before this audience may have it, in order.
 
@@ -219,8 +220,8 @@ def residual_risks(
     Nothing is asked about what is ``withheld`` from this audience. ``registered`` are kept
     registered values, which have a question of their own. ``own`` is what a subject access
     requester reads as written: it is asked about only where it gives something else away. So
-    is a Keep that both readers ``agreed`` in that sentence, unless the public is to read it. Calls
-    for one file may share their ``wordings``.
+    is a Keep that both readers ``agreed`` in that sentence; for the public, only one that was
+    ``agreed_for_public``. Calls for one file may share their ``wordings``.
     """
     wanted = _ASKED[audience.kind]
     if not wanted:
@@ -251,9 +252,14 @@ def residual_risks(
     if style is DateStyle.EXACT:
         # Ordinary dates are read by rule, so a question about them alone would change no copy.
         unasked = [mark for mark in unasked if mark.category is not _C.DATE]
-    public = audience.kind is AudienceKind.PUBLIC
+    if audience.kind is AudienceKind.PUBLIC:
+        agreed = agreed_for_public
+    # A Keep of a birth date is agreed without its sentences, so the date is still asked about.
+    unasked = [
+        mark for mark in unasked if mark.category in _WHEN or (mark.start, mark.end) not in agreed
+    ]
     found = [
-        *_kept(item, [one for one in unasked if public or (one.start, one.end) not in agreed]),
+        *_kept(item, unasked),
         *_listed(item, text, unasked),
         *_worded(item, [*siblings, *_numbered(proposals, audience, register)], press),
         *_birth_dates(item, text, find(_BIRTHDAY), visible, style),

@@ -17,6 +17,11 @@ FOR_CASE = "case"
 WORD_PURPOSE = "redaction-listed-word"
 
 
+def name_for_public(sentence: str) -> str:
+    """Return the key under which a Keep in this sentence is agreed for the public."""
+    return f"PUBLIC {sentence}"
+
+
 @dataclass(frozen=True, slots=True)
 class TermDecision:
     """An officer's decision on the term ``id``, made by the ``AppliedChange`` ``change``.
@@ -44,7 +49,7 @@ class TermConfirmation:
 
     ``reason`` is the ``Answer`` with which they agreed to a Keep. ``entry_role`` is the register's
     role that they were shown, if it is one of the fixed ones. ``sentences`` are the keys of those
-    in which they read the kept words.
+    in which they read the kept words; where they agreed for the public, ``name_for_public`` too.
     """
 
     id: str

@@ -43,12 +43,7 @@ LISTED = tuple(one for one in Category if one not in BY_RULES)
 """The kinds that have rows."""
 SOUGHT = tuple(one for one in LISTED if one not in DETAILS)
 """The kinds that are proposed wherever else they stand, once they are taken out."""
-KEPT_BY_SENTENCE = NAMED | {
-    Category.ADDRESS,
-    Category.POSTCODE,
-    Category.TRAIT,
-    Category.POSSIBLE_NAME,
-}
+KEPT_BY_SENTENCE = NAMED | DETAILS | {Category.ADDRESS, Category.POSTCODE}
 """The kinds of which a relative reads a Keep only in the sentences that a reader was shown."""
 IN_PLACE = frozenset({BY_SENDER, BY_VERIFIER})
 _BY_VALUE = DETAILS | {Category.OTHER}

@@ -294,11 +294,15 @@ class TwoWaysSchema(Schema):
 
 
 class ClearanceSchema(Schema):
-    """What must be seen before approval: risks want answers, clashes block it."""
+    """What must be seen before approval: risks want answers, clashes block it.
+
+    ``unasked`` are the proposals that these audiences lose, and that no officer had to decide.
+    """
 
     risks = fields.List(fields.Nested(RiskSchema))
     clashes = fields.List(fields.Nested(ClashSchema))
     two_ways = fields.List(fields.Nested(TwoWaysSchema))
+    unasked = fields.List(fields.Nested(ProposalSchema))
 
 
 class AnswerSchema(Schema):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from functools import cache, partial
 from itertools import islice, zip_longest
 from typing import Any
@@ -19,8 +19,13 @@ from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
 from services.redaction.domain.register import EntryKind
-from services.redaction.domain.terms import Owner
+from services.redaction.domain.terms import Marks, Owner
 from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.handlers.approving._needless_marks import (
+    RecordRecipients,
+    list_record_recipients,
+)
+from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.deciding import table_changes
 from services.redaction.handlers.deciding.changes import Change
 from services.redaction.handlers.deciding.table_changes import SENTENCES
@@ -54,6 +59,7 @@ READERS = {
     "the public": Audience(AudienceKind.PUBLIC),
 }
 """Each kind of recipient, as a sentence names it."""
+_PUBLIC = Audience(AudienceKind.PUBLIC)
 _SECTIONS = list(Section)
 
 
@@ -65,6 +71,46 @@ class Table:
     rows: Sequence[Row]
     may_be: Mapping[str, Mapping[str, str]]
     rules: CaseRules | None = None
+    recipients: RecordRecipients = field(default_factory=dict)
+
+    def waits_for_officer(self, row: Row) -> bool:
+        """Return whether a row has a mark that needs a decision, or its second reader disagrees."""
+        if row.state is RowState.OPEN:
+            return self._changes_a_copy(row, only_open=True)
+        return row.waits_for_officer
+
+    def waits_for_second_reader(self, row: Row) -> bool:
+        """Return whether a row is to be confirmed. A take-out that changes no copy is not."""
+        return row.waits_for_second_reader and not self._is_needless(row)
+
+    def is_for_public(self, row: Row) -> bool:
+        """Return whether the public is chosen for one of the records that have a row."""
+        every_marks = (marks for term in row.terms for marks in term.marks)
+        return any(_PUBLIC in (self._get_recipients(marks) or ()) for marks in every_marks)
+
+    def _is_needless(self, row: Row) -> bool:
+        """Return whether nobody has to decide or confirm a row for the recipients chosen now."""
+        if row.state is RowState.OPEN:
+            return not self._changes_a_copy(row, only_open=True)
+        is_only_taken_out = row.is_plain_take_out and bool(row.counts.total())
+        return is_only_taken_out and not self._changes_a_copy(row)
+
+    def _changes_a_copy(self, row: Row, *, only_open: bool = False) -> bool:
+        for term in row.terms:
+            for marks in term.marks:
+                if only_open and marks.state is not ProposalState.OPEN:
+                    continue
+                recipients = self._get_recipients(marks)
+                if self.rules is None or recipients is None:
+                    return True
+                if self.rules.changes_a_copy(marks.key, term, recipients):
+                    return True
+        return False
+
+    def _get_recipients(self, marks: Marks) -> tuple[Audience, ...] | None:
+        """Return who is chosen for the record that has these marks, or None if it is a paper."""
+        review, _item = self.case.files[marks.key.item]
+        return self.recipients.get(review.id)
 
     def find(self, key: str) -> Row | None:
         """The row with this id, if it is still there."""
@@ -113,21 +159,28 @@ class Table:
             "documents": len({self.case.files[item][0].id for item in items}),
             "state": row.state,
             "second_reader": "" if said is None else "agreed" if said.agreed else "disagreed",
+            "needless": self._is_needless(row),
+            "plain": row.is_plain_take_out,
             "unread_sentences": len(self.case.list_unread_sentences(row)),
             **self._name_readers(row),
         }
 
     def _name_readers(self, row: Row) -> Json:
-        """Who reads a row as written although it is taken out, and who a broader form of it."""
+        """Who reads a row as written although it is taken out, who a broader form, and who none."""
         if self.rules is None:
             return {}
         named = {whom: name for name, whom in READERS.items()}
         if row.key.owner is Owner.ENTRY:
             named |= {one: one.label for one in map(Audience.parse, self.rules.register.relatives)}
         found = self.rules.list_readers(row, named)
+
+        def list_names(treated: Treatment | None) -> list[str]:
+            return [name for whom, name in named.items() if found.get(whom) is treated]
+
         return {
-            key: [named[whom] for whom, its in found.items() if its is how]
-            for key, how in (("read_by", Treatment.KEEP), ("read_broadly_by", Treatment.GENERALISE))
+            "read_by": list_names(Treatment.KEEP),
+            "read_broadly_by": list_names(Treatment.GENERALISE),
+            "hidden_from": list_names(None),
         }
 
 
@@ -154,7 +207,10 @@ def open_table(desk: Desk, case: str) -> Table:
         )  # fmt: skip
 
     rows = (one for one in loaded.rows if one.category != PICTURE or one.counts.total() > 1)
-    return Table(loaded, sorted(rows, key=rank), may_be, rules)
+    with desk.units() as uow:
+        reviews = {review.id: review for review, _item in loaded.files.values()}
+        recipients = list_record_recipients(reviews.values(), CaseRecipients(case, uow))
+    return Table(loaded, sorted(rows, key=rank), may_be, rules, recipients)
 
 
 def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:

@@ -393,7 +393,9 @@ class Desk:
         catch_up(case, self.units, self.vault, self.clock.now(), document)
         words = carrying_over.open_copied_files(document, self.units, self.vault)
         with self._change() as uow:
-            approvals.submit(document, person=identity().actor, uow=uow, clock=self.clock)
+            approvals.submit(
+                document, person=identity().actor, uow=uow, clock=self.clock, vault=self.vault
+            )
             if identity().by_cookie:
                 page_views.require_seen(document, uow)
             carrying_over.carry_over(uow.find(PageCopy, source_document=document), words, uow)

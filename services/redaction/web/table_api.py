@@ -70,11 +70,15 @@ class TableConfirmationSchema(_RowChangeSchema):
     """The same for a second reader. To agree to a Keep takes a ``reason``, as for a risk.
 
     For relatives it covers the ``sentences`` with these ids; without any, the row's first three.
+    With ``for_public`` it covers the named sentences for the public too.
+    ``agree-take-outs`` confirms several ``rows``, each as ``id:version``, that are ``plain``.
     """
 
     op = fields.String(required=True, validate=validate.OneOf(SECOND_READERS))
     reason = fields.String(load_default="")
     sentences = fields.List(fields.String(), validate=validate.Length(max=MOST_WORDS))
+    for_public = fields.Boolean(load_default=False)
+    rows = fields.List(fields.String(), load_default=[], validate=validate.Length(max=MOST_WORDS))
 
 
 class TableChangedSchema(Schema):
@@ -162,6 +166,9 @@ class TableRowSchema(Schema):
     second_reader = fields.String()
     read_by = fields.List(fields.String())
     read_broadly_by = fields.List(fields.String())
+    hidden_from = fields.List(fields.String())
+    needless = fields.Boolean()
+    plain = fields.Boolean()
     unread_sentences = fields.Integer()
     more_sentences = fields.List(fields.Nested(TableSentenceSchema))
     sentences = fields.List(fields.Nested(TableSentenceSchema))

@@ -11,13 +11,13 @@ from typing import Any
 
 from PIL import Image
 
+from services.redaction.domain._unasked import READ_AS_WRITTEN
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import places_of
 from services.redaction.domain.formatting import Formatting
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.pagination import ShownPage
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
 from services.redaction.domain.policy import Treatment, treatment
@@ -42,6 +42,11 @@ from services.redaction.domain.workbench_records import AppliedChange, PageViews
 from services.redaction.editions.pieces import make_readable
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving import differences
+from services.redaction.handlers.approving._needless_marks import (
+    RecordRecipients,
+    list_needless_marks,
+    load_record_recipients,
+)
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import case_places, changes, faults
 from services.redaction.handlers.deciding._undo_notes import list_entries
@@ -112,6 +117,7 @@ class _Rows:
     reopening: Reopening | None
     stopped: Sequence[Edition]
     alike: Sequence[Alike]
+    recipients: RecordRecipients
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -139,6 +145,7 @@ class _Rows:
                 for one in case_places.list_open_likenesses(review.case, uow)
                 if one.item in items
             ],
+            load_record_recipients(review, uow),
         )
 
     @property
@@ -180,6 +187,10 @@ class Workbench:
             ids = tuple(item.id for item in items)
             in_place = uow.tally(Proposal, ("id",), item=ids, detector=tuple(IN_PLACE))
             is_own_paper = is_paper(rows.review, uow)
+            needless = {
+                mark.id for mark in list_needless_marks(rows.recipients, uow, self._desk.vault)
+            }
+            from_all = uow.tally(Proposal, ("id",), item=ids, from_all=True)
         register = self._register(rows.register)
         for_records = apply_to_records(register, rows.register)
         loading = not marks and sum(rows.revisions.values()) > _MANY_MARKS
@@ -219,6 +230,11 @@ class Workbench:
         found, record = self._marks.of(
             rows.review, rows.register, self._register(rows.register), files, identity().actor
         )
+        for mark in found["marks"]:
+            if mark["id"] in needless:
+                mark["needless"] = True
+            if (mark["id"],) in from_all:
+                mark["from_all"] = True
         return shown | found, replace(rows, register=record).tag
 
     def page(self, document: str, item: str, number: int, picture: str) -> Json:
@@ -515,13 +531,14 @@ def _list_styles(formatting: Formatting, page: ShownPage) -> list[Json]:
 def _list_readers(register: Register) -> list[Json]:
     """For each kind that some still read once it is taken out: who exactly, and who broadly."""
     listed = []
-    for category in sorted(READ_BY_SOME | {Category.DATE_OF_BIRTH}):
+    for category in sorted(READ_AS_WRITTEN | {Category.DATE_OF_BIRTH}):
         span = Span(0, 0, category, "", Reason.QUASI_ID, "", 1.0)
         exact, broad = (
             [name for name, whom in READERS.items() if treatment(span, whom, register) is how]
             for how in (Treatment.KEEP, Treatment.GENERALISE)
         )
-        listed.append({"category": category, "exact": exact, "broad": broad})
+        hidden = [name for name in READERS if name not in exact and name not in broad]
+        listed.append({"category": category, "exact": exact, "broad": broad, "hidden": hidden})
     return listed
 
 

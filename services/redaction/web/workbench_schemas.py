@@ -208,7 +208,8 @@ class WorkbenchSchema(Schema):
         "Mark",
         "id item category label state added_by found_in",
         "page start end",
-        "doubt mine case_label registered handwritten by_case keep_waits may_be_birth is_birth",
+        "doubt mine case_label registered handwritten by_case keep_waits may_be_birth is_birth "
+        "needless from_all",
         candidates=_TEXTS,
         may_be=_shape("KnownPerson", "label name"),
     )
@@ -230,8 +231,10 @@ class WorkbenchSchema(Schema):
     people = _TEXTS
     strangers = _TEXTS
     categories = _shape("Category", "value name")
-    readers = _shape("Readers", "category", exact=_TEXTS, broad=_TEXTS)
-    attachment_readers = _shape("AttachmentReaders", "category", exact=_TEXTS, broad=_TEXTS)
+    readers = _shape("Readers", "category", exact=_TEXTS, broad=_TEXTS, hidden=_TEXTS)
+    attachment_readers = _shape(
+        "AttachmentReaders", "category", exact=_TEXTS, broad=_TEXTS, hidden=_TEXTS
+    )
     withhold_reasons = _shape("Reason", "value name")
 
 

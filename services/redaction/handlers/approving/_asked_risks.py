@@ -6,7 +6,7 @@ the recipient will read it. An answer holds wherever else in the case the same k
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction.domain.labels import Labeller
@@ -24,6 +24,7 @@ from services.redaction.handlers.documents.labels import reserving
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.stored_register import CaseSecrets
 from services.redaction.handlers.rules._document_questions import DocumentQuestions
+from services.redaction.handlers.rules.case_rules import KeptMarks
 from services.redaction.handlers.rules.file_questions import (
     Keys,
     Recipient,
@@ -78,8 +79,7 @@ class WordQuestions:
     review: Review
     omissions: DocumentOmissions
     late_names: Sequence[Risk]
-    agreed_keeps: Collection[str]
-    """The ids of the marks that two people agreed to keep."""
+    agreed_keeps: KeptMarks
     readings: OpenedReadings
     units: UnitOfWorkFactory
 

@@ -8,7 +8,7 @@ ways* in files that are not near copies is only pointed out.
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
@@ -70,24 +70,35 @@ class Decision(NamedTuple):
 
 
 def list_clashes(
-    near_copies: Sequence[tuple[CaseFile, CaseFile]], readings: OpenedReadings
+    near_copies: Sequence[tuple[CaseFile, CaseFile]],
+    readings: OpenedReadings,
+    needless: Collection[str],
 ) -> tuple[Clash, ...]:
-    """Return what is taken out of either file of each pair and can be read in the other."""
+    """Return what is taken out of either file of each pair and can be read in the other.
+
+    ``needless`` has the ids of the open marks that count as taken out.
+    """
     clashes: list[Clash] = []
     for own_file, near_copy in near_copies:
-        clashes += _list_shown_in(near_copy, hidden_in=own_file, readings=readings)
-        clashes += _list_shown_in(own_file, hidden_in=near_copy, readings=readings)
+        clashes += _list_shown_in(
+            near_copy, hidden_in=own_file, readings=readings, needless=needless
+        )
+        clashes += _list_shown_in(
+            own_file, hidden_in=near_copy, readings=readings, needless=needless
+        )
     return tuple(clashes)
 
 
 def _list_shown_in(
-    shown_in: CaseFile, *, hidden_in: CaseFile, readings: OpenedReadings
+    shown_in: CaseFile, *, hidden_in: CaseFile, readings: OpenedReadings, needless: Collection[str]
 ) -> list[Clash]:
     reading = readings.open(hidden_in.item)
     hiding = make_compared(hidden_in, reading)
     # A paper's months and ages stay as written, whatever a record does with the same ones.
     marks = tuple(
-        replace(mark, state=ProposalState.ACCEPTED) if is_kept_by_rule(mark) else mark
+        replace(mark, state=ProposalState.ACCEPTED)
+        if is_kept_by_rule(mark) or mark.id in needless
+        else mark
         for mark in shown_in.proposals
     )
     showing = make_compared(replace(shown_in, proposals=marks), readings.open(shown_in.item))

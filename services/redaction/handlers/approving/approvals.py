@@ -28,6 +28,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.residual import RiskKind
 from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
 from services.redaction.handlers.approving._approved_selections import approve_selections
+from services.redaction.handlers.approving._needless_marks import take_out_needless_marks
 from services.redaction.handlers.approving._told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
@@ -70,12 +71,15 @@ MAX_NOTE = 2000
 MOST_PLACES = 200
 
 
-def submit(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> None:
-    """Hand a fully decided document to the second reader.
+def submit(
+    document: str, *, person: str, uow: UnitOfWork, clock: Clock, vault: Vault | None = None
+) -> None:
+    """Hand a decided document to the second reader. Marks that need no decision are taken out.
 
     Raises Conflict when something is still to be decided or the main file is held back.
     """
     review = uow.get(Review, document)
+    take_out_needless_marks(review, clock.now(), uow, vault)
     require_submittable(
         review,
         current_items(review, uow),

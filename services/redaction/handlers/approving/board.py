@@ -6,7 +6,11 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from services.redaction.domain.file_titles import FileTitle
-from services.redaction.domain.records import UNDER_REVIEW, Review
+from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
+from services.redaction.handlers.approving._needless_marks import (
+    list_needless_marks,
+    list_record_recipients,
+)
 from services.redaction.handlers.approving.recipients import (
     PROFESSIONALS,
     CaseRecipients,
@@ -111,7 +115,10 @@ def load_board(case: str, units: UnitOfWorkFactory, vault: Vault, *, with_typed:
     with units() as uow:
         reviews = uow.find(Review, case=case, order_by="number")
         recipients = CaseRecipients(case, uow)
-        work, progress = list_work(reviews, recipients, uow), measure_progress(reviews, uow)
+        work = list_work(reviews, recipients, uow)
+        open_reviews = [review for review in reviews if review.state is ReviewState.PROPOSED]
+        needless = list_needless_marks(list_record_recipients(open_reviews, recipients), uow, vault)
+        progress = measure_progress(reviews, uow, needless)
         titles = uow.find(FileTitle, case=case, order_by="id", descending=True)
     current = {(one.id, one.version) for one in reviews if with_typed and one.state in UNDER_REVIEW}
     sealed = {one.document: one.sealed for one in titles if (one.document, one.version) in current}

@@ -21,10 +21,12 @@ from functools import partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain._selection_records import Selection
-from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain._unasked import changes_a_copy, is_unasked
+from services.redaction.domain.decisions import require_other_person, span_of
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
+    Proposal,
     ProposalState,
     Review,
     ReviewState,
@@ -56,6 +58,10 @@ from services.redaction.handlers.approving._disagreements import (
     list_clashes,
     list_two_ways,
 )
+from services.redaction.handlers.approving._needless_marks import (
+    list_needless_marks,
+    load_record_recipients,
+)
 from services.redaction.handlers.approving._opened_readings import OpenedReadings
 from services.redaction.handlers.approving.near_copies import CaseFile, find_near_copies
 from services.redaction.handlers.approving.page_questions import (
@@ -64,6 +70,7 @@ from services.redaction.handlers.approving.page_questions import (
 )
 from services.redaction.handlers.approving.passage_answers import keep_answers, name_answer
 from services.redaction.handlers.approving.second_views import list_unseen
+from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.documents._selections import DocumentOmissions
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
@@ -75,7 +82,7 @@ from services.redaction.handlers.documents.reviews import (
 )
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.case_rules import KeptMarks, load_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.reconciling import catch_up, reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
@@ -124,6 +131,8 @@ class Clearance:
     """The files and pages that a second reader is yet to be shown, if they were looked for."""
     selections: Mapping[Audience, Selection] = field(default_factory=dict)
     """For a record, the selection of each relative among the audiences."""
+    unasked: tuple[Proposal, ...] = ()
+    """The marks that one of the audiences loses, and about which no officer was asked."""
 
     def list_awaiting_choice(self) -> list[Audience]:
         """Return the relatives for whom there are passages that nobody has chosen or left out."""
@@ -150,12 +159,14 @@ class _DocumentState:
     omissions: DocumentOmissions
     selections: Mapping[Audience, Selection]
     near_copies: Sequence[tuple[CaseFile, CaseFile]]
+    needless: set[str]
+    """The ids of the open marks of the near copies that need no decision."""
     opposed: Mapping[Decision, CaseFile]
     register_record: CaseRegister
     requesters: frozenset[Audience]
     late_names: Sequence[Risk]
     case_has_secrets: bool
-    agreed_keeps: set[str]
+    agreed_keeps: KeptMarks
     pages_to_confirm: Mapping[Item, dict[int, RiskKind]]
     page_answers: Sequence[RiskAnswer]
 
@@ -200,12 +211,31 @@ def look(
         revision=state.review.revision,
         audiences=tuple(map(str, audiences)),
         risks=risks,
-        clashes=list_clashes(state.near_copies, readings),
+        clashes=list_clashes(state.near_copies, readings, state.needless),
         two_ways=list_two_ways(state.files, state.opposed, readings),
         requesters=state.requesters,
         unseen=unseen,
         selections=state.selections,
+        unasked=_list_unasked(state, audiences, readings),
     )
+
+
+def _list_unasked(
+    state: _DocumentState, audiences: Sequence[Audience], readings: OpenedReadings
+) -> tuple[Proposal, ...]:
+    """Return the marks of a record that needed no decision until these audiences were chosen."""
+    marks = [
+        mark
+        for file in state.files
+        if state.omissions.is_record(file.item)
+        for mark in sorted(file.proposals, key=lambda mark: mark.start)
+        if is_unasked(mark, mark.state, mark.decided_by) and not mark.from_all
+    ]
+    if not marks or not audiences:
+        return ()
+    stored = open_register(state.register_record, readings.vault, readings.actor)
+    register = apply_to_records(stored.register, state.register_record)
+    return tuple(mark for mark in marks if changes_a_copy(span_of(mark), audiences, register))
 
 
 def _load_state(
@@ -224,7 +254,11 @@ def _load_state(
         (own_file, _add_marks(near_copy, uow))
         for own_file, near_copy in find_near_copies(review, own_files, case_files, uow)
     ]
-    agreed_keeps, _ = list_kept_marks(review, uow, vault)
+    needless = set()
+    for other in {near_copy.review for _, near_copy in near_copies}:
+        if other.state is ReviewState.PROPOSED:
+            chosen = load_record_recipients(other, uow)
+            needless |= {mark.id for mark in list_needless_marks(chosen, uow, vault)}
 
     pages_to_confirm = {}
     if audiences:
@@ -242,12 +276,13 @@ def _load_state(
         ),
         selections=load_selections(review, audiences, uow),
         near_copies=near_copies,
+        needless=needless,
         opposed=find_opposite_decisions(own_files, case_files, uow),
         register_record=uow.get(CaseRegister, case),
         requesters=frozenset(list_requesters(case, uow)),
         late_names=list_late_names(review, uow, partial(name_documents, case, uow)),
         case_has_secrets=_has_secrets(case, uow, vault),
-        agreed_keeps=agreed_keeps,
+        agreed_keeps=load_kept_marks(review, uow, vault),
         pages_to_confirm=pages_to_confirm,
         page_answers=page_answers,
     )

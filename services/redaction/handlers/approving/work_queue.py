@@ -6,7 +6,7 @@ Any number of documents costs the same number of queries.
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 
@@ -253,10 +253,13 @@ def find_assignments(
     }
 
 
-def measure_progress(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, Progress]:
+def measure_progress(
+    reviews: Sequence[Review], uow: UnitOfWork, needless: Iterable[Proposal] = ()
+) -> dict[str, Progress]:
     """By document: pages shown and proposals decided, over all readable files.
 
-    A page that an officer checked in another document, which is sent on, counts as seen.
+    A page that an officer checked in another document, which is sent on, counts as seen. The
+    ``needless`` marks count as decided.
     """
     current = {(one.id, one.version) for one in reviews}
     ids = [one.id for one in reviews]
@@ -278,6 +281,9 @@ def measure_progress(reviews: Sequence[Review], uow: UnitOfWork) -> dict[str, Pr
         sums[key].update(seen=len(seen[item]))
     for (item, state), count in uow.tally(Proposal, ("item", "state"), item=tuple(files)).items():
         sums[files[item][0]].update(marks=count, decided=count * (state != ProposalState.OPEN))
+    for mark in needless:
+        if mark.item in files:
+            sums[mark.document].update(decided=1)
     return {
         key: Progress(*(sums[key][name] for name in ("pages", "seen", "marks", "decided")))
         for key in ids

@@ -24,7 +24,7 @@ from services.redaction.domain.labels import Labeller, without_number
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.term_records import TermConfirmation
+from services.redaction.domain.term_records import TermConfirmation, name_for_public
 from services.redaction.domain.terms import Owner, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import renaming, word_list
@@ -61,7 +61,7 @@ OFFICERS = (
     "pass-words",
     "undo",
 )
-SECOND_READERS = ("agree", "disagree", "undo")
+SECOND_READERS = ("agree", "agree-take-outs", "disagree", "undo")
 """The operations of each. Nobody can undo another's change."""
 _CHANGED = "A colleague has just decided this otherwise. Their decision stands. Look at it again."
 
@@ -130,10 +130,8 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         work = _Work(by, register, loaded, deciding, start_undoing)
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
-        marks = (
-            m for r in loaded.rows if r.id == change.get("row") for t in r.terms for m in t.marks
-        )
-        documents = None if work.renamed else {loaded.files[m.key.item][0].id for m in marks}
+        row_ids = _list_row_ids(change)
+        documents = None if work.renamed else _list_documents(loaded, row_ids)
         changed = finish_change(case, log, now, uow, by.vault, documents)
         if change.get("ask_first"):
             closings.refuse_any()
@@ -141,12 +139,30 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         notes = work.undoing.finish(closed) if work.undoing else []
         rows = (*log.entries(), *work.renamed, *notes)
         uow.add(applied := AppliedChange(key, "", case, by.person, now, changed, (), rows, closed))
-        row = change["row"] if op != "undo" else ""
-        facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row}
         kind = "row-decided" if op in OFFICERS else "row-confirmed"
-        by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
+        for row_id in row_ids if op != "undo" else [""]:
+            facts: dict[str, str | int] = {"by": by.person, "op": op, "row": row_id}
+            by.vault.log(LogEntry(f"row.{derive_id(key, facts)}", kind, case, facts))
         uow.commit()
     return applied
+
+
+def _parse_rows(change: Change) -> dict[str, str]:
+    """Return, by id, the version of each row that is confirmed along with others."""
+    parts = (named.partition(":") for named in change["rows"])
+    return {row_id: version for row_id, _, version in parts}
+
+
+def _list_row_ids(change: Change) -> list[str]:
+    if change["op"] == "agree-take-outs":
+        return list(_parse_rows(change))
+    return [change.get("row", "")]
+
+
+def _list_documents(case: CaseTerms, row_ids: Collection[str]) -> set[str]:
+    """Return the ids of the documents in which these rows have marks."""
+    terms = [term for row in case.rows if row.id in row_ids for term in row.terms]
+    return {case.files[marks.key.item][0].id for term in terms for marks in term.marks}
 
 
 def _take_out_dates(case: CaseTerms, deciding: Deciding, uow: UnitOfWork) -> None:
@@ -317,11 +333,41 @@ def _confirm(work: _Work, change: Change) -> None:
     case, deciding = work.case, work.deciding
     if not agreed and row.state is RowState.KEPT:
         deciding.reverse(case, row.terms, take_out=True)
+    shown = change.get("sentences")
+    sentences = _select_read(row, case, shown)
+    if shown and change.get("for_public"):
+        sentences += tuple(map(name_for_public, sentences))
+    _store_answer(work, row, agreed=agreed, reason=reason, sentences=sentences)
+
+
+def _confirm_take_outs(work: _Work, change: Change) -> None:
+    """Confirm several plain take-outs, or none if one of them is not as it was shown."""
+    versions = _parse_rows(change)
+    if not versions:
+        raise Invalid("rows-length", "Name the rows to confirm.")
+    for row_id, version in versions.items():
+        row = work.find_row(row_id)
+        if row.version != version or not row.is_plain_take_out:
+            raise Conflict("row-changed", "An officer has just changed one of these. Look again.")
+        require_other_person(row.authors, work.by.person)
+        _store_answer(work, row, agreed=True)
+
+
+def _store_answer(
+    work: _Work, row: Row, *, agreed: bool, reason: str = "", sentences: tuple[str, ...] = ()
+) -> None:
     said = TermConfirmation(
-        "", case.record.id, "", agreed, reason, work.by.person, deciding.at,
-        get_entry_role(row, work.register), _select_read(row, case, change.get("sentences")),
-    )  # fmt: skip
-    confirm_row(row, said, deciding.uow)
+        id="",
+        case=work.case.record.id,
+        saw="",
+        agreed=agreed,
+        reason=reason,
+        said_by=work.by.person,
+        said_at=work.deciding.at,
+        entry_role=get_entry_role(row, work.register),
+        sentences=sentences,
+    )
+    confirm_row(row, said, work.deciding.uow)
 
 
 def _select_read(row: Row, case: CaseTerms, shown: Collection[str] | None) -> tuple[str, ...]:
@@ -362,6 +408,7 @@ _OPERATIONS: Mapping[str, Callable[[_Work, Change], None]] = {
     "take-out-word": _take_out_word,
     "pass-words": _pass_words,
     "agree": _confirm,
+    "agree-take-outs": _confirm_take_outs,
     "disagree": _confirm,
     "undo": _undo,
 }

@@ -65,7 +65,7 @@ from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules._document_questions import DocumentQuestions
 from services.redaction.handlers.rules._passage_questions import find_hints
 from services.redaction.handlers.rules._typed_wordings import list_readable_wordings
-from services.redaction.handlers.rules.case_rules import list_kept_marks
+from services.redaction.handlers.rules.case_rules import load_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._wrong_child import TWIN_REASONS
@@ -383,13 +383,12 @@ class DocumentToday:
     @cached_property
     def _questions(self) -> DocumentQuestions:
         assert self._case is not None
-        agreed_keeps, _ = list_kept_marks(self._review, self._uow, self._case.vault)
         return DocumentQuestions(
             review=self._review,
             register=self._register,
             omissions=self.omissions,
             late_names=list_late_names(self._review, self._uow),
-            agreed_keeps=agreed_keeps,
+            agreed_keeps=load_kept_marks(self._review, self._uow, self._case.vault),
             units=join_transaction(self._uow),
             vault=self._case.vault,
         )

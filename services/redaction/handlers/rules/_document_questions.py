@@ -5,7 +5,7 @@ The second reader gets these questions before approval. Afterwards, a live copy 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain._selections import EVERYTHING, FileChoices, parse_choices
@@ -31,6 +31,7 @@ from services.redaction.handlers.rules._passage_questions import (
     PassageReader,
     ask_about_passages,
 )
+from services.redaction.handlers.rules.case_rules import KeptMarks
 from services.redaction.handlers.rules.file_questions import FileState, Recipient, list_questions
 from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
@@ -48,8 +49,7 @@ class DocumentQuestions:
     register: Register
     omissions: DocumentOmissions
     late_names: Sequence[Risk]
-    agreed_keeps: Collection[str]
-    """The ids of the marks that two people agreed to keep."""
+    agreed_keeps: KeptMarks
     units: UnitOfWorkFactory
     vault: Vault
 
@@ -82,9 +82,10 @@ class DocumentQuestions:
             item=item.id,
             proposals=tuple(marks),
             register=register,
-            agreed=frozenset(self.agreed_keeps),
+            agreed=frozenset(self.agreed_keeps.agreed),
             late=tuple(risk for risk in self.late_names if risk.item == item.id),
             is_record=self.omissions.is_record(item),
+            agreed_for_public=frozenset(self.agreed_keeps.agreed_for_public),
         )
         questions = compute_once(list_questions, reading, state, recipients)
         return list(zip(recipients, questions, strict=True))

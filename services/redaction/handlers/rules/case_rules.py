@@ -5,9 +5,11 @@ Marks, typed text, titles, labels, roles and the verifier's request all ask ``Ca
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
+from typing import NamedTuple
 
+from services.redaction.domain._unasked import READ_AS_WRITTEN, changes_a_copy
 from services.redaction.domain.case_table import Row
 from services.redaction.domain.decisions import BY_RULES, is_given
 from services.redaction.domain.generic import GENERIC
@@ -19,6 +21,7 @@ from services.redaction.domain.records import CaseRegister, Proposal, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import Secret, SecretPlace, Wording
 from services.redaction.domain.spans import BY_EVERYDAY, BY_HAND, Category, Reason, Span
+from services.redaction.domain.term_records import name_for_public
 from services.redaction.domain.terms import KEPT_BY_SENTENCE, MarkKey, Term
 from services.redaction.engine._repeated_sentences import SentenceIndex
 from services.redaction.engine.secret_matching import FoldedText, SecretMatcher, make_matcher
@@ -110,26 +113,31 @@ class CaseRules:
                     readers[audience] = Treatment.GENERALISE
         return readers
 
+    def changes_a_copy(self, key: MarkKey, term: Term, recipients: Collection[Audience]) -> bool:
+        """Return whether one of these recipients loses anything if such marks are taken out."""
+        if key.category not in READ_AS_WRITTEN:
+            return True
+        return changes_a_copy(self._make_sample_span(key, term), recipients, self.register)
+
     def _list_sample_spans(self, row: Row) -> set[Span]:
         """Return one span for each sort of mark in a row that the policy can tell apart."""
         spans = set()
         for term in row.terms:
             keys = {marks.key._replace(item="", start=-1) for marks in term.marks}
-            for key in keys:
-                if key.category == PICTURE:
-                    continue
-                span = Span(
-                    start=0,
-                    end=0,
-                    category=Category(key.category),
-                    label="",
-                    reason=Reason.DIRECT_ID,
-                    detector=BY_HAND if self._is_hidden_from_all(key, term) else "",
-                    confidence=1.0,
-                    entry=key.entry,
-                )
-                spans.add(span)
+            spans |= {self._make_sample_span(key, term) for key in keys if key.category != PICTURE}
         return spans
+
+    def _make_sample_span(self, key: MarkKey, term: Term) -> Span:
+        return Span(
+            start=0,
+            end=0,
+            category=Category(key.category),
+            label="",
+            reason=Reason.DIRECT_ID,
+            detector=BY_HAND if self._is_hidden_from_all(key, term) else "",
+            confidence=1.0,
+            entry=key.entry,
+        )
 
     def _is_hidden_from_all(self, key: MarkKey, term: Term) -> bool:
         if is_given(key.detector, key.entry):
@@ -244,37 +252,58 @@ def _lies_within(span: Span, others: Iterable[Span]) -> bool:
     return any(other.start <= span.start and span.end <= other.end for other in others)
 
 
+class KeptMarks(NamedTuple):
+    """The ids of a document's marks that a Keep in the case's table concerns."""
+
+    agreed: set[str]
+    agreed_for_public: set[str]
+    waiting: set[str]
+
+
 def list_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> tuple[set[str], set[str]]:
     """Return the ids of a document's marks that an agreed Keep covers, and whose Keep waits."""
-    agreed: set[str] = set()
-    waiting: set[str] = set()
+    kept = load_kept_marks(review, uow, vault)
+    return kept.agreed, kept.waiting
+
+
+def load_kept_marks(review: Review, uow: UnitOfWork, vault: Vault) -> KeptMarks:
+    """Return the same, and the marks whose Keep a second reader agreed to for the public too."""
+    kept = KeptMarks(agreed=set(), agreed_for_public=set(), waiting=set())
     if all(decision.take_out for decision in load_decisions(review.case, uow).made.values()):
-        return agreed, waiting
+        return kept
 
     loaded = load_terms(review.case, uow, vault, document=review.id)
-    read_places = _list_read_places(loaded)
+    read_places, public_places = _list_read_places(loaded)
     for mark in uow.find(Proposal, item=tuple(loaded.files)):
         term = loaded.terms.find(mark)
         if term is None:
             continue
         if loaded.decisions.is_waiting_keep(term):
-            waiting.add(mark.id)
+            kept.waiting.add(mark.id)
         elif loaded.decisions.is_agreed_keep(term):
-            # A Keep of a person, place or trait covers only the sentences that its reader saw.
-            was_read = (mark.item, mark.start) in read_places
-            if was_read or mark.category not in KEPT_BY_SENTENCE:
-                agreed.add(mark.id)
-    return agreed, waiting
+            # A Keep of a person, place or detail covers only the sentences that its reader saw.
+            place = (mark.item, mark.start)
+            if place in read_places or mark.category not in KEPT_BY_SENTENCE:
+                kept.agreed.add(mark.id)
+            if place in public_places:
+                kept.agreed_for_public.add(mark.id)
+    return kept
 
 
-def _list_read_places(loaded: CaseTerms) -> set[tuple[str, int]]:
-    """Return the file id and start of each kept mark in a sentence that a second reader saw."""
-    places = set()
+def _list_read_places(loaded: CaseTerms) -> tuple[set[tuple[str, int]], set[tuple[str, int]]]:
+    """Return the file id and start of each kept mark in a sentence that a second reader saw.
+
+    The second set has those to which she agreed for the public too.
+    """
+    read_places = set()
+    public_places = set()
     for term in loaded.terms.list_all():
         if not loaded.decisions.is_agreed_keep(term):
             continue
         read_sentences = loaded.decisions.list_read_sentences(term)
         for sentence, (item, start, _end) in loaded.list_sentences(term):
             if sentence in read_sentences:
-                places.add((item.id, start))
-    return places
+                read_places.add((item.id, start))
+            if name_for_public(sentence) in read_sentences:
+                public_places.add((item.id, start))
+    return read_places, public_places

@@ -53,6 +53,7 @@ class FileState:
     late: tuple[Risk, ...]
     is_record: bool = False
     """Whether it is no paper of the partnership's own."""
+    agreed_for_public: frozenset[str] = frozenset()
 
 
 @dataclass(frozen=True, slots=True)
@@ -114,11 +115,18 @@ def _ask(
     # One question for a sentence: the one that says what is at stake.
     covered = {one.places for one in recipient.about_secrets}
     agreed = {(one.start, one.end) for one in proposals if one.id in file.agreed}
+    # What the public reads of a paper is agreed on the paper's own page.
+    for_public = {
+        (mark.start, mark.end)
+        for mark in proposals
+        if file.is_record and mark.id in file.agreed_for_public
+    }
     others = residual_risks(
         item, text, proposals, audience, file.register,
         reported={place: who for place, who in said.items() if (place,) not in covered},
         withheld=withheld, registered=kept, own=recipient.own,
-        agreed=() if recipient.is_requester else agreed, wordings=wordings,
+        agreed=() if recipient.is_requester else agreed, agreed_for_public=for_public,
+        wordings=wordings,
     )  # fmt: skip
     covered |= {one.places for one in others if one.kind is RiskKind.REPORTED}
     if file.is_record and audience.kind is AudienceKind.FAMILY:

@@ -13,6 +13,7 @@ from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
+from services.redaction.domain._unasked import is_unasked
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.decisions import CERTAIN
@@ -223,7 +224,7 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
     for term in loaded.terms.list_all():
         for marks in term.marks:
             is_line = term.category != PICTURE and marks.key.item in open_papers
-            if is_line or not _follows_case(marks, term):
+            if is_line or not _follows_case(marks, term, rules.decisions):
                 continue
             review, item = loaded.files[marks.key.item]
             wanted = _choose_state(marks, term, rules)
@@ -252,11 +253,14 @@ def _list_open_papers(loaded: CaseTerms, uow: UnitOfWork) -> set[str]:
     }
 
 
-def _follows_case(marks: Marks, term: Term) -> bool:
+def _follows_case(marks: Marks, term: Term, decisions: Decisions) -> bool:
     """Return whether the case's decisions set the state of these marks.
 
-    They do not if a person decided the marks, or if a certain match of the register is out.
+    They do not if a person decided the marks, or if a certain match of the register is out. Marks
+    that were taken out unasked stay so until their own term is decided.
     """
+    if is_unasked(marks.key, marks.state, marks.decided_by):
+        return term.id in decisions.made
     is_certain_match = term.registered and marks.key.confidence >= CERTAIN
     if is_certain_match and marks.state is _OUT:
         return False

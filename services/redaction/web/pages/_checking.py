@@ -28,6 +28,7 @@ from services.redaction.handlers.approving._relatives_record import (
 from services.redaction.handlers.approving.clearance import Answered
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.rules.case_rules import load_kept_marks
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import _record_pages as record_pages
 from services.redaction.web.pages.approval import lead_on
@@ -241,11 +242,18 @@ def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list
     with desk.units() as uow:
         marks = find_proposals(file.item, uow)
         register = apply_to_file(record.register, file.item, uow)
+        kept = load_kept_marks(record.review, uow, desk.vault)
+    # The second reader's agreement in the table was for relatives, and not for a requester.
+    agreed = {
+        (mark.start, mark.end)
+        for mark in marks
+        if mark.id in kept.agreed and not record.for_request
+    }
     text, indexes = file.reading.text, range(len(file.passages))
     shown = Covered(piece for index in indexes for piece in file.list_shown(index))
     left_out = shown.list_gaps(0, len(text))
     visible = residual_risks(
-        file.item.id, text, marks, record.audience, register, withheld=left_out
+        file.item.id, text, marks, record.audience, register, withheld=left_out, agreed=agreed
     )
     return [risk for risk in visible if risk.kind in _POINTED_OUT]
 

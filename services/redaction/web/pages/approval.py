@@ -228,6 +228,10 @@ def _page(
     ticked = list(looked.audiences)
     seen, changes = _look(desk, review, copies, approving=approving)
     undone = [] if copies.approved else list_undone(desk, sight)
+    unasked = [
+        Change("words", mark.item, mark.start, mark.end, mark.label, added=True)
+        for mark in looked.unasked
+    ]
     form = Form(typed=_typed(saved=saved), errors=errors)
     called, shown = (
         documents_named(desk, review.case),
@@ -250,6 +254,8 @@ def _page(
         note=note,
         changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
         undone=sides.changes_shown(undone, lambda item: desk.reading(desk.item(item))),
+        unasked=sides.changes_shown(unasked, lambda item: desk.reading(desk.item(item))),
+        unasked_count=len(unasked),
         more_undone=max(0, len(undone) - sides.MOST_LINES),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),
         # Showing another part of the document does not make changes to the rest seen.

@@ -36,6 +36,10 @@ from services.redaction.domain.strangers import is_stranger
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.engine.kept_values import select_registered
 from services.redaction.handlers.approving._closed_copies import explain_closed_copies
+from services.redaction.handlers.approving._needless_marks import (
+    list_needless_marks,
+    load_record_recipients,
+)
 from services.redaction.handlers.approving.approvals import sent_back_note
 from services.redaction.handlers.approving.second_reading import take
 from services.redaction.handlers.deciding import faults, page_views
@@ -503,7 +507,14 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         unseen = page_views.unseen(sight.review, uow) if deciding else []
         repeats = describe_copies(sight.review, uow).get((item.id, page)) if item else None
         origins = describe_origins(here, partial(name_documents, sight.review.case, uow), uow)
+        recipients = load_record_recipients(sight.review, uow)
+        needless = {mark.id for mark in list_needless_marks(recipients, uow, desk.vault)}
         uow.commit()
+    waiting = [
+        mark
+        for mark in sight.proposals
+        if mark.state is ProposalState.OPEN and mark.id not in needless
+    ]
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
         Action.REDACTION_APPROVE, Target(case=sight.review.case)
@@ -521,8 +532,9 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
         "origins": origins,
-        "open_count": sum(1 for p in sight.proposals if p.state is ProposalState.OPEN),
-        "next_open": _next_open(sight, item, reading, page),
+        "open_count": len(waiting),
+        "needless": needless,
+        "next_open": _next_open(waiting, item, reading, page),
         "labels": sorted({p.label for p in sight.proposals}),
         "unchecked": unread_unchecked(sight.items, sight.checks),
         "spots": spots,
@@ -560,13 +572,12 @@ def _chosen_number(pages: int) -> int:
 
 
 def _next_open(
-    sight: Sight, item: Item | None, reading: Reading | None, page: int
+    waiting: Sequence[Proposal], item: Item | None, reading: Reading | None, page: int
 ) -> tuple[Proposal, int] | None:
     """The next proposal that waits, and its page: from this page on, then from the beginning.
 
     Once this file has none, it is one of another file, and the page that file's first.
     """
-    waiting = [p for p in sight.proposals if p.state is ProposalState.OPEN]
     if item and reading:
         top = views.top_of(reading, page)
         mine = [p for p in waiting if p.item == item.id]

@@ -39,6 +39,7 @@ from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, identity, may
 
 ROWS_SHOWN = 25
+_MOST_TOGETHER = 50
 SECTIONS = {
     Section.PEOPLE: "People",
     Section.PLACES: "Places",
@@ -56,6 +57,7 @@ _DONE = {
     "identify": "Those places have that person's label now.",
     "split": "They have a row each now.",
     "agree": "The last row is confirmed.",
+    "agree-take-outs": "The take-outs are confirmed.",
     "disagree": "The last row is out, and goes back to the officer.",
 }
 _STAYS = frozenset({"split", "undo"})
@@ -119,19 +121,27 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
     rows = [one for one in table.rows if request.args.get("section", "") in {"", one.section}]
+    to_confirm = [
+        row
+        for row in rows
+        if confirms and table.waits_for_second_reader(row) and me not in row.authors
+    ]
+    together = _select_together(to_confirm)
+    one_by_one = {row.id for row in to_confirm} - {row.id for row in together}
     waiting = {
-        one.id: one
-        for one in rows
-        if (decides and one.waits_for_officer)
-        or (confirms and one.waits_for_second_reader and me not in one.authors)
+        row.id: row
+        for row in rows
+        if row.id in one_by_one or (decides and table.waits_for_officer(row))
     }
     row = table.find(form.typed.get("row") or request.args.get("row", ""))
-    row = row if row in rows else next(iter(waiting.values()), None)
+    if row not in rows:
+        row = None if together else next(iter(waiting.values()), None)
     at = rows.index(row) if row else 0
     first = at - at % ROWS_SHOWN
     shown = rows[first : first + ROWS_SHOWN]
     roles = open_roles(desk, case, shown)
-    later = (one.id for one in (*rows[at + 1 :], *rows[:at]) if one.id in waiting)
+    others = (*rows[at + 1 :], *rows[:at]) if row else rows
+    later = (other.id for other in others if other.id in waiting)
     return render_template(
         "redaction/table.html",
         record=table.case.record,
@@ -142,8 +152,10 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
         rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
         first=first,
         total=len(rows),
-        to_decide=sum(one.waits_for_officer for one in table.rows),
-        to_confirm=sum(one.waits_for_second_reader for one in table.rows),
+        to_decide=sum(map(table.waits_for_officer, table.rows)),
+        to_confirm=sum(map(table.waits_for_second_reader, table.rows)),
+        together=[] if row else _describe_together(desk, table, together),
+        together_count=len(together),
         steps={
             "next": next(later, None),
             "before": rows[at - 1].id if at else None,
@@ -164,6 +176,20 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
     )
 
 
+def _select_together(to_confirm: Sequence[Row]) -> list[Row]:
+    """Return the rows that are confirmed with one press. A single row has its own card."""
+    plain = [row for row in to_confirm if row.is_plain_take_out]
+    return plain if len(plain) > 1 else []
+
+
+def _describe_together(desk: Desk, table: Table, rows: Sequence[Row]) -> list[dict[str, Any]]:
+    """Return the first of those rows, each with the role that confirming it puts in the key."""
+    return [
+        table.describe(row) | {"key_role": _describe_entry_role(desk, table, row)}
+        for row in rows[:_MOST_TOGETHER]
+    ]
+
+
 def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str, Any]:
     """The chosen row with all that can be done to it."""
     shown, own_label = table.describe(row), row.key.owner is Owner.LABEL
@@ -175,6 +201,7 @@ def _describe_choices(desk: Desk, table: Table, row: Row, role: str) -> dict[str
         "role": role,
         "key_role": role or _describe_entry_role(desk, table, row),
         **show_places(desk, table, row),
+        "for_public": table.is_for_public(row),
         "own_label": own_label,
         "is_kind": row.key.owner is Owner.KIND,
         "is_person": row.category in PEOPLE,
@@ -199,7 +226,8 @@ def _describe_entry_role(desk: Desk, table: Table, row: Row) -> str:
     """What the key says of a registered person who was given no role."""
     if row.key.owner is not Owner.ENTRY:
         return ""
-    return ROLES.get(get_entry_role(row, desk.open_register(table.case.record)), "")
+    register = table.rules.register if table.rules else desk.open_register(table.case.record)
+    return ROLES.get(get_entry_role(row, register), "")
 
 
 def _list_others(rows: Sequence[Row], row: Row) -> dict[str, tuple[str, str]]:

@@ -4,10 +4,11 @@
 import { offerColumn } from "./columns.js";
 import { askKeeping, askKind, askLabel, askWho, askWithholding } from "./dialogs.js";
 import { counted, part } from "./dom.js";
-import { alike, decision, marksOf, REMOVED, UNREAD } from "./model.js";
+import { alike, decision, marksOf, REMOVED, shownState, UNREAD } from "./model.js";
 
 export const STATES = {
   open: "To decide",
+  needless: "No decision needed",
   accepted: "Taken out",
   rejected: "Kept",
   covered: "Covered",
@@ -46,11 +47,19 @@ function offerPeople({ view }, thing, give) {
 const joinNames = (names) => new Intl.ListFormat("en-GB").format(names);
 
 // Who still reads a date, an age or a relationship that is taken out.
-function describeReaders(view, { item, category, added_by }) {
+function describeReaders(view, thing) {
+  const { item, category, added_by, from_all } = thing;
   const readers = item === view.items[0].id ? view.readers : view.attachment_readers;
-  const { exact = [], broad = [] } = (!added_by && readers.find((one) => one.category === category)) || {};
+  const { exact = [], broad = [], hidden = [] } = (!added_by && !from_all && readers.find((one) => one.category === category)) || {};
+  const state = shownState(thing);
+  if (exact.length && !broad.length) {
+    const only = `from ${joinNames(hidden)} only.`;
+    if (state === "needless") return `Hidden ${only} Every chosen recipient reads it.`;
+    return state === "accepted" ? `Hidden ${only}` : `Taking it out hides it ${only}`;
+  }
   const less = category === "date" ? "a month, season or count of days" : "it less exactly";
   const parts = [exact.length && `${joinNames(exact)} will still read it`, broad.length && `${joinNames(broad)} will read ${less}`].filter(Boolean);
+  if (state === "needless") return "Every chosen recipient reads it as it is written.";
   return parts.length > 0 && `Once it is taken out, ${parts.join("; ")}.`;
 }
 
@@ -163,7 +172,7 @@ function mark(bench, thing) {
   const more = all.length > taken.length;
   return {
     title: bench.textOf(thing),
-    state: `${STATES[thing.state]}${thing.by_case ? " in the whole case" : ""}`,
+    state: `${STATES[shownState(thing)]}${thing.by_case ? " in the whole case" : ""}`,
     asks: known.length > 0,
     facts: [
       known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer holds for this name in the whole case. If not:`,

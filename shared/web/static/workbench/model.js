@@ -9,6 +9,9 @@ export const REMOVED = "Removed"; // the label of what is taken out without a ki
 
 export const UNREAD = "not read"; // the kind of a spot on a line that no machine could read
 
+/** A thing's state, but "needless" for an open mark that no chosen recipient would lose. */
+export const shownState = (thing) => (thing?.state === "open" && thing.needless ? "needless" : thing?.state);
+
 const pageOf = (view, item, number) => view.pages.find((page) => page.item === item && page.number === number);
 const alter = (view, ids, how) => ids.forEach((id) => view.things.has(id) && view.things.set(id, { ...view.things.get(id), ...how }));
 const setState = (view, ids, state) => alter(view, ids, { state });
@@ -112,7 +115,7 @@ export function viewOf(saved, overlay, early = "") {
   }
   view.ordered = [...view.things.values()];
   if (view.ordered.at(-1)?.unsaved) view.ordered.sort(inOrder);
-  view.open = view.ordered.filter((thing) => (thing.state === "open" && !thing.waitsForPage) || thing.state === "unvisited");
+  view.open = view.ordered.filter((thing) => (shownState(thing) === "open" && !thing.waitsForPage) || thing.state === "unvisited");
   view.unseen = pages.filter((page) => !page.seen);
   return view;
 }

@@ -2,6 +2,7 @@
 // Offsets count code points, as the API's do, so the text is kept as a list of them.
 
 import { el, refill } from "./dom.js";
+import { shownState } from "./model.js";
 
 const OWN_MARKER = /^\s*(?:[•‣▪◦·*–—-]|\(?(?:\d{1,3}|[a-z]|[ivx]{2,4})[.)]|\d{1,3}(?:\.\d{1,3})+[.)]?)\s/i; // of a list item
 
@@ -21,7 +22,7 @@ const NAMED = /^(?!Day 0|Year \d|Removed)\p{Lu}(?!.* number$)|^not sure/u; // th
 const about = (thing, current) => ({
   [`data-${thing.type}`]: thing.id ?? true,
   "data-thing": thing.id,
-  "data-state": thing.state,
+  "data-state": shownState(thing),
   "data-doubt": thing.doubt,
   "data-named": thing.type === "mark" && thing.state !== "rejected" && NAMED.test(thing.label ?? ""),
   "data-inside": thing.inside,
@@ -30,7 +31,7 @@ const about = (thing, current) => ({
 });
 
 const looks = (things, current) =>
-  things.map((one) => [one.type, one.id, one.state, one.label, one.inside, one.differs, one.start, one.end, one.x0, one.y0, one.x1, one.y1, one.id === current?.id]).join();
+  things.map((one) => [one.type, one.id, shownState(one), one.label, one.inside, one.differs, one.start, one.end, one.x0, one.y0, one.x1, one.y1, one.id === current?.id]).join();
 
 class Page {
   constructor(page, content) {

@@ -2,7 +2,7 @@
 
 import { described, STATES } from "./actions.js";
 import { counted, el, part, refill, shortened } from "./dom.js";
-import { inOrder } from "./model.js";
+import { inOrder, shownState } from "./model.js";
 
 const MOST_VALUES = 60; // of one group; the keys reach the rest
 
@@ -36,13 +36,13 @@ function resting({ view, guide, paging }) {
 export function showCard(bench) {
   const { current } = bench;
   const { title, state, facts, actions, asks } = current ? described(bench, current) : resting(bench);
-  const usual = ["open", "unvisited"].includes(current?.state) || !current?.id;
+  const usual = ["open", "unvisited"].includes(shownState(current)) || !current?.id;
   show(part("card"), [title, state, facts, actions, usual], () => [
     el(
       "div",
       { class: "workbench-card__head" },
       el("h2", {}, shortened(title, 48)),
-      state && el("span", { class: "workbench-state", "data-state": current.state ?? current.type }, state),
+      state && el("span", { class: "workbench-state", "data-state": shownState(current) ?? current.type }, state),
     ),
     el("p", {}, facts.join(" ")),
     el("div", { class: "workbench-card__actions" }, actions.map(([key, words, run], at) => button([key, words, current ? () => bench.act(key) : run], usual && !asks && !at))),
@@ -54,10 +54,11 @@ export function showCard(bench) {
 }
 
 function standing(view, values, wanted) {
-  const count = { open: 0, accepted: 0, rejected: 0 };
-  for (const value of values) for (const id of value.marks) count[view.things.get(id)?.state] += 1;
+  const count = { open: 0, needless: 0, accepted: 0, rejected: 0 };
+  for (const value of values) for (const id of value.marks) count[shownState(view.things.get(id))] += 1;
   if (wanted && !count[wanted]) return null;
   if (count.open && !wanted) return ["open", `${count.open} to decide`];
+  if (count.needless && !count.accepted && !count.rejected && !wanted) return ["needless", STATES.needless];
   if (count.rejected && count.accepted && !wanted) return ["rejected", `${count.accepted} out, ${count.rejected} kept`];
   const state = wanted || (count.accepted ? "accepted" : "rejected");
   return [state, `${count[state]} ${STATES[state].toLowerCase()}`];
@@ -108,9 +109,9 @@ function visit(bench, values) {
   }
   const wanted = part("filter").value;
   const marks = values.flatMap((value) => value.marks.map((id) => bench.view.things.get(id)));
-  const things = marks.filter((thing) => thing && (!wanted || thing.state === wanted)).sort(inOrder);
+  const things = marks.filter((thing) => thing && (!wanted || shownState(thing) === wanted)).sort(inOrder);
   if (things.includes(bench.current)) bench.guide.step(1, things);
-  else bench.choose(things.find((thing) => thing.state === "open") ?? things[0] ?? null);
+  else bench.choose(things.find((thing) => shownState(thing) === "open") ?? things[0] ?? null);
 }
 
 function lineOf(bench, { key, heading, name, hint, standing: [state, words] = [], open, inner, current }) {

@@ -112,7 +112,7 @@ export class ReadOnlyBench {
     if (!thing.end) return SAID[thing.type] ?? "";
     const words = `“${shortened(this.viewer.textOf(thing), 60)}”`;
     if (thing.state === "accepted") return `${words} becomes ${thing.written || "nothing"}.`;
-    return `${words} ${thing.state ? "is kept" : `is on page ${thing.sheet + 1}`}.`;
+    return `${words} ${thing.state ? "stays readable" : `is on page ${thing.sheet + 1}`}.`;
   }
 
   /** The thing at the first place of a question of this file. */
