@@ -108,3 +108,38 @@ def test_an_undo_says_what_stays_and_the_second_reader_is_shown_it(served):
     second = served.visit(APPROVER, "/documents/one/approval")
     second.reads("Stays taken out unless you send it back")
     second.look("undone since it was sent on")
+
+
+def test_a_mark_that_changes_no_copy_stops_nobody_until_the_public_is_chosen(served):
+    """The officer decides only the names, and the second reader confirms them with one key."""
+    site = served.site
+    text = "Edith Crabtree works as a beekeeper. She told Norman Pilling about EUR 2,826 of debt."
+    site.accept("one", text.encode())
+    site.work()
+    officer = served.visit(OFFICER, f"/cases/{CASE}/people")
+    officer.reads("2 to decide")
+    press(officer, "t")
+    assert "Nothing here waits" in press(officer, "t")
+    officer.page.get_by_role("link", name="beekeeper").click()
+    officer.reads("Hidden from the public only")
+    officer.look("a row that needs no decision")
+
+    officer.page.goto("/redaction/documents/one")
+    officer.page.locator("[data-mark][data-state=needless]").first.click()
+    officer.reads("All decided")
+    officer.reads("Hidden from the public only. Every chosen recipient reads it.")
+    officer.look("a mark that needs no decision")
+    officer.page.get_by_role("button", name="Send to the second reader").click()
+    officer.page.locator("#workbench-sent[open]").wait_for()
+
+    second = served.visit(APPROVER, f"/cases/{CASE}/people")
+    second.reads("2 take-outs to confirm")
+    second.look("take-outs to confirm together")
+    assert "Nothing here waits" in press(second, "c")
+
+    site.hear("deadline.changed", clock="foi-1.C14", code="C14", due_on="2030-01-01")
+    second.page.goto("/redaction/documents/one/approval")
+    second.page.get_by_label("Public").check()
+    second.page.locator("#unasked").get_by_text("beekeeper").wait_for()
+    second.look("taken out without a decision")
+    assert served.faults == []

@@ -15,6 +15,7 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import Protocol
 
 from services.redaction.domain.birth_dates import (
     CONFIRMED,
@@ -24,6 +25,7 @@ from services.redaction.domain.birth_dates import (
     is_confirmed,
 )
 from services.redaction.domain.overlap import DETAILS, PEOPLE
+from services.redaction.domain.policy import READ_AS_WRITTEN
 from services.redaction.domain.records import (
     Item,
     PageCheck,
@@ -56,6 +58,17 @@ _DOUBT_BELOW, _WEAK_BELOW = 0.6, 0.45
 _AROUND = 40
 _SPACE = re.compile(r"\s+")
 _WITHIN = re.compile(r"[^\W_]{2}")
+
+
+class _Finding(Protocol):
+    """What a proposal has in common with the key by which equal proposals are counted."""
+
+    @property
+    def category(self) -> str: ...
+    @property
+    def detector(self) -> str: ...
+    @property
+    def confidence(self) -> float: ...
 
 
 def _plain(value: str) -> str:
@@ -211,14 +224,16 @@ def is_colleagues(found: Proposal | Spot, person: str) -> bool:
     return found.decided_by not in {"", FOR_CASE, person}
 
 
-def follows_rules(proposal: Proposal) -> bool:
+def follows_rules(proposal: _Finding) -> bool:
     """Whether it is a date or an age, and more than a weak guess, so that nobody is asked."""
-    return is_dated_by_rule(proposal.category, proposal.confidence)
+    return proposal.category in BY_RULES and proposal.confidence >= _WEAK_BELOW
 
 
-def is_dated_by_rule(category: str, confidence: float) -> bool:
-    """Return the same for a mark of which only the kind and the confidence are at hand."""
-    return category in BY_RULES and confidence >= _WEAK_BELOW
+def is_unasked(mark: _Finding, state: ProposalState, decided_by: str) -> bool:
+    """Return whether a mark needed no decision, and was taken out when its document was sent on."""
+    if state is not ProposalState.ACCEPTED or decided_by or mark.category not in READ_AS_WRITTEN:
+        return False
+    return mark.detector not in {"register", BY_SENDER, BY_HAND} and not follows_rules(mark)
 
 
 def taken_out_if_certain(proposal: Proposal, certain: float, at: datetime) -> Proposal:
@@ -335,6 +350,9 @@ def _with_decision(
     earlier = same_mention or same_value
     if earlier is None:
         return fresh
+    was_unasked = is_unasked(earlier, earlier.state, earlier.decided_by)
+    if was_unasked and fresh.category not in READ_AS_WRITTEN:
+        return fresh  # Nobody has looked at these words, and now every recipient would lose them.
     if earlier.state is ProposalState.REJECTED:
         if fresh.entry != earlier.entry or (fresh.detector == BY_SENDER) != (
             earlier.detector == BY_SENDER

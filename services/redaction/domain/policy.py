@@ -85,6 +85,13 @@ TABLE: dict[tuple[Category, AudienceKind], Treatment] = {
 PARTLY_READ = frozenset(kind for kind, row in _ROWS.items() if row != _EVERYBODY) - {_C.STAFF}
 """The kinds of which some recipient reads something although they are taken out."""
 
+READ_AS_WRITTEN = frozenset(
+    category
+    for (category, kind), treated in TABLE.items()
+    if treated is Treatment.KEEP and kind is not AudienceKind.OWN
+)
+"""The kinds that the policy lets some recipient read. Everybody loses a mark of any other kind."""
+
 DATE_STYLES: dict[AudienceKind, DateStyle] = {
     _A.OWN: DateStyle.EXACT,
     _A.REVIEWER: DateStyle.EXACT,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from functools import cache, partial
 from itertools import islice, zip_longest
 from typing import Any
@@ -65,7 +65,7 @@ _SECTIONS = list(Section)
 
 @dataclass(frozen=True, slots=True)
 class Table:
-    """The rows of a case, doubtful ones first, and whom people with one name may be."""
+    """The rows of a case, doubtful ones first and needless ones last, and whom a name may mean."""
 
     case: CaseTerms
     rows: Sequence[Row]
@@ -81,14 +81,14 @@ class Table:
 
     def waits_for_second_reader(self, row: Row) -> bool:
         """Return whether a row is to be confirmed. A take-out that changes no copy is not."""
-        return row.waits_for_second_reader and not self._is_needless(row)
+        return row.waits_for_second_reader and not self.is_needless(row)
 
     def is_for_public(self, row: Row) -> bool:
         """Return whether the public is chosen for one of the records that have a row."""
         every_marks = (marks for term in row.terms for marks in term.marks)
         return any(_PUBLIC in (self._get_recipients(marks) or ()) for marks in every_marks)
 
-    def _is_needless(self, row: Row) -> bool:
+    def is_needless(self, row: Row) -> bool:
         """Return whether nobody has to decide or confirm a row for the recipients chosen now."""
         if row.state is RowState.OPEN:
             return not self._changes_a_copy(row, only_open=True)
@@ -159,7 +159,7 @@ class Table:
             "documents": len({self.case.files[item][0].id for item in items}),
             "state": row.state,
             "second_reader": "" if said is None else "agreed" if said.agreed else "disagreed",
-            "needless": self._is_needless(row),
+            "needless": self.is_needless(row),
             "plain": row.is_plain_take_out,
             "unread_sentences": len(self.case.list_unread_sentences(row)),
             **self._name_readers(row),
@@ -201,16 +201,18 @@ def open_table(desk: Desk, case: str) -> Table:
     loaded = commit_with_retry(load, uow := desk.units())
     may_be = suggest_people(loaded.terms.labeller, NICKNAMES)
 
-    def rank(row: Row) -> tuple[bool, int, int, str]:
-        return (
-            not _is_doubtful(row, may_be), _SECTIONS.index(row.section), -row.counts.total(), row.id
-        )  # fmt: skip
-
-    rows = (one for one in loaded.rows if one.category != PICTURE or one.counts.total() > 1)
+    rows = [row for row in loaded.rows if row.category != PICTURE or row.counts.total() > 1]
     with desk.units() as uow:
         reviews = {review.id: review for review, _item in loaded.files.values()}
         recipients = list_record_recipients(reviews.values(), CaseRecipients(case, uow))
-    return Table(loaded, sorted(rows, key=rank), may_be, rules, recipients)
+    table = Table(loaded, rows, may_be, rules, recipients)
+
+    def rank(row: Row) -> tuple[bool, bool, int, int, str]:
+        is_sure = not _is_doubtful(row, may_be)
+        section = _SECTIONS.index(row.section)
+        return table.is_needless(row), is_sure, section, -row.counts.total(), row.id
+
+    return replace(table, rows=sorted(rows, key=rank))
 
 
 def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:

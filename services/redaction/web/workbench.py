@@ -11,7 +11,6 @@ from typing import Any
 
 from PIL import Image
 
-from services.redaction.domain._unasked import READ_AS_WRITTEN
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import places_of
@@ -20,7 +19,7 @@ from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.pagination import ShownPage
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
-from services.redaction.domain.policy import Treatment, treatment
+from services.redaction.domain.policy import READ_AS_WRITTEN, Treatment, treatment
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
 
-from services.redaction.domain._unasked import READ_AS_WRITTEN, changes_a_copy
+from services.redaction.domain._unasked import changes_a_copy
 from services.redaction.domain.decisions import BY_RULES, span_of
+from services.redaction.domain.policy import READ_AS_WRITTEN
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
 from services.redaction.handlers.approving.recipients import CaseRecipients

@@ -21,8 +21,8 @@ from functools import partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain._selection_records import Selection
-from services.redaction.domain._unasked import changes_a_copy, is_unasked
-from services.redaction.domain.decisions import require_other_person, span_of
+from services.redaction.domain._unasked import changes_a_copy
+from services.redaction.domain.decisions import is_unasked, require_other_person, span_of
 from services.redaction.domain.records import (
     CaseRegister,
     Item,

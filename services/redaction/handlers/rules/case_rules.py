@@ -9,14 +9,20 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from services.redaction.domain._unasked import READ_AS_WRITTEN, changes_a_copy
+from services.redaction.domain._unasked import changes_a_copy
 from services.redaction.domain.case_table import Row
 from services.redaction.domain.decisions import BY_RULES, is_given
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.overlap import DETAILS
 from services.redaction.domain.passages import LEFT_OUT, concerns
 from services.redaction.domain.pictures import PICTURE
-from services.redaction.domain.policy import PARTLY_READ, Treatment, is_own, treatment
+from services.redaction.domain.policy import (
+    PARTLY_READ,
+    READ_AS_WRITTEN,
+    Treatment,
+    is_own,
+    treatment,
+)
 from services.redaction.domain.records import CaseRegister, Proposal, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import Secret, SecretPlace, Wording

@@ -13,10 +13,9 @@ from datetime import datetime
 from functools import cache
 from typing import NamedTuple
 
-from services.redaction.domain._unasked import is_unasked
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.case_table import Decisions
-from services.redaction.domain.decisions import CERTAIN
+from services.redaction.domain.decisions import CERTAIN, is_unasked
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.hidden_words import HiddenWords, RowName, WordsId, find_hiding_rows
 from services.redaction.domain.pictures import PICTURE, SPOT_STATES, make_mark
