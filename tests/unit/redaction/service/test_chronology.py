@@ -165,10 +165,10 @@ def test_each_recipient_has_their_own_labels_dates_and_passages(merged):
     assert column(hers, "date") == [
         *["[date: February 2016]"] * 2,
         *["[date: May 2016]"] * 2,
-        *["[Withheld]"] * 2,
+        "[Withheld]",  # the day of the row below it; the withheld row itself is not there
     ]
     assert hers[2]["event"] == "Officers spoke with Becky Okafor"
-    assert (hers[5]["event"], set(column(hers, "age"))) == ("The call was passed on", {""})
+    assert (hers[4]["event"], set(column(hers, "age"))) == ("The call was passed on", {""})
     assert merged.rows(MOTHER, **{"from": "31/5/2016"}) == hers[2:4]
     assert merged.rows(MOTHER, words="neighbour") == []
     mother = merged.site.browser(MOTHER)
@@ -352,8 +352,8 @@ def test_in_a_new_case_a_relative_reads_days_but_no_birth_and_no_day_from_the_re
     case.share("doc-h")
 
     hers = case.rows(MOTHER)
-    births, withheld = ["[date of birth]"] * 2, ["[Withheld]"] * 2
-    assert column(hers, "date") == [*births, "2016-02-01", "2016-05-22", *withheld]
+    births = ["[date of birth]"] * 2
+    assert column(hers, "date") == [*births, "2016-02-01", "2016-05-22", "[Withheld]"]
     assert set(column(hers, "age")) == {""}
     assert case.rows(MOTHER, **{"from": "April 2012", "to": "April 2012"}) == []
     mother = case.site.browser(MOTHER)
