@@ -265,8 +265,9 @@ class Story:
 
         unused = dict.fromkeys(("forms", "into", "label", "names", "person", "words"))
         self.fill(case.officer, f"{table}/changes", op="label", **name_row("role-given"), **unused)
-        agreed = {"op": "agree", "reason": None, "sentences": None, **name_row("role-agreed")}
-        self.fill(case.approver, f"{table}/confirmations", **agreed)
+        unused = dict.fromkeys(("reason", "rows", "sentences"))
+        agreed = name_row("role-agreed")
+        self.fill(case.approver, f"{table}/confirmations", op="agree", **agreed, **unused)
 
     def _make_secrets(self, case: Case, *passages: str) -> None:
         words = f"{case.tag} words taken out".strip()
