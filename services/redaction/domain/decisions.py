@@ -344,22 +344,24 @@ def _unanimous(earlier: Sequence[Proposal], name: str, *, ignore_open: bool) -> 
     return {key: value for key, value in found.items() if key not in mixed}
 
 
+def _is_asked_anew(fresh: Proposal, earlier: Proposal, *, is_same_mention: bool) -> bool:
+    """Return whether an earlier decision on the same words does not answer a fresh proposal."""
+    if is_unasked(earlier, earlier.state, earlier.decided_by):
+        # Nobody has looked at these words, which matters once every recipient would lose them.
+        return fresh.category not in READ_AS_WRITTEN
+    if earlier.state is not ProposalState.REJECTED:
+        return False
+    has_other_author = (fresh.detector == BY_SENDER) != (earlier.detector == BY_SENDER)
+    is_registered_elsewhere = bool(fresh.entry) and not is_same_mention
+    return fresh.entry != earlier.entry or has_other_author or is_registered_elsewhere
+
+
 def _with_decision(
     fresh: Proposal, same_mention: Proposal | None, same_value: Proposal | None
 ) -> Proposal:
     earlier = same_mention or same_value
-    if earlier is None:
+    if earlier is None or _is_asked_anew(fresh, earlier, is_same_mention=same_mention is not None):
         return fresh
-    was_unasked = is_unasked(earlier, earlier.state, earlier.decided_by)
-    if was_unasked and fresh.category not in READ_AS_WRITTEN:
-        return fresh  # Nobody has looked at these words, and now every recipient would lose them.
-    if earlier.state is ProposalState.REJECTED:
-        if fresh.entry != earlier.entry or (fresh.detector == BY_SENDER) != (
-            earlier.detector == BY_SENDER
-        ):
-            return fresh
-        if same_mention is None and fresh.entry:
-            return fresh
     decided = replace(
         fresh, state=earlier.state, decided_by=earlier.decided_by, decided_at=earlier.decided_at
     )

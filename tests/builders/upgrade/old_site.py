@@ -11,7 +11,7 @@ from pathlib import Path
 from services.commands.demo.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
-from tests.builders.upgrade.snapshot import read_answer
+from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import PROJECT, fresh_settings
 
 
@@ -65,7 +65,9 @@ class OldSite:
     def check_pages_copies_and_export(self) -> None:
         """Check the published reports, the pages, the export, the passage and every bundle."""
         story = self._story
-        assert story.public("reviews") == self._published
+        published = story.public("reviews")
+        assert len(published) == len(self._published)
+        assert not list(find_losses(self._published, published))
         whole.check_pages(story, self._note, self._guests)
         whole.check_export(story, self._export)
         whole.check_passage_is_the_cases(story, self._note)

@@ -28,6 +28,11 @@ _CLASSES = frozenset({
     "unit", "units",
 })  # fmt: skip
 """Words for a way of sorting things into classes, each of which may have a code."""
+_THINGS = frozenset({
+    "analyte", "drug", "investigation", "item", "medication", "medicine", "product", "test",
+    "vaccine",
+})  # fmt: skip
+"""Headings over a list of things, whose names no dictionary has."""
 _CODE_WORDS = frozenset({"code", "codes", "cd"})
 _AFTER_A_CLASS = _CODE_WORDS | {"group", "origin", "background"}
 _KEYS = frozenset({"key", "login", "user"})
@@ -186,6 +191,12 @@ def names_a_class(title: str) -> bool:
     while title_words[1:] and title_words[-1] in _AFTER_A_CLASS:
         title_words.pop()
     return title_words[-1] in _CLASSES
+
+
+def names_a_thing(title: str) -> bool:
+    """Return whether a heading asks for a thing: "Test", "Drug name", "Current medications"."""
+    title_words = [word for word in words_of(title) if word not in {"name", "names"}]
+    return bool(title_words) and title_words[-1].removesuffix("s") in _THINGS
 
 
 def list_columns(text: str, rows: Iterable[Row]) -> list[Column]:

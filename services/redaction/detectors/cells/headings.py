@@ -36,6 +36,7 @@ _PART_OF_NAME = re.compile(
 )
 _NAMED = words("name names")
 _SUBJECTS = words("child pupil patient student client")
+_OTHER_NAMES = frozenset({"also known as", "known as", "aka", "alias", "aliases", "nickname"})
 _WHOSE = heads.FIELDS | heads.ROLE_NOUNS | cues.RELATIONS | words("of other legal young s and")
 _NO_HOME = words("email e mail ip web mac")
 _TIMES = words("date dates dated time times")
@@ -113,7 +114,11 @@ def heading(cell: str) -> Heading | None:
 def _of_a_person(cell: str, said: list[str], line: str) -> Holds | None:
     if _PART_OF_NAME.search(line):
         return Holds.PART_OF_NAME
-    if line in _SUBJECTS or (not _NAMED.isdisjoint(said) and _WHOSE.issuperset(said)):
+    if (
+        line in _SUBJECTS
+        or line in _OTHER_NAMES
+        or (not _NAMED.isdisjoint(said) and _WHOSE.issuperset(said))
+    ):
         return Holds.NAME
     if said[-1] == "address" and _NO_HOME.isdisjoint(said):
         return Holds.ADDRESS

@@ -95,6 +95,11 @@ _OF_A_PAPER = re.compile(r" (?:guidelines|criteria|subtests?|algorithm)(?![a-z])
 _TESTED = re.compile(r"(?:used|using|scored|administered|completed|repeated) the $")
 _CLAUSE = re.compile(r"[.,;)\n]|$")
 
+_POINTING = frozenset(
+    ("adjacent", "nearby", "nearest", "next", "opposite", "other", "previous", "same")
+)
+"""Words that point at a street and name none, which capitals do not show: "THE NEXT ROAD"."""
+
 
 def kind_follows(text: str, at: int) -> bool:
     """Whether a word such as "pub" or "school" in small letters follows."""
@@ -235,6 +240,8 @@ class BodyRules(Run):
             return None, 0.0
         if self._numbered(at):
             return Category.ADDRESS, 0.93
+        if marked and all(token.low in _POINTING for token in marked):
+            return None, 0.0
         if last in heads.SURE_STREETS:
             return Category.ADDRESS, 0.8 if named else 0.6
         if (

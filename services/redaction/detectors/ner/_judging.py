@@ -11,10 +11,14 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
+from services.redaction.detectors.cells._kinds import list_columns, names_a_thing
+from services.redaction.detectors.cells.columns import Columns
+from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
 from services.redaction.detectors.ner.scores import BELIEVED, Scores
 from services.redaction.detectors.ner.words import (
+    has_article,
     is_cued,
     is_everyday,
     is_given_name,
@@ -33,6 +37,8 @@ from shared.text.words import LETTER_WORD
 
 REJECT_BELOW = 0.3
 """The judge's score under which a weak guess is set aside."""
+_REJECT_AMONG_THINGS = 0.75
+"""The same in a column of tests or medicines, where the heading speaks against a name too."""
 
 _BY_LOOK = frozenset(
     {
@@ -49,6 +55,7 @@ _BY_LOOK = frozenset(
     }
 )
 """The rules that can propose a word for its capital or spelling alone, or repeat such a guess."""
+_BY_POSITION = "placed_names"
 _JUDGED = frozenset({Category.PERSON, Category.PLACE, Category.ORGANISATION})
 _ADDRESSES = frozenset({Category.ADDRESS, Category.POSTCODE})
 _WITHIN_AN_ADDRESS = re.compile(r",?\s{1,2}")
@@ -57,6 +64,9 @@ _END_OF_LINE = re.compile(r"[ ,.!:-]*(?:\n|\Z)")
 _OPENS_A_CELL = re.compile(r"\t\S*\Z")
 _ENDS_A_CELL = re.compile(r"\S*(?:[\t\n]|\Z)")
 _REACH = 80  # characters
+_LONG_WORD = 7  # letters; a slip in a shorter word too often spells a name
+_IS_GREETED = re.compile(r" [A-Z][a-z]+[,!]? *(?:\n|\Z)")
+_TITLE_FOLLOWS = re.compile(r" (?:MRS?|MS|MISS|DR|Mrs?|Ms|Miss|Dr)\b")
 _INITIALS = re.compile(r"[A-Z]{1,2}")
 _BEFORE_A_PERSON = re.compile(r"[ -]|(?:[,;]|,? (?:and|or|&)) (?:[A-Z][a-z]+\.? )?")
 _AFTER_A_PERSON = re.compile(r"[ -]|,? (?:and|or|&) ")  # a comma alone more often leads to a post
@@ -70,15 +80,21 @@ def set_aside_rejected(
     ``found`` is all that the rules proposed: a span keeps only its own rule, though a column's
     heading may have shown the same name.
     """
-    shown = Covered(span[:2] for span in found if _rests_on_more_than_looks(span))
+    things = Covered(_find_cells_of_things(text))
+    # Filling a cell speaks for a name, but not under a heading that asks for something else.
+    evidence = [span for span in found if span.rule != _BY_POSITION or not things.holds(*span[:2])]
+    shown = Covered(span[:2] for span in evidence if _rests_on_more_than_looks(span))
     guesses = {span for span in spans if _is_weak_guess(text, span, shown, scores)}
     guesses -= _select_attached(text, spans, guesses)
 
     best = _find_best_scores(text, guesses, scores)
     rejected = set()
     for span in guesses:
-        is_nobody = all(best[word] < REJECT_BELOW for word in _list_words(text, span))
-        if is_nobody and _is_in_mixed_case(text, span) and not is_cued(text, span.start, span.end):
+        words = _list_words(text, span)
+        is_among_things = things.holds(span.start, span.end) and not any(map(is_listed_name, words))
+        limit = _REJECT_AMONG_THINGS if is_among_things else REJECT_BELOW
+        is_nobody = all(best[word] < limit for word in words)
+        if is_nobody and _can_be_judged(text, span) and not is_cued(text, span.start, span.end):
             rejected.add(span)
 
     # A name that is hidden in one place must not be readable in another.
@@ -116,6 +132,12 @@ def _find_best_scores(text: str, guesses: Iterable[Span], scores: Scores) -> dic
             if score is not None:
                 mentions.append(score)
     return {word: max(mentions, default=1) for word, mentions in read.items()}
+
+
+def _find_cells_of_things(text: str) -> Iterator[tuple[int, int]]:
+    for column in list_columns(text, Columns(text).read(rows_of(text))):
+        if names_a_thing(column.title):
+            yield from column.cells
 
 
 def _rests_on_more_than_looks(span: Span) -> bool:
@@ -165,22 +187,62 @@ def _select_attached(text: str, spans: Sequence[Span], guesses: set[Span]) -> se
         if (first in guesses) == (second in guesses):
             continue
         guess, other = (first, second) if first in guesses else (second, first)
-        is_no_name = is_mere_word(fold_word(text[guess.start : guess.end]))  # "Morning Tom"
+        between = text[first.end : second.start]
         if other.category in _ADDRESSES:
-            gap = _WITHIN_AN_ADDRESS
-        elif other.category in PEOPLE and not is_no_name:
-            gap = _BEFORE_A_PERSON if guess is first else _AFTER_A_PERSON
+            is_attached = bool(_WITHIN_AN_ADDRESS.fullmatch(between))
+        elif other.category not in PEOPLE:
+            is_attached = False
+        elif _may_be_other_half(text, guess, between, other):
+            is_attached = True
+        elif guess is first:
+            is_beside = bool(_BEFORE_A_PERSON.fullmatch(between))
+            is_attached = is_beside and not _is_said_before_a_name(text, guess)
         else:
-            continue
-        if gap.fullmatch(text, first.end, second.start):
+            is_attached = bool(_AFTER_A_PERSON.fullmatch(between))
+        if is_attached:
             attached.add(guess)
     return attached
 
 
-def _is_in_mixed_case(text: str, span: Span) -> bool:
-    """Return whether the writer uses capitals here. Without them the judge loses names."""
+def _may_be_other_half(text: str, guess: Span, between: str, person: Span) -> bool:
+    """Return whether a gap of the layout may part a guess from the rest of its name."""
+    is_gap = between.isspace() and between != " "
+    names = [word for word in _list_words(text, person) if not is_role(word)]
+    return is_gap and len(names) <= 1 and text[guess.start].isupper()
+
+
+def _is_said_before_a_name(text: str, span: Span) -> bool:
+    """Return whether a guess may be a greeting or a post: "Morning Tom", "DEF REP MR KHAN"."""
+    word = fold_word(text[span.start : span.end])
+    opens_line = span.start == 0 or text[span.start - 1] == "\n"
+    is_greeting = opens_line and is_everyday(word) and _IS_GREETED.match(text, span.end)
+    return is_mere_word(word) or bool(is_greeting) or _leads_a_title(text, span)
+
+
+def _leads_a_title(text: str, span: Span) -> bool:
+    """Return whether words that no list has as names run straight into somebody's title."""
+    is_listed = any(map(is_listed_name, _list_words(text, span)))
+    return bool(_TITLE_FOLLOWS.match(text, span.end)) and not is_listed
+
+
+def _is_mistyped_noun(text: str, span: Span) -> bool:
+    """Return whether an article stands before a long everyday word with two letters swapped."""
+    word = fold_word(text[span.start : span.end])
+    if len(word) < _LONG_WORD or not has_article(text, span.start) or is_listed_name(word):
+        return False
+    swaps = (word[:at] + word[at + 1] + word[at] + word[at + 2 :] for at in range(len(word) - 1))
+    return any(map(is_mere_word, swaps))
+
+
+def _can_be_judged(text: str, span: Span) -> bool:
+    """Return whether the writer uses capitals here. Without them the judge loses names.
+
+    In a line of capitals it is heard only where the words around leave no room for a name.
+    """
+    if is_shouted(text, span.start, span.end):
+        return _leads_a_title(text, span) or _is_mistyped_noun(text, span)
     if not text[span.start].islower():
-        return not is_shouted(text, span.start, span.end)
+        return True
     # A word alone in its cell is no hurried message: the cells around it tell.
     if _is_whole_cell(text, span):
         return not text[max(0, span.start - _REACH) : span.end + _REACH].islower()

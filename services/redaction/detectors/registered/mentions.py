@@ -147,6 +147,11 @@ def _is_next(low: str, between: str, last: Hit, hit: Hit) -> bool:
     So a cell or line that begins with somebody keeps them, whoever the one before it names, and
     "Dear Mrs Okafor," above "Amelia was seen" is written to the mother.
     """
+    is_in_brackets = "(" in between and low.startswith(")", hit.end)
+    if is_in_brackets and (last.kind in _WHOLE or last.kind is FormKind.SURNAME):
+        return (
+            True  # "Dana Okafor (DO)": one label would take the first bracket and leave the other
+        )
     if "\n" not in between and "\t" not in between:
         return "," in between and last.kind is FormKind.SURNAME and titled(low, last.start)
     if last.kind is FormKind.SURNAME and hit.kind is not FormKind.SURNAME:

@@ -224,14 +224,14 @@ def _list_unasked(
     state: _DocumentState, audiences: Sequence[Audience], readings: OpenedReadings
 ) -> tuple[Proposal, ...]:
     """Return the marks of a record that needed no decision until these audiences were chosen."""
-    marks = []
+    marks: list[Proposal] = []
     for file in state.files:
         if not state.omissions.is_record(file.item):
             continue
-        for mark in sorted(file.proposals, key=lambda mark: mark.start):
-            # Words that are hidden from everybody were decided for the whole case since.
-            if is_unasked(mark, mark.state, mark.decided_by) and not mark.from_all:
-                marks.append(mark)
+        unasked = [mark for mark in file.proposals if is_unasked(mark, mark.state, mark.decided_by)]
+        unasked.sort(key=lambda mark: mark.start)
+        # Words that are hidden from everybody were decided for the whole case since.
+        marks += [mark for mark in unasked if not mark.from_all]
     if not marks or not audiences:
         return ()
     stored = open_register(state.register_record, readings.vault, readings.actor)

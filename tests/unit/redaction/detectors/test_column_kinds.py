@@ -148,3 +148,11 @@ def test_a_part_of_a_hospital_is_no_address(place, is_address):
     """A laboratory's report gives the ward as its location."""
     [[line]] = shown((BlockKind.PARAGRAPH, f"Location: {place}"))
     assert ("[address]" in line) == is_address
+
+
+@pytest.mark.parametrize("heading", ["Also known as", "AKA", "Alias"])
+def test_a_field_for_another_name_holds_a_person(heading):
+    """An everyday word is a name there."""
+    _, row = shown(["Name", heading, "Date of birth"], ["Jo Standish", "Tiny", "03/02/2016"])
+
+    assert row[1].startswith("[Person")

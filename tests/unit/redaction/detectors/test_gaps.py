@@ -9,6 +9,7 @@ import pytest
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.domain.overlap import READ_BY_SOME
 from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from services.redaction.domain.register import Entry, EntryKind, Register
 from tests.builders.detectors.case_register import CASE
 from tests.builders.detectors.detecting import detect
 
@@ -149,3 +150,18 @@ def test_a_header_takes_no_word_of_the_title_below():
 def test_a_name_in_running_text_stays_one_name(lines):
     """Neither a full line nor a stretched space is a gap."""
     assert list_hidden(print_page(*lines)) == ["Maria Garcia Lopez"]
+
+
+def test_a_name_and_its_initials_in_brackets_leave_both_brackets():
+    """One mention would take only the first."""
+    register = Register("", (Entry("Mother", EntryKind.PERSON, "parent", ("Dana Pryce",)),))
+    text = "Present: Dana Pryce (DP), and others"
+
+    assert [text[span.start : span.end] for span in detect(text, register)] == ["Dana Pryce", "DP"]
+
+
+def test_words_in_capitals_that_point_at_a_street_name_none():
+    """A street with a name of everyday words still goes."""
+    text = "HE WAS SEEN ON THE NEXT ROAD. HE WAS STOPPED ON THE MILL ROAD."
+
+    assert [text[span.start : span.end] for span in detect(text, Register(""))] == ["MILL ROAD"]

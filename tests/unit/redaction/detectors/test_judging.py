@@ -3,10 +3,12 @@
 import pytest
 
 from services.redaction.detectors.base import detect
+from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.register import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
+from tests.builders.detectors.tables import reading_of
 from tests.builders.detectors.written_model import judge_by
 
 pytestmark = pytest.mark.rules_alone
@@ -51,8 +53,9 @@ def test_a_guess_stays_unless_the_judge_read_and_rejected_it(model):
         "Ring 07700 900123 or write to Zorvath, 12 Burton Road, Leeds LS1 4AB.",
         "The notes were copied from Zorvath and Mrs Lloyd last week.",
         "Zorvath,\nThese look fine to me.",
+        "THE NOTES WERE COPIED FROM THE ZORVATH FAMILY LAST WEEK AND PUT ON THE FILE.",
     ],
-    ids="title speaks kin given-name column capitals small address list greeting".split(),
+    ids="title speaks kin given-name column capitals small address list greeting article".split(),
 )
 def test_the_judge_never_touches_what_more_than_a_look_shows(text):
     """The same is proposed as by a model that has no judge."""
@@ -60,6 +63,31 @@ def test_the_judge_never_touches_what_more_than_a_look_shows(text):
 
     assert any("zorvath" in words.lower() or words == "Amelia" for words, _ in unjudged)
     assert list_kinds(text, judge_by()) == unjudged
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("THE ROW BEGAN BECAUSE THE DEFENDNAT HAD BEEN DRINKING ALL DAY.", "DEFENDNAT"),
+        ("Others present: DEF REP MR COLIN STANDISH", "DEF REP"),
+    ],
+)
+def test_among_capitals_the_judge_is_heard_where_no_name_can_stand(text, words):
+    """After an article, in a mistyped word, and straight before a title."""
+    assert (words, Category.POSSIBLE_NAME) in list_kinds(text, judge_by())
+
+
+def test_a_column_of_tests_needs_a_surer_judge_to_hold_a_name():
+    """The same score keeps the proposal under any other heading."""
+    rows = [["Haemoglobin", "98"], ["Zorvath Quillane", "2.9"], ["Ferritin", "6"]]
+
+    def find_kinds(heading, score):
+        model = judge_by(zorvath=score, quillane=score)
+        found = list_kinds(with_cells(reading_of([heading, "Result"], *rows)), model)
+        return {kind for words, kind in found if "Zorvath" in words}
+
+    assert find_kinds("Test", 0.6) == {Category.POSSIBLE_NAME}
+    assert find_kinds("Test", 0.8) == find_kinds("Notes", 0.6) == {Category.PERSON}
 
 
 def test_the_judge_never_touches_the_register():
