@@ -165,3 +165,8 @@ def test_words_in_capitals_that_point_at_a_street_name_none():
     text = "HE WAS SEEN ON THE NEXT ROAD. HE WAS STOPPED ON THE MILL ROAD."
 
     assert [text[span.start : span.end] for span in detect(text, Register(""))] == ["MILL ROAD"]
+
+
+def test_a_post_where_a_form_is_signed_is_nobody():
+    """Its place speaks for a name, so the judge is not asked."""
+    assert list_hidden(print_page("Signed by Chairman            Date")) == []
