@@ -82,7 +82,7 @@ def _read_answers(
     answers: list[Answer] = []
     first = 0
     for tokens in sequences:
-        answer = []
+        answer: list[tuple[int, *tuple[float, ...]]] = []
         for place in range(len(tokens)):
             row = numbers[first : first + width]
             first += width
