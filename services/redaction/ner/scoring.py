@@ -158,7 +158,7 @@ def _average_by_word(passage: Sequence[_Word], answer: Answer) -> Answer:
     """
     rows = []
     for (_, _, tokens), first in zip(passage, _list_first_tokens(passage), strict=False):
-        _, *chances, _ = answer[first]
+        chances = list(answer[first])[1:-1]
         log_odds = fmean(row[-1] for row in answer[first : first + len(tokens)])
         if sum(chances) >= LEAST or log_odds >= _SURELY_NO_NAME:
             rows.append((first, *chances, round(log_odds, 2)))

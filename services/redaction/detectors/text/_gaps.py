@@ -51,6 +51,7 @@ class Gaps:
     def find(self, start: int, end: int) -> list[Gap]:
         """Return the gaps between the words of a range, in order."""
         gaps = []
+        end = min(end, len(self._text))
         for space in _BETWEEN_WORDS.finditer(self._text, start, end):
             if space.start() == start or space.end() == end:
                 continue
