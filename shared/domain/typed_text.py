@@ -322,7 +322,7 @@ _INPUTS = {
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
         redaction/TableChangeSchema change forms into key names person row version words
-        redaction/TableConfirmationSchema change key reason row sentences version
+        redaction/TableConfirmationSchema change key reason row rows sentences version
         redaction/_parts from to words
         redaction/board words
         redaction/document bottom left right top

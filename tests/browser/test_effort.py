@@ -44,7 +44,7 @@ def another_report(number: int) -> bytes:
         if paragraph.text.startswith(("The ", "Staff ")):
             words = paragraph.text.lower().replace(".", "").split()
             paragraph.text = " ".join(order.sample(words, len(words))) + "."
-    word.add_paragraph(" ".join(TELLING))
+    word.add_paragraph(f"{TELLING[0]} A journalist rang the team.")
     word.save(out)
     return out.getvalue()
 
@@ -120,9 +120,9 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     told = "\n\n".join(["Liam Doyle came on 4 March 2026.", *TELLING])
     submitted_paper(site, "doc-0", told.encode())
     submitted(site, "doc-1", b"Nothing happened.")
-    approver = served.visit(APPROVER, BOARD)
+    approver = served.visit(APPROVER, "/documents/doc-0/approval")
     page = approver.page
-    approver.follow("Document 1", "nobody ticked")
+    approver.look("nobody ticked")
     loads = []
     page.on("load", lambda loaded: loads.append(loaded.url))
     approval_steps.tick(page, ["FAMILY:Father B"])

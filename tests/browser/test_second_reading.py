@@ -103,7 +103,7 @@ def answer_by_keys(approver: Visitor, site: Site) -> None:
 
 
 def page_on(approver: Visitor) -> None:
-    """Find the answer carried to the next document, go back and forth, and send one back."""
+    """Answer in a record, go back and forth, find that answer in the next, and send it back."""
     page, card = approver.page, approval_steps.find_card(approver.page)
     press = partial(approval_steps.press_keys, page)
     approver.reads("Document 1 was approved")
@@ -111,12 +111,9 @@ def page_on(approver: Visitor) -> None:
     assert page.title().startswith("Second reading of Document 2")
     expect(page.locator("h1")).to_be_focused()
     approval_steps.tick(page, [FATHER])
-    page.get_by_text("1 question answered for the same words elsewhere").click()
-    approver.look("the next document")
-    page.locator("#listed button").click()
-    expect(card).to_contain_text("same words in Document 1 by you")
-    expect(card.get_by_role("button", pressed=True)).to_contain_text("knows it already")
-    press("Escape")
+    press("n")
+    with page.expect_response(lambda one: "risk" in (one.request.post_data or "")):
+        press("2")
     page.go_back()
     expect(page.locator("h1")).to_have_text("Document 1")
     page.go_forward()
@@ -124,7 +121,12 @@ def page_on(approver: Visitor) -> None:
     page.get_by_role("link", name="Next document").click()
     expect(page.locator("h1")).to_have_text("Document 3")
     approval_steps.tick(page, [FATHER])
-    press("n", "b")
+    page.get_by_text("1 question answered for the same words elsewhere").click()
+    approver.look("the next document")
+    page.locator("#listed button").click()
+    expect(card).to_contain_text("same words in Document 2 by you")
+    expect(card.get_by_role("button", pressed=True)).to_contain_text("knows it already")
+    press("b")
     page.keyboard.type("The bus gives her away.")
     approver.look("sending back")
     approval_steps.press(page, "Send back with this note")
@@ -137,8 +139,10 @@ def test_a_case_is_read_by_keys_without_a_page_load(served):
     filler = [f"Paragraph {number} has nothing of note about Liam Doyle." for number in range(45)]
     lines = [*TELLING, *filler, "A neighbour reported shouting on most weekends.", TELLING[0]]
     submitted_paper(site, "doc-1", "\n\n".join(lines).encode())
-    submitted_paper(site, "doc-2", f"Liam Doyle came.\n\n{TELLING[0]}".encode())
-    submitted_paper(site, "doc-3", b"Tilly said that the big red bus was late.")
+    # A paper opens on a page of its own, so the documents that follow are records.
+    for document, opening in (("doc-2", "Liam Doyle came."), ("doc-3", "The red bus was late.")):
+        submitted(site, document, f"{opening}\n\nA journalist rang the team.".encode())
+        site.answer_passages(document, FATHER)
     approver = served.visit(APPROVER, PAGE)
     page, loads = approver.page, []
     approval_steps.tick(page, [FATHER])

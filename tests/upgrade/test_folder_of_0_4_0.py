@@ -102,8 +102,8 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
         mails = partial((settings.data_dir / "mail").glob, "*.eml")
         wait_for("the email", lambda: any("copies were closed" in x.read_text() for x in mails()))
         assert decided in str(story._items("family-one"))
-        # Each also has a paragraph to decide, if it is approved for him anew.
-        assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [1, 2]
+        # What was approved for him counts as chosen. The other has the Keep and a passage to answer.
+        assert [len(list_open_questions(story, one)) for one in (decided, unseen)] == [0, 2]
 
 
 @pytest.mark.slow

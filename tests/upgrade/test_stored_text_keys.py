@@ -14,6 +14,7 @@ import pytest
 from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
+from services.redaction.domain.residual import BY_PARAGRAPH
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import (
     extract_release,
@@ -78,10 +79,18 @@ class Case:
         return {text[mark["start"] : mark["end"]]: mark["state"] for mark in marks}
 
     def list_questions(self, document: str) -> list[tuple[str, str, bool]]:
-        """Return each question about the father's copy: its id, its kind, and if it is open."""
+        """Return each question about the father's copy: its id, its kind, and if it is open.
+
+        A paragraph that nobody has answered is asked about as a passage now, under another id.
+        """
         path, query = f"/redaction/api/v1/documents/{document}/risks", {"audience": whole.FATHER}
         risks = self.approver.api("GET", path, params=query)["risks"]
-        return [(risk["id"], risk["kind"], bool(risk["open_for"])) for risk in risks]
+        questions = []
+        for risk in risks:
+            is_open = bool(risk["open_for"])
+            is_asked_anew = is_open and risk["kind"] in BY_PARAGRAPH
+            questions.append(("" if is_asked_anew else risk["id"], risk["kind"], is_open))
+        return questions
 
     def describe(self) -> dict[str, Any]:
         """Return all that an upgrade must leave as it is."""

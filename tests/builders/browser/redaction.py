@@ -19,7 +19,7 @@ from tests.builders.redaction.site import Site, make_site
 
 TELLING = (
     "Kofi told a teaching assistant that his mum had been crying.",
-    "A journalist rang the team.",
+    "Her aunt said that nobody had cooked any tea.",
 )
 """Each raises a question before a relative may have the report."""
 _COUNT = """for (const type of ['pointerdown', 'keydown'])

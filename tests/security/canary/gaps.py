@@ -4,7 +4,9 @@ UNOPENED = {
     "It only redirects": """
         / /api-tokens /board /cases/find /session/leave /session/refresh
         /cases/<case>/returns /cases/<case>/all-documents
-        /redaction/documents/<document>/paragraphs""",
+        /redaction/documents/<document>/paragraphs /redaction/documents/<document>/dates""",
+    "It opens only with the receipt of the manager's own preview": """
+        /redaction/documents/<document>/public-changes""",
     "Only an earlier release makes such a copy: see sequences/test_older_copies.py": """
         /redaction/cases/<case>/unasked-copies/<edition>
         /redaction/cases/<case>/unasked-copies/<edition>/pages/<int:page>.png""",
@@ -78,6 +80,7 @@ UNMARKED = {
         library/bundles/read/pages/passages.quotation,text
         redaction/chronology/row.note redaction/documents/words.words
         redaction/documents/approval.note redaction/documents/second-reading.answers
+        redaction/documents/check/agreement.note
         redaction/people.names,role,stranger redaction/register/forecast.register
         redaction/register/import.register redaction/register/table.addresses,dob,names,nhs
         redaction/register/entry.addresses,emails,handles,identifiers,names,phones""",

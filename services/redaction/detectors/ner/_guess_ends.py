@@ -204,7 +204,13 @@ def _end_registered_name(span: Span, pieces: Sequence[_Piece]) -> list[Span]:
     """Return the name whole, unless it took a word of another mention beyond the gap."""
     covers = [cover for piece in pieces if (cover := _find_cover(piece, registered=True))]
     if len(covers) == len(pieces) and any(map(_is_registered_in_full, pieces)):
-        return covers
+        # Initials beside somebody's name are more surely hers than they are by themselves.
+        return [
+            cover._replace(confidence=max(cover.confidence, span.confidence))
+            if cover.entry == span.entry
+            else cover
+            for cover in covers
+        ]
     return [span]
 
 

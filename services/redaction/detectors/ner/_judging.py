@@ -28,6 +28,7 @@ from services.redaction.detectors.ner.words import (
     is_shouted,
 )
 from services.redaction.detectors.scoring.chat_style import unkempt
+from services.redaction.detectors.text.field_names import words_of
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DETAILS, DROP_BELOW, PEOPLE
@@ -171,13 +172,13 @@ def _may_greet(text: str, span: Span) -> bool:
 
 
 def _shows_a_person(word: str) -> bool:
-    """Return whether a word may be initials, or is a title or a given name with its capital."""
+    """Return whether a word may be initials, or is a title or a known name with its capital."""
     folded = fold_word(word)
-    return (
-        bool(_INITIALS.fullmatch(word))
-        or is_role(folded)
-        or (word[0].isupper() and is_given_name(folded))
-    )
+    if _INITIALS.fullmatch(word) or is_role(folded):
+        return True
+    is_only_a_surname = is_listed_name(folded) and not is_everyday(folded)
+    has_given_name = any(map(is_given_name, [folded, *words_of(word)]))  # "AmyKing"
+    return word[0].isupper() and (is_only_a_surname or has_given_name)
 
 
 def _select_attached(text: str, spans: Sequence[Span], guesses: set[Span]) -> set[Span]:
