@@ -48,7 +48,6 @@ _BY_LOOK = frozenset(
         spreading.NAME,
         "named_again",
         "recalled",
-        "run.body",
         "run.named",
         "run.people",
         "run.place",
@@ -65,6 +64,7 @@ _END_OF_LINE = re.compile(r"[ ,.!:-]*(?:\n|\Z)")
 _OPENS_A_CELL = re.compile(r"\t\S*\Z")
 _ENDS_A_CELL = re.compile(r"\S*(?:[\t\n]|\Z)")
 _REACH = 80  # characters
+_LONGEST_ACRONYM = 4  # letters
 _LONG_WORD = 7  # letters; a slip in a shorter word too often spells a name
 _IS_GREETED = re.compile(r" [A-Z][a-z]+[,!]? *(?:\n|\Z)")
 _TITLE_FOLLOWS = re.compile(r" (?:MRS?|MS|MISS|DR|Mrs?|Ms|Miss|Dr)\b")
@@ -154,7 +154,7 @@ def _is_weak_guess(text: str, span: Span, shown: Covered, scores: Scores) -> boo
         return False
     # The name model cannot see capitals, so only a word that has one needs no second opinion.
     is_believed = text[span.start].isupper() and scores.find_best(*span[:2]).person >= BELIEVED
-    if is_believed or _may_greet(text, span):
+    if is_believed or _may_greet(text, span) or _may_be_a_family(text, span):
         return False
     words = LETTER_WORD.findall(text, span.start, span.end)
     return bool(words) and not any(map(_shows_a_person, words))
@@ -169,6 +169,18 @@ def _may_greet(text: str, span: Span) -> bool:
     opens_line = span.start == 0 or text[span.start - 1] == "\n"
     is_alone = opens_line and _END_OF_LINE.match(text, span.end)
     return bool(is_alone) and word.isalpha() and not is_everyday(fold_word(word))
+
+
+def _may_be_a_family(text: str, span: Span) -> bool:
+    """Return whether an unknown word follows an article: "the Okafor review".
+
+    The judge takes that place for a product's, but a family is spoken of in the same way.
+    """
+    word = text[span.start : span.end]
+    is_unknown = (
+        word.isalpha() and len(word) > _LONGEST_ACRONYM and not is_everyday(fold_word(word))
+    )
+    return is_unknown and has_article(text, span.start) and not _is_mistyped_noun(text, span)
 
 
 def _shows_a_person(word: str) -> bool:

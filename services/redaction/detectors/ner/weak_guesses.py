@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from services.redaction.detectors.cells.headings import is_field, of_people
 from services.redaction.detectors.cells.rows import rows_of
+from services.redaction.detectors.entities.persons import _GREETS
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
@@ -27,6 +28,7 @@ from shared.text.words import LETTER_WORD
 
 _SMALL_NUMBERS = re.compile(r"[A-Z]?\d\d?|(?:\d\d?(?:st|nd|rd|th)(?:\W|and|to)*)+")
 _GOES_ON = re.compile(r" (?:the|an?|regards|wishes)\b")
+_PREDICATE = re.compile(r"(?:is|has)(?:[A-Z][a-z]+)+")  # how programs name a yes or no
 _BY_LOOK = frozenset((learned.NAME, finding.NAME))
 _SPREAD = frozenset(("named_again", spreading.NAME))
 
@@ -61,7 +63,10 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
             return is_mark or _letters_a_heading(text, span)
         return _opens_as_word(text, span) or _names_a_field(word)
 
-    return [s._replace(confidence=LISTED) if not s.entry and is_weak(s) else s for s in spans]
+    def is_lowered(span: Span) -> bool:
+        return not span.entry and (is_weak(span) or _is_salutation(text, span, cued))
+
+    return [span._replace(confidence=LISTED) if is_lowered(span) else span for span in spans]
 
 
 def _find_headings(text: str, places: set[tuple[int, int]]) -> dict[tuple[int, int], str]:
@@ -85,8 +90,18 @@ def _letters_a_heading(text: str, span: Span) -> bool:
     return opens_line and gap == ". " and ordinary(low) and not is_listed_name(low)
 
 
+def _is_salutation(text: str, span: Span, cued: set[str]) -> bool:
+    """Return whether a guess opens its line as a greeting does. "Dear" is a surname too."""
+    word = text[span.start : span.end]
+    is_guess = span.category in PEOPLE and span.rule in _BY_LOOK | _SPREAD and word not in cued
+    opens_line = span.start == 0 or text[span.start - 1] == "\n"
+    return is_guess and opens_line and fold_word(word) in _GREETS - {"you"}
+
+
 def _names_a_field(word: str) -> bool:
     """Whether words are run together as in a program, and none is a name: not "BakerReport"."""
+    if _PREDICATE.fullmatch(word):
+        return not any(map(is_given_name, words_of(word)))
     return is_field(word) and not any(map(is_listed_name, words_of(word)))
 
 

@@ -9,7 +9,7 @@ from services.redaction.domain.overlap import resolve
 from services.redaction.domain.register import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from tests.builders.detectors.tables import reading_of
-from tests.builders.detectors.written_model import judge_by
+from tests.builders.detectors.written_model import PERSON, find, judge_by
 
 pytestmark = pytest.mark.rules_alone
 
@@ -106,3 +106,13 @@ def test_a_possible_name_never_covers_what_professionals_lose(other):
     hidden = Span(0, 7, other, "Label", Reason.QUASI_ID, "found-in-case", 0.5)
 
     assert resolve([possible, hidden], text) == [hidden, possible._replace(start=8)]
+
+
+@pytest.mark.parametrize(
+    ("text", "word"), [("Dear\t\nYour letter came.", "dear"), ("Hi Mohammed, it came.", "hi")]
+)
+def test_a_salutation_is_nobody_whatever_the_name_model_says(text, word):
+    """As a name it would be sought in every letter of the case."""
+    proposed, _ = find(text, **{word: PERSON})
+
+    assert word.title() not in proposed
