@@ -26,6 +26,7 @@ from services.redaction.detectors.people.resolver import Candidates, resolve_men
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.registered.naming import is_shared_name
+from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain import person_labels
 from services.redaction.domain.labels import Labeller, without_number
@@ -82,6 +83,8 @@ def identify_names(
         return list_bearers(text[one.span.start : one.span.end]) or (one.span.entry,)
 
     found = dict(zip(mentions, resolve_mentions(mentions, everybody, match), strict=True))
+    aliases = _doubt_aliases(found, everybody)
+    found |= aliases
     homes = owners(one.form for one in mentions if is_numbered(one.span) and not one.joined)
     here = {one.form for one in own}
     joined_by_guess = _select_joined_by_guess(text, found, everybody, list_bearers)
@@ -90,7 +93,8 @@ def identify_names(
         if mention.span.detector in _LEFT_ALONE or not mention.words:
             continue
         home = homes.get(mention.form)
-        if mention in joined_by_guess or not _stands(mention, candidates, home, here):
+        is_told_by_form = mention in joined_by_guess or mention in aliases
+        if is_told_by_form or not _stands(mention, candidates, home, here):
             changing[mention] = candidates
     label = _prepare_labels(mentions, changing, register, labeller)
 
@@ -103,6 +107,17 @@ def identify_names(
         else:
             identified[span] = _describe(text, mention, changing[mention], register, label)
     return identified
+
+
+def _doubt_aliases(
+    found: Mapping[Mention, Candidates], everybody: Everybody
+) -> dict[Mention, Candidates]:
+    """Return the mentions of an alias that may mean whoever really has that name."""
+    return {
+        mention: candidates._replace(another=True)
+        for mention, candidates in found.items()
+        if any(everybody.may_be_borrowed(mention, person) for person in candidates.people)
+    }
 
 
 def _select_joined_by_guess(
@@ -151,6 +166,8 @@ def _is_short_first_name(mention: Mention, person: Person) -> bool:
     if mention.title or len(mention.words) != 1:
         return False
     [word] = mention.words
+    if ordinary(word):
+        return False  # "Mark seen on arm" is not about Marek
     first_names = [name[0] for name in person.names]
     return any(len(word) < len(name) and word in NICKNAMES.get(name, ()) for name in first_names)
 

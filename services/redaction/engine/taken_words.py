@@ -27,6 +27,7 @@ from services.redaction.detectors.ner.spreading import is_mention
 from services.redaction.detectors.ner.words import (
     is_everyday,
     is_function_word,
+    is_given_name,
     is_role,
     is_shouted,
 )
@@ -35,7 +36,7 @@ from services.redaction.detectors.structured._same_numbers import is_identifier,
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.domain import earlier_text
 from services.redaction.domain.decisions import Covered, list_covering
-from services.redaction.domain.overlap import DETAILS
+from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_EVERYDAY, Span
@@ -51,6 +52,7 @@ UNSURE = 0.5
 _SPACING = re.compile(r"[\s\u00ad\u2010-\u2015'\u2019-]+")
 _FEW_DIGITS = 4  # a number that is no longer, such as a year, is an everyday word
 _SHORT_ROLE = 2  # letters, as in "GP"
+_INITIALS = 3  # letters
 _COVERED = 1  # the bit that is set in the key of words that are proposed already
 _EDGE = 8  # letters, from which on words are found however they are divided
 _INVISIBLE = "[\u00ad\u200b-\u200f\u2060\ufeff]"
@@ -484,6 +486,9 @@ def _reads_as_taken(text: str, span: Span, taken: Taken) -> bool:
         return False
     if taken.from_list or len(taken.parts) > 1:
         return True
+    is_abbreviation = here.isupper() and len(here) <= _INITIALS
+    if is_abbreviation and span.category in PEOPLE and not is_given_name(here.lower()):
+        return False  # Gwen Pritchard's initials are also "the GP"
     # A capital says nothing at the start of a sentence, or among other capitals.
     needs_capital = opens_sentence(*before(text, span.start)) or is_shouted(
         text, span.start, span.end

@@ -1,7 +1,9 @@
 """Codes that look like names: "ABAN" under "Ethnicity", "fL" under "Units".
 
-Such a guess is listed, and not proposed. A name that stands among codes is still proposed if a
-list or the model knows it, or if the text shows it to be a name elsewhere.
+Such a guess is listed, and not proposed. One that can be spoken, and that no list of abbreviations
+has, is a possible name, so relatives and the public do not read it. A name that stands among codes
+is still proposed if a list or the model knows it, if it is the only unknown word of its column, or
+if the text shows it to be a name elsewhere.
 """
 
 from __future__ import annotations
@@ -19,7 +21,7 @@ from services.redaction.detectors.ner.words import is_everyday
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DROP_BELOW, LISTED
-from services.redaction.domain.spans import Category, Span
+from services.redaction.domain.spans import Category, Reason, Span
 
 _INITIALS = "letters_for_people"
 _BY_LOOK = frozenset((_INITIALS, "learned", "named_again", "ner-model", "recalled", "run.named"))
@@ -28,6 +30,7 @@ _GUESSED = NAMED | {Category.TRAIT}
 # "Ethnicity: WBRI", or the same in two cells. The value ends its cell, or another label follows.
 _ANSWER = re.compile(r"(?::[ \t]+|\t)(?P<value>[^\s:]+)(?= *$|\t| [A-Za-z ]{1,20}:)", re.MULTILINE)
 _LABEL = re.compile(r"[A-Za-z]+(?: [a-z]+){0,2}\Z")
+_VOWEL = re.compile(r"(?i)[aeiouy]")
 _LONGEST_LABEL = 40  # characters
 
 
@@ -59,7 +62,22 @@ def spare_codes(
         is_in_code = _is_guess(span) and codes.holds(span.start, span.end)
         return is_in_code and not shown.touches(span.start, span.end)
 
-    return [span._replace(confidence=LISTED) if is_code(span) else span for span in spans]
+    return [_spare(text, span) if is_code(span) else span for span in spans]
+
+
+def _spare(text: str, span: Span) -> Span:
+    if _may_be_spoken(text[span.start : span.end]) and span.confidence >= DROP_BELOW:
+        return span._replace(category=Category.POSSIBLE_NAME, label="Name", reason=Reason.QUASI_ID)
+    return span._replace(confidence=LISTED)
+
+
+def _is_unknown(code: str) -> bool:
+    return code.isalpha() and not is_everyday(code.lower())
+
+
+def _may_be_spoken(code: str) -> bool:
+    """Return whether an unknown code could be a name as well: "ABAN", but not "WBRI"."""
+    return _is_unknown(code) and not values.is_no_word(code) and bool(_VOWEL.search(code))
 
 
 def _is_guess(span: Span) -> bool:
@@ -72,7 +90,13 @@ def _find_codes(text: str) -> Iterator[Range]:
     for row in rows:
         yield from _find_field_names(text, row)
     for column in list_columns(text, rows):
-        yield from column.list_codes(column.judge())
+        places = column.list_codes(column.judge())
+        codes = {column.cells[place] for place in places}
+        unknown = [code for code in codes if _is_unknown(code)]
+        is_odd_one_out = len(unknown) == 1 and _may_be_spoken(unknown[0])
+        is_among_known = any(code.isalpha() for code in codes.difference(unknown))
+        names = unknown if is_odd_one_out and is_among_known else []
+        yield from (place for place in places if column.cells[place] not in names)
     for answer in _ANSWER.finditer(text):
         value = answer["value"]
         if not values.may_be_code(value) or values.may_be_initials(value):

@@ -24,8 +24,8 @@ from services.redaction.detectors.text.field_names import words_of
 _CLASSES = frozenset({
     "band", "category", "class", "classification", "disability", "disposal", "ethnic", "ethnicity",
     "flag", "gender", "grade", "language", "method", "nationality", "need", "needs", "outcome",
-    "priority", "provision", "race", "reason", "religion", "result", "sex", "status", "type",
-    "unit", "units",
+    "priority", "provision", "race", "reason", "religion", "result", "route", "sex", "status",
+    "type", "unit", "units",
 })  # fmt: skip
 """Words for a way of sorting things into classes, each of which may have a code."""
 _THINGS = frozenset({
@@ -103,6 +103,8 @@ class Column:
             fewest = self._count_fewest_figures() if kind in {Kind.IDENTIFIER, Kind.PEOPLE} else 0
         if not fewest:
             return []
+        if kind is Kind.IDENTIFIER:
+            fewest = min(fewest, _FIGURES_IF_ANNOUNCED)  # an old number is shorter than the rest
         is_sure = kind is Kind.IDENTIFIER or self.announced is not None
         return [
             place

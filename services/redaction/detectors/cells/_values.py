@@ -6,8 +6,10 @@ import re
 
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name, is_town
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables.cues import RELATIONS
 from services.redaction.detectors.tables.short_surnames import SHORT_SURNAMES
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
+from services.redaction.detectors.tables.word_names import FORENAMES
 
 _SURNAMES = SHORT_SURNAMES | SPELLINGS.keys()
 _LONGEST_CODE = 16  # characters
@@ -83,6 +85,12 @@ def is_only_a_name(value: str) -> bool:
     """Return whether a value is a known name, which is no everyday word and no abbreviation."""
     word = value.lower()
     return len(word) > _INITIALS and _is_known_name(word) and not ordinary(word)
+
+
+def is_first_name(value: str) -> bool:
+    """Return whether a value is written as a first name, be it a word too: "Faith", not "Nan"."""
+    word = value.lower()
+    return value.istitle() and (is_given_name(word) or word in FORENAMES) and word not in RELATIONS
 
 
 def _is_known_name(word: str) -> bool:

@@ -147,6 +147,15 @@ def may_be_a_name(cell: str) -> bool:
     return bool(said) and WORD_NAMES.issuperset(said) and _NAMED.isdisjoint(said)
 
 
+def is_other_name(label: str, answers: list[str]) -> bool:
+    """Return whether a field such as "Also known as" has one word for its only answer."""
+    if len(answers) != 1 or " ".join(words_of(label)) not in _OTHER_NAMES:
+        return False
+    [answer] = answers
+    is_reply = answer.lower() in {"no", "yes"} or heading(answer) is not None
+    return answer.isalpha() and answer.istitle() and not is_reply
+
+
 def of_people(cell: str) -> bool:
     """Whether a heading may stand over people, whatever else it may stand over."""
     said = words_of(cell)

@@ -22,7 +22,7 @@ from services.redaction.detectors.cells._kinds import (
     Kind,
     list_columns,
 )
-from services.redaction.detectors.cells._values import is_only_a_name
+from services.redaction.detectors.cells._values import is_first_name, is_only_a_name
 from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import Heading, Holds
@@ -223,8 +223,11 @@ class _Table:
         for place in column.list_codes(kind):
             if column.is_no_reference(column.cells[place]):
                 self.excused[place] = frozenset((_C.CASE_NUMBER,))
+        named = sum(self._people[start] for start, _ in column.cells)
+        is_of_people = named > 1 and named * 2 >= len(column.cells)
         for place, cell in column.cells.items():
-            if kind is Kind.CODE and is_only_a_name(cell):
+            is_among_people = is_of_people and not self._people[place[0]] and is_first_name(cell)
+            if is_among_people or (kind is Kind.CODE and is_only_a_name(cell)):
                 self._more.append(_span(*place, _C.PERSON, "Person", Reason.THIRD_PARTY, _LIKELY))
             elif column.has_sure_title:
                 self._look_under_title(column.title, kind, place, cell)
@@ -286,6 +289,8 @@ class _Table:
         said = self._columns.heading(first) if first[:1].isalpha() else None
         if said is None:
             return
+        if headings.is_other_name(first, [cell for cell in cells if cell][1:]):
+            yield next(filled), said._replace(holds=Holds.PART_OF_NAME)
         for at in filled:
             cell = cells[at]
             sure = said.holds is Holds.PART_OF_NAME and headings.may_be_a_name(cell) and cell[1:]

@@ -113,11 +113,26 @@ def group_fields(text: str, places: Sequence[Range]) -> Iterator[list[Field]]:
     if len(places) <= 1 or not _MAY_HAVE_FIELDS.search(text):
         return
     form = _Form(text, places)
-    for neighbours in (*form.list_brackets(), *form.list_neighbours()):
+    for neighbours in (*form.list_brackets(), *form.list_neighbours(), *form.list_columns()):
         for fields in _split_by_person(neighbours):
             answered = [field for field in fields if field.names]
             if len(answered) > 1:
                 yield answered
+
+
+def is_row_of_answers(text: str, place: int) -> bool:
+    """Return whether a row asks for one part of a name, so that each cell is another person's."""
+    line_start = text.rfind("\n", 0, place) + 1
+    first, _, rest = text[line_start:place].partition("\t")
+    label = _read_label(first)
+    is_headed_again = any(map(_read_label, rest.split("\t")))
+    return label is not None and label.part is not Part.WHOLE and not is_headed_again
+
+
+def is_name_label(words: str) -> bool:
+    """Return whether words are only what a form calls a name field, such as "Surname"."""
+    label = _read_label(words) if "name" in words.lower() else None
+    return label is not None and not label.owner
 
 
 def _split_by_person(neighbours: Sequence[Field]) -> Iterator[list[Field]]:
@@ -201,6 +216,23 @@ class _Form:
                 yield run
                 run = []
         yield run
+
+    def list_columns(self) -> Iterator[list[Field]]:
+        """Yield the name fields of each column, where a form has its people side by side."""
+        columns: list[list[Field]] = []
+        for line in _LINE.finditer(self._text):
+            first, *answers = self._split(_COLUMN_EDGE, *line.span())
+            label = self._get_label(first)
+            is_side_by_side = len(answers) > 1 and not any(map(self._get_label, answers))
+            has_names = bool(self._list_places(line.span()))
+            is_plain = bool(self._get_words(first)) and not has_names
+            if not (is_side_by_side and len(answers) == len(columns) and (label or is_plain)):
+                yield from columns
+                columns = [[] for _ in answers] if is_side_by_side and label else []
+            if label and columns:
+                for column, answer in zip(columns, answers, strict=True):
+                    column.append(Field(label, self._read_answer(answer)))
+        yield from columns
 
     def _read_lines(self) -> Iterator[Field | None]:
         """Yield the name fields in order, and None wherever something parts them."""

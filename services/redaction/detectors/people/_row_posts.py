@@ -55,6 +55,8 @@ def settle_posts(text: str, spans: Sequence[Span]) -> list[Span]:
         post = span.label if span.category is Category.STAFF else ""
         if post and post == find_role(text, span.start, span.end):
             post = _find_role_without(initials, text, span.start, span.end)
+        if post == _ANY_STAFF and text[span.start : span.end] in initials:
+            post = ""  # Signing with initials makes no professional of a stepfather.
         if post in {"", _ANY_STAFF}:
             post = posts.get(span, post)
         settled.append(_give_post(span, post))

@@ -165,6 +165,16 @@ class Everybody:
         words, title = mention.words, mention.title
         return person.judge_name(words, title) > before.judge_name(words, title)
 
+    def may_be_borrowed(self, mention: Mention, person: Person) -> bool:
+        """Return whether a whole name outside its field shares no word with its user's own.
+
+        Somebody who gives a false name often gives a relative's or a friend's.
+        """
+        if not mention.is_full or mention.main_name or not self.is_other_name(mention, person):
+            return False
+        own_names = self._without_other_names[person.entry, person.form].names
+        return all(set(name).isdisjoint(mention.words) for name in own_names)
+
     def _add_stranger(self, new: Person) -> None:
         name = max(new.names, key=len)
         same = [

@@ -10,7 +10,13 @@ from typing import NamedTuple
 
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name
-from services.redaction.detectors.people._name_fields import OTHERS, Field, Part, group_fields
+from services.redaction.detectors.people._name_fields import (
+    OTHERS,
+    Field,
+    Part,
+    group_fields,
+    is_row_of_answers,
+)
 from services.redaction.detectors.registered.name_fit import split_name
 from services.redaction.detectors.structured.nominals import NOMINAL
 from services.redaction.detectors.tables import cues, heads
@@ -251,7 +257,8 @@ def _order_halves(
     for given, last in orders:
         if given.words + last.words in whole or (gap == ", " and _is_mail_name(text, one, two)):
             return given, last
-    if one.title or not ends or not ends.match(text, two.span.end):
+    are_two_answers = gap == "\t" and is_row_of_answers(text, one.span.start)
+    if one.title or are_two_answers or not ends or not ends.match(text, two.span.end):
         return None
     is_entry = gap == ", " and text.endswith("; ", 0, one.span.start)
     for given, last in orders:

@@ -38,6 +38,7 @@ _GROUP = re.compile(
 )
 _DAY_OR_FRACTION = re.compile(r"\d{1,4}([-/.])\d{1,2}\1\d{1,4}|[\d,]+\.(?:\d{1,2})|\d\.\d+")
 _FIGURES = re.compile(r"(?<![0-9])(?<!\b[0-9]\.)[0-9]{5,}")
+_PART = re.compile(r"\b[A-Z]{0,2}[0-9]{6,}[A-Z]{0,2}\b")
 _COLLAR = re.compile(r"\b[0-9]{3,5}\b")
 _NO_PART = re.compile(r"[^A-Za-z0-9]")
 _TWO_FIGURES = re.compile(r"[0-9][^0-9]*[0-9]")
@@ -82,7 +83,8 @@ def list_forms(text: str, span: Span) -> list[str]:
     if not _may_be_number(whole) or (len(whole) <= _YEAR and span.confidence < _FIRM):
         return []
     runs = [fold_number(run) for run in _FIGURES.findall(written) if len(run) >= _LONG]
-    return [whole, *runs]
+    parts = [fold_number(part) for part in _PART.findall(written)]  # "448120K" of "09/448120K"
+    return list(dict.fromkeys([whole, *runs, *parts]))
 
 
 def list_open_places(text: str, spans: Iterable[Span]) -> Iterator[Place]:
@@ -107,7 +109,8 @@ def find_numbers(text: str, numbers: Collection[str], spans: Sequence[Span]) -> 
     """Yield each place of these numbers outside the spans, under the label of its source if any."""
     if not any(map(_may_be_number, numbers)):
         return
-    sources = {form: span for span in spans for form in list_forms(text, span)}
+    surest_last = sorted(spans, key=lambda span: span.confidence)
+    sources = {form: span for span in surest_last for form in list_forms(text, span)}
     done = 0
     places = [place for place in list_open_places(text, spans) if place.number in numbers]
     for start, end, number in sorted(places, key=lambda place: (place.start, -place.end)):

@@ -2,8 +2,10 @@
 
 import pytest
 
+from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.domain.reading import BlockKind
-from tests.builders.detectors.tables import shown
+from tests.builders.detectors.tables import reading_of, shown
+from tests.builders.detectors.written_model import PERSON, find
 
 
 def show_column(heading, values):
@@ -156,3 +158,44 @@ def test_a_field_for_another_name_holds_a_person(heading):
     _, row = shown(["Name", heading, "Date of birth"], ["Jo Standish", "Tiny", "03/02/2016"])
 
     assert row[1].startswith("[Person")
+
+
+def test_the_only_unknown_word_among_known_codes_stays_a_name():
+    """No list has every short name."""
+    rows = [["03/02/2026", code] for code in ("NFA", "CIN", "OLU", "NFA", "EHA")]
+    proposed, _ = find(with_cells(reading_of(["Date", "Outcome"], *rows)), olu=PERSON)
+
+    assert proposed["OLU"] in {"Name", "Person"}
+
+
+def test_initials_in_a_table_make_nobody_a_professional():
+    """Staff sign with theirs, but a stepfather has some too."""
+    rows = [["Chidi Eze", "CE", "Friend"], ["Luis Ferreira", "LF", "Stepfather"]]
+    copy = shown(["Name", "Initials", "Role"], *rows, (BlockKind.PARAGRAPH, "LF shouted."))
+
+    assert copy[2][:2] == ["[Person 2]"] * 2
+
+
+def test_the_public_reads_no_code_that_could_be_a_name():
+    """Only a guess says that it is none."""
+    rows = [["03/02/2026", code] for code in ("WBRI", "ABAN", "WIRI")]
+
+    assert shown(["Date", "Ethnicity"], *rows, audience="PUBLIC")[2][1].startswith("[")
+
+
+def test_a_first_name_that_is_a_word_goes_in_a_column_of_names():
+    """The values tell, where the heading does not."""
+    values = ["Marek Horvath", "Faith", "Thandiwe Moyo", "Nan"]
+
+    assert show_column("Sleeping", values) == ["[Person 1]", "[Person 2]", "[Person 3]", "Nan"]
+
+
+def test_a_short_number_goes_with_the_rest_of_its_column():
+    """An older pupil has one."""
+    assert show_column("Adm No", ["20417", "20488", "731"]) == ["[number]"] * 3
+
+
+@pytest.mark.parametrize(("answer", "copy"), [("Tops", "[Person 1]"), ("None", "None")])
+def test_the_one_word_beside_also_known_as_is_a_name(answer, copy):
+    """Unless it says that there is none."""
+    assert shown(["Gender", "Female"], ["Also known as", answer])[1][1] == copy

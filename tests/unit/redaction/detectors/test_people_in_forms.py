@@ -121,7 +121,7 @@ def test_another_name_holds_in_the_other_files_of_the_case():
     """The file that comes first has only the other names."""
     form = "Name\tErin Wardle\nAKA\tErin Holt\nName\tJoanne Platt\nAKA\tDonna Reeve"
     note, form = write_copies("Erin Holt met Donna Reeve.\n\nErin was well.", form)
-    assert note == "[Child A] met [Person 1].\n\n[Child A] was well."
+    assert note == "[Child A] met [Person 1 or Person 2?].\n\n[Child A] was well."
     assert form.endswith("[Person 1]\nAKA\t[Person 1]")
 
 
@@ -218,3 +218,35 @@ def test_a_title_and_surname_that_fit_two_people_are_a_question(before):
 def test_a_law_keeps_its_name_with_a_curly_apostrophe():
     """The model reads the text as it was typed."""
     assert not find("She agreed to a Clare\u2019s Law disclosure.", clare=PERSON)[0]
+
+
+def test_people_side_by_side_are_one_to_a_column():
+    """A row of surnames holds no first name."""
+    assert_copy(
+        "\tParent 1\tParent 2\nForename\t{Ioana=Person 1}\t{Radek=Person 2}\n"
+        "Sex\tFemale\tMale\nSurname\t{Marin=Person 1}\t{Novotny=Person 2}\n"
+        "{Novotny=Person 2} was arrested and {Marin=Person 1} went to hospital."
+    )
+
+
+def test_a_whole_alias_outside_its_field_may_be_whoever_really_bears_it():
+    """He may have borrowed it."""
+    assert_copy(
+        "Name\t{Brian Wardle=Father}\nAlias\t{Connor Walsh=Father}\n\n"
+        "{Connor Walsh=Father or Person 1?} was in prison at the time."
+    )
+
+
+def test_an_everyday_word_is_no_short_form_of_somebodys_name():
+    """It is hidden, but says nothing of him."""
+    [copy] = write_copies("Marek Horvath came in. Mark said that it hurt.")
+
+    assert copy == "[Person 1] came in. [Person 2] said that it hurt."
+
+
+def test_a_forms_word_for_a_name_is_nobody():
+    """Whatever the name model says."""
+    proposed, _ = find("Surname\tKaur\tSurname\tMbatha", surname=PERSON, mbatha=PERSON)
+
+    assert "Surname" not in proposed
+    assert "Mbatha" in proposed

@@ -28,6 +28,7 @@ def list_after(first_line, second_line):
         ("Hospital No: K447190", "the notes say 447190 on top", "447190"),
         ("Staff no 730915", "it was saved under 730915.pdf by them", "730915"),
         ("Case number 730915", "it shows as 730,915 in the sheet", "730,915"),
+        ("PNC ID: 09/448120K", "Checks on 448120K show markers.", "448120K"),
         ("PC 6674 attended.", "it was closed by 6674", "6674"),
         ("PC 6674 Marsh attended.", "it was closed by 6674", "6674"),
     ],
