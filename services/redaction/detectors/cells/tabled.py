@@ -223,10 +223,11 @@ class _Table:
         for place in column.list_codes(kind):
             if column.is_no_reference(column.cells[place]):
                 self.excused[place] = frozenset((_C.CASE_NUMBER,))
-        named = sum(self._people[start] for start, _ in column.cells)
-        is_of_people = named > 1 and named * 2 >= len(column.cells)
+        named = {place for place in column.cells if self._people[place[0]]}
+        first_names = {place for place, cell in column.cells.items() if is_first_name(cell)}
+        is_of_people = len(named) > 1 and len(named | first_names) * 2 >= len(column.cells)
         for place, cell in column.cells.items():
-            is_among_people = is_of_people and not self._people[place[0]] and is_first_name(cell)
+            is_among_people = is_of_people and place in first_names and place not in named
             if is_among_people or (kind is Kind.CODE and is_only_a_name(cell)):
                 self._more.append(_span(*place, _C.PERSON, "Person", Reason.THIRD_PARTY, _LIKELY))
             elif column.has_sure_title:
