@@ -156,7 +156,7 @@ def _average_by_word(passage: Sequence[_Word], answer: Answer) -> Answer:
 
     It has the chances of the word's first token, and the mean of the judge's log-odds for all.
     """
-    rows = []
+    rows: list[tuple[int, *tuple[float, ...]]] = []
     for (_, _, tokens), first in zip(passage, _list_first_tokens(passage), strict=False):
         chances = list(answer[first])[1:-1]
         log_odds = fmean(row[-1] for row in answer[first : first + len(tokens)])
