@@ -390,7 +390,10 @@ _IMPORTED_NAMES = {
         "collections.abc:Iterator",
         "typing:Any",
     ),
-    "services.redaction.handlers.rules.name_search": ("operator:itemgetter",),
+    "services.redaction.handlers.rules.name_search": (
+        "operator:itemgetter",
+        "services.redaction.detectors.ner.words:fold_word",
+    ),
     "services.redaction.handlers.rules.secret_origins": (
         "services.redaction.domain.records:Item",
         "services.redaction.domain.records:ReviewState",

@@ -22,7 +22,6 @@ from contextvars import ContextVar
 from functools import partial
 from typing import Any, Protocol, TypeGuard
 
-from services.redaction.detectors.cells._codes import spare_codes
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
 from services.redaction.detectors.entities.linked import later
@@ -30,6 +29,7 @@ from services.redaction.detectors.entities.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
+from services.redaction.detectors.ner._codes import spare_codes
 from services.redaction.detectors.ner._guess_ends import end_at_gaps, find_surnames_after_titles
 from services.redaction.detectors.ner._judging import (
     list_likelihoods,
@@ -45,7 +45,7 @@ from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
 from services.redaction.detectors.ner.weak_guesses import lower_weak_guesses
 from services.redaction.detectors.ner.weighing import rank_spans
-from services.redaction.detectors.people._name_fields import stop_at_labels
+from services.redaction.detectors.people._name_fields import drop_name_labels, stop_at_labels
 from services.redaction.detectors.people._row_posts import settle_posts
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
@@ -139,7 +139,7 @@ def detect(
             spans += split_names(text, end_at_gaps(text, find_names(text, spans, scores)))
         spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
-        spans = lower_weak_guesses(text, spans, scores)
+        spans = lower_weak_guesses(text, list(drop_name_labels(text, spans)), scores)
         spans = spare_codes(text, spans, found, scores)
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):

@@ -161,7 +161,8 @@ def _average_by_word(passage: Sequence[_Word], answer: Answer) -> Answer:
         chances = list(answer[first])[1:-1]
         log_odds = fmean(row[-1] for row in answer[first : first + len(tokens)])
         if sum(chances) >= LEAST or log_odds >= _SURELY_NO_NAME:
-            rows.append((first, *chances, round(log_odds, 2)))
+            figures = (*chances, round(log_odds, 2))
+            rows.append((first, *figures))
     return rows
 
 

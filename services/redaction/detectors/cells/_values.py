@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.ner.words import is_given_name, is_listed_name, is_town
+from services.redaction.detectors.scoring._known_names import is_given_name, is_listed_name, is_town
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables.cues import RELATIONS
 from services.redaction.detectors.tables.short_surnames import SHORT_SURNAMES
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
-from services.redaction.detectors.tables.word_names import FORENAMES
 
 _SURNAMES = SHORT_SURNAMES | SPELLINGS.keys()
 _LONGEST_CODE = 16  # characters
@@ -90,7 +89,7 @@ def is_only_a_name(value: str) -> bool:
 def is_first_name(value: str) -> bool:
     """Return whether a value is written as a first name, be it a word too: "Faith", not "Nan"."""
     word = value.lower()
-    return value.istitle() and (is_given_name(word) or word in FORENAMES) and word not in RELATIONS
+    return value.istitle() and is_given_name(word) and word not in RELATIONS
 
 
 def _is_known_name(word: str) -> bool:

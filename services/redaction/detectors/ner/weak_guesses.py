@@ -18,7 +18,6 @@ from services.redaction.detectors.ner.words import (
     is_role,
     is_verb,
 )
-from services.redaction.detectors.people._name_fields import is_name_label
 from services.redaction.detectors.scoring.context import after, before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
@@ -65,9 +64,7 @@ def lower_weak_guesses(text: str, spans: Sequence[Span], scores: Scores | None) 
         return _opens_as_word(text, span) or _names_a_field(word)
 
     def is_lowered(span: Span) -> bool:
-        if span.entry:
-            return False
-        return is_weak(span) or _is_salutation(text, span, cued) or _is_label(text, span)
+        return not span.entry and (is_weak(span) or _is_salutation(text, span, cued))
 
     return [span._replace(confidence=LISTED) if is_lowered(span) else span for span in spans]
 
@@ -99,11 +96,6 @@ def _is_salutation(text: str, span: Span, cued: set[str]) -> bool:
     is_guess = span.category in PEOPLE and span.rule in _BY_LOOK | _SPREAD and word not in cued
     opens_line = span.start == 0 or text[span.start - 1] == "\n"
     return is_guess and opens_line and fold_word(word) in _GREETS - {"you"}
-
-
-def _is_label(text: str, span: Span) -> bool:
-    """Return whether a guess took a form's own word, such as "Surname", for somebody."""
-    return span.category in PEOPLE and is_name_label(text[span.start : span.end])
 
 
 def _names_a_field(word: str) -> bool:

@@ -4,6 +4,13 @@ from __future__ import annotations
 
 import re
 
+from services.redaction.detectors.scoring._known_names import (
+    is_given_name as is_given_name,  # noqa: PLC0414 - part of this module's interface
+)
+from services.redaction.detectors.scoring._known_names import (
+    is_listed_name as is_listed_name,  # noqa: PLC0414
+)
+from services.redaction.detectors.scoring._known_names import is_town as is_town  # noqa: PLC0414
 from services.redaction.detectors.scoring.context import (
     ARTICLES,
     BEFORE_PERSON,
@@ -13,7 +20,7 @@ from services.redaction.detectors.scoring.context import (
     opens_sentence,
 )
 from services.redaction.detectors.scoring.names import TITLES
-from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary, surname_word
+from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
@@ -24,12 +31,11 @@ from services.redaction.detectors.tables.function_words import (
     FULL_VERBS,
     PREPOSITIONS,
 )
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import CITIES, TOWNS
+from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.public_names import PUBLIC
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
 from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.tables.word_names import WORD_NAMES
 
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES
@@ -44,16 +50,6 @@ _SHORT = 4  # letters
 _REACH = 80  # characters that show how a text is cased
 
 
-def is_listed_name(low: str) -> bool:
-    """Whether people are known to be called so."""
-    return low in GIVEN_NAMES or low in WORD_NAMES or surname_word(low)
-
-
-def is_given_name(low: str) -> bool:
-    """Whether children are known to be called so."""
-    return low in GIVEN_NAMES or low in FORENAMES
-
-
 def is_everyday(low: str) -> bool:
     """Whether a word, a title or a well-known acronym is written so, be it a name too."""
     return low in _EVERYDAY or low.upper() in ACRONYMS or ordinary(low) or is_mere_word(low)
@@ -65,11 +61,6 @@ def is_mere_word(low: str) -> bool:
     A short word is never one: most are a name in some language.
     """
     return len(low) > _SHORT and low in load_words() and not (is_listed_name(low) or low in TOWNS)
-
-
-def is_town(low: str) -> bool:
-    """Whether a place is called so, and people are not known to be."""
-    return (low in TOWNS or low in CITIES) and not is_listed_name(low)
 
 
 def is_term(low: str) -> bool:

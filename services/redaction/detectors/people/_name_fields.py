@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from services.redaction.detectors.cells.headings import of_people
 from services.redaction.detectors.tables import cues
-from services.redaction.domain.overlap import moved
+from services.redaction.domain.overlap import PEOPLE, moved
 from services.redaction.domain.spans import Span
 
 Range = tuple[int, int]
@@ -129,10 +129,14 @@ def is_row_of_answers(text: str, place: int) -> bool:
     return label is not None and label.part is not Part.WHOLE and not is_headed_again
 
 
-def is_name_label(words: str) -> bool:
-    """Return whether words are only what a form calls a name field, such as "Surname"."""
-    label = _read_label(words) if "name" in words.lower() else None
-    return label is not None and not label.owner
+def drop_name_labels(text: str, spans: Iterable[Span]) -> Iterator[Span]:
+    """Yield the spans without the guesses that took a form's "Surname" for somebody."""
+    for span in spans:
+        words = text[span.start : span.end]
+        is_guess = span.category in PEOPLE and not span.entry
+        label = _read_label(words) if is_guess and "name" in words.lower() else None
+        if label is None or label.owner:
+            yield span
 
 
 def _split_by_person(neighbours: Sequence[Field]) -> Iterator[list[Field]]:
