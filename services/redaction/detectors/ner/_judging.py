@@ -81,6 +81,8 @@ def set_aside_rejected(
     ``found`` is all that the rules proposed: a span keeps only its own rule, though a column's
     heading may have shown the same name.
     """
+    if learned.of_a_court(text):
+        return list(spans)  # The judge learned from notes, and rejects a judgment's places.
     things = Covered(_find_cells_of_things(text))
     # Filling a cell speaks for a name, but not under a heading that asks for something else.
     evidence = [span for span in found if span.rule != _BY_POSITION or not things.holds(*span[:2])]

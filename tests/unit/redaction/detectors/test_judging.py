@@ -90,6 +90,14 @@ def test_a_column_of_tests_needs_a_surer_judge_to_hold_a_name():
     assert find_kinds("Test", 0.8) == find_kinds("Notes", 0.6) == {Category.PERSON}
 
 
+def test_legal_text_is_not_judged():
+    """The judge learned from agencies' notes, and rejects the places and bodies of a judgment."""
+    text = f"The applicant appealed against the judgment of the court. {GUESS}"
+
+    assert Category.POSSIBLE_NAME not in dict(list_kinds(text, judge_by())).values()
+    assert "Zorvath" in dict(list_kinds(text, judge_by()))
+
+
 def test_the_judge_never_touches_the_register():
     """Nor a slip of a registered name."""
     register = Register("", (Entry("Child A", EntryKind.PERSON, "child", ("Mia Zorvath",)),))
