@@ -22,6 +22,7 @@ from tests.builders.upgrade.releases import (
     lockgate,
     run_site,
 )
+from tests.builders.upgrade.snapshot import find_losses
 from tests.installations import PROJECT, fresh_settings
 
 RELEASE = "d81e7267"
@@ -152,7 +153,11 @@ def test_labels_keeps_answers_and_indexes_of_the_fifth_release_resolve(tmp_path:
     lockgate(PROJECT, settings, "migrate")
     assert list_documents_to_close(settings) == []
     with run_site(PROJECT, settings):
-        assert case.describe() == before
+        after = case.describe()
+        # Rows may have gained fields, but none that they had may differ.
+        assert not list(find_losses(before["rows"], after["rows"]))
+        assert len(after.pop("rows")) == len(before.pop("rows"))
+        assert after == before
 
         later = case.upload(LATER_PEOPLE)
         assert case.read_states(later) == dict.fromkeys(case.read_states(later), "accepted")
