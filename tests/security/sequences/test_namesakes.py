@@ -92,12 +92,12 @@ def test_the_last_list_has_no_grammar(case):
     assert not re.search("'words': '(said|to|be|th)'", str(listed))
 
 
-def test_a_name_that_a_later_form_gives_her_gets_her_label_and_is_not_hers_to_read(case):
-    """Only the register says which names are her own."""
+def test_a_name_that_a_later_form_gives_her_is_not_hers_to_read(case):
+    """Only the register says which names are her own. Outside its field it may be another's."""
     case.upload("note", "Donna Reeve saw the bruise.")
     case.upload("form", "Name: Carys Pugh\nAlso known as: Donna Reeve")
     for name in ("note", "form"):
         case.share(name, "mother")
 
-    assert "[Mother] saw" in case.read("note", "mother")
+    assert "[not sure who] saw" in case.read("note", "mother")
     assert re.search(r"Carys Pugh.*\[Mother\]", case.read("form", "mother"), re.DOTALL)

@@ -260,7 +260,7 @@ def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answ
             state = ProposalState.ACCEPTED if answer == OFFER else ProposalState.REJECTED
             answers.states[state] += line.marks
             answers.untyped += line.marks
-        elif takes_offers and not (line.may_be_coming or line.has_pass):
+        elif takes_offers and not (line.may_be_coming or (line.is_day and line.has_pass)):
             # A day that one copy has both as written and counted would give Day 0 away.
             answers.states[ProposalState.ACCEPTED] += line.list_open()
             answers.untyped += line.list_open()
