@@ -30,6 +30,7 @@ from services.redaction.detectors.ner.words import (
     is_role,
     is_shouted,
 )
+from services.redaction.ner import published
 from services.redaction.ner._judge import LAYER, WEIGHTS, describe_shape
 from services.redaction.ner.installed import find_installed
 from services.redaction.ner.program import open_session
@@ -150,7 +151,7 @@ def main() -> int:
     width = len(states[0])
     judge = {
         "model": installed.model.name,
-        "commit": installed.model.commit,
+        "weights_sha256": installed.model.files[published.WEIGHTS].sha256,
         "bias": round(bias, 5),
         "by_shape": dict(zip(shapes[0], rounded[width:], strict=True)),
         "by_state": rounded[:width],

@@ -15,6 +15,7 @@ from pathlib import Path
 
 from services.redaction.detectors.ner.words import is_acronym, is_everyday, is_listed_name, is_town
 from services.redaction.detectors.scoring.context import before, opens_sentence
+from services.redaction.ner import published
 from services.redaction.ner.installed import Installed
 from shared.text.folding import fold_word
 
@@ -42,7 +43,7 @@ def load_judge(installed: Installed) -> Judge | None:
     """Return the judge, or None if it was trained on another model than the installed one."""
     content = WEIGHTS.read_bytes()
     weights = json.loads(content)
-    if (weights["model"], weights["commit"]) != (installed.model.name, installed.model.commit):
+    if weights["weights_sha256"] != installed.model.files[published.WEIGHTS].sha256:
         return None
     sha256 = hashlib.sha256(content).hexdigest()
     return Judge(sha256, weights["by_state"], weights["by_shape"], weights["bias"])
