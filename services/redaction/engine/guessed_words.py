@@ -41,7 +41,7 @@ def allow_for_misreading(reading: Reading, spans: Sequence[Span], register: Regi
     starts, done = [span.start for span in spans], 0
     for page in (page for page in reading.pages if page.source is PageSource.OCR):
         first, end = bisect_left(starts, page.start), bisect_left(starts, page.end)
-        own = [one for span in spans[first:end] for one in _judge_name(reading, span)]
+        own = [kept for span in spans[first:end] for kept in _judge_name(reading, span)]
         for number in _FIGURES.finditer(reading.text, page.start, page.end):
             if not _DIGITS[0] <= len(_keep_digits(number[0])) <= _DIGITS[1]:
                 continue

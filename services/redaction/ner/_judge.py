@@ -54,13 +54,17 @@ def describe_shape(text: str, start: int, end: int) -> dict[str, bool]:
     word = text[start:end]
     folded = fold_word(word)
     is_known_name = is_listed_name(folded)
+    has_one_case = word.istitle() or word.isupper() or word.islower()
+    is_first_word = word.istitle() and opens_sentence(*before(text, start))
+    is_person_or_town = is_known_name or is_town(folded)
+    is_only_an_acronym = is_acronym(text, start, end) and not is_known_name
     return {
         "capitalised": word.istitle(),
         "capitals": word.isupper(),
         "small": word.islower(),
-        "mixed": not (word.istitle() or word.isupper() or word.islower()),
-        "opens a sentence": word.istitle() and opens_sentence(*before(text, start)),
+        "mixed": not has_one_case,
+        "opens a sentence": is_first_word,
         "everyday": is_everyday(folded),
-        "known name": is_known_name or is_town(folded),
-        "acronym": is_acronym(text, start, end) and not is_known_name,
+        "known name": is_person_or_town,
+        "acronym": is_only_an_acronym,
     }

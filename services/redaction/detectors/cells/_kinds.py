@@ -106,12 +106,13 @@ class Column:
         if kind is Kind.IDENTIFIER:
             fewest = min(fewest, _FIGURES_IF_ANNOUNCED)  # an old number is shorter than the rest
         is_sure = kind is Kind.IDENTIFIER or self.announced is not None
-        return [
-            place
-            for place, value in self.cells.items()
-            if values.may_be_identifier(value, fewest)
-            and (is_sure or not values.may_be_quantity(value))
-        ]
+
+        def is_identifier(value: str) -> bool:
+            if not values.may_be_identifier(value, fewest):
+                return False
+            return is_sure or not values.may_be_quantity(value)
+
+        return [place for place, value in self.cells.items() if is_identifier(value)]
 
     def list_codes(self, kind: Kind) -> list[Range]:
         """Return the cells that are written as codes."""
@@ -201,6 +202,11 @@ def names_a_thing(title: str) -> bool:
     return bool(title_words) and title_words[-1].removesuffix("s") in _THINGS
 
 
+def _select_worded(cells: dict[int, str]) -> dict[int, str]:
+    """Return the cells that have no figure."""
+    return {position: cell for position, cell in cells.items() if not values.count_figures(cell)}
+
+
 def list_columns(text: str, rows: Iterable[Row]) -> list[Column]:
     """Return the columns of these rows. One goes on over a page's end, up to the next heading."""
     columns: list[Column] = []
@@ -224,11 +230,9 @@ def list_columns(text: str, rows: Iterable[Row]) -> list[Column]:
         if not titles and (row.own or len(filled) > 1):
             # The top row may be headings that no list has, or else values like those below it.
             sure_titles = {position for position in filled if block.cells[position] in row.own}
-            titles = {
-                position: cell
-                for position, cell in filled.items()
-                if row.own or not values.count_figures(cell)
-            } or {-1: ""}
+            titles = filled if row.own else _select_worded(filled)
+            # A table without any title still has had its top row, so no later row is taken for it.
+            titles = titles or {-1: ""}
             current = {}
             filled = {position: filled[position] for position in filled.keys() - titles.keys()}
         for position, cell in filled.items():

@@ -16,12 +16,13 @@ from services.redaction.detectors.cells import headings
 from services.redaction.detectors.cells._kinds import list_columns, names_a_class
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.rows import Range, rows_of
+from services.redaction.detectors.ner._judging import as_possible_name
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import is_everyday
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DROP_BELOW, LISTED
-from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.domain.spans import Category, Span
 
 _INITIALS = "letters_for_people"
 _BY_LOOK = frozenset((_INITIALS, "learned", "named_again", "ner-model", "recalled", "run.named"))
@@ -67,7 +68,7 @@ def spare_codes(
 
 def _spare(text: str, span: Span) -> Span:
     if _may_be_spoken(text[span.start : span.end]) and span.confidence >= DROP_BELOW:
-        return span._replace(category=Category.POSSIBLE_NAME, label="Name", reason=Reason.QUASI_ID)
+        return as_possible_name(span)
     return span._replace(confidence=LISTED)
 
 

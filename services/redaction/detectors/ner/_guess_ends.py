@@ -181,12 +181,8 @@ def _make_piece(text: str, gaps: Gaps, start: int, end: int, found: Sequence[Spa
 
 def _find_cover(piece: _Piece, *, registered: bool) -> Span | None:
     """Return the longest name that holds all of a piece without the help of its neighbours."""
-    covers = [
-        name
-        for name in piece.alone
-        if name.start <= piece.start and piece.end <= name.end
-        if (name.detector == REGISTER) == registered
-    ]
+    names = [name for name in piece.alone if (name.detector == REGISTER) == registered]
+    covers = [name for name in names if name.start <= piece.start and piece.end <= name.end]
     return max(covers, key=lambda name: (name.end - name.start, name.confidence), default=None)
 
 

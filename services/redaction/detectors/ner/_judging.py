@@ -106,7 +106,7 @@ def set_aside_rejected(
         if span.category in NAMED and span not in rejected:
             names.update(_list_naming_words(text, span, is_guess=span in guesses))
     rejected = {span for span in rejected if names.isdisjoint(_list_words(text, span))}
-    return [_as_possible_name(span) if span in rejected else span for span in spans]
+    return [as_possible_name(span) if span in rejected else span for span in spans]
 
 
 def list_set_aside(text: str, spans: Iterable[Span]) -> set[str]:
@@ -162,14 +162,18 @@ def _is_weak_guess(text: str, span: Span, shown: Covered, scores: Scores) -> boo
     return bool(words) and not any(map(_shows_a_person, words))
 
 
+def opens_line(text: str, span: Span) -> bool:
+    """Return whether nothing stands before a span in its line."""
+    return span.start == 0 or text[span.start - 1] == "\n"
+
+
 def _may_greet(text: str, span: Span) -> bool:
     """Return whether an unknown word has a line to itself, as in a greeting or a signature.
 
     The judge has no sentence to go by there.
     """
     word = text[span.start : span.end]
-    opens_line = span.start == 0 or text[span.start - 1] == "\n"
-    is_alone = opens_line and _END_OF_LINE.match(text, span.end)
+    is_alone = opens_line(text, span) and _END_OF_LINE.match(text, span.end)
     return bool(is_alone) and word.isalpha() and not is_everyday(fold_word(word))
 
 
@@ -229,8 +233,7 @@ def _may_be_other_half(text: str, guess: Span, between: str, person: Span) -> bo
 def _is_said_before_a_name(text: str, span: Span) -> bool:
     """Return whether a guess may be a greeting or a post: "Morning Tom", "DEF REP MR KHAN"."""
     word = fold_word(text[span.start : span.end])
-    opens_line = span.start == 0 or text[span.start - 1] == "\n"
-    is_greeting = opens_line and is_everyday(word) and _IS_GREETED.match(text, span.end)
+    is_greeting = opens_line(text, span) and is_everyday(word) and _IS_GREETED.match(text, span.end)
     return is_mere_word(word) or bool(is_greeting) or _leads_a_title(text, span)
 
 
@@ -288,5 +291,6 @@ def _list_words(text: str, span: Span) -> list[str]:
     return [fold_word(word) for word in LETTER_WORD.findall(text, span.start, span.end)]
 
 
-def _as_possible_name(span: Span) -> Span:
+def as_possible_name(span: Span) -> Span:
+    """Return a guess as a mark that professionals read, and others do not."""
     return span._replace(category=Category.POSSIBLE_NAME, label="Name", reason=Reason.QUASI_ID)

@@ -10,6 +10,7 @@ from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.entities.persons import _GREETS
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
+from services.redaction.detectors.ner._judging import opens_line
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import (
     is_cued,
@@ -85,17 +86,15 @@ def _find_headings(text: str, places: set[tuple[int, int]]) -> dict[tuple[int, i
 def _letters_a_heading(text: str, span: Span) -> bool:
     """Return whether a letter opens its line, before a word that is no name: "D. Follow-Up"."""
     gap, following = after(text, span.end)
-    opens_line = span.start == 0 or text[span.start - 1] == "\n"
     low = fold_word(following)
-    return opens_line and gap == ". " and ordinary(low) and not is_listed_name(low)
+    return opens_line(text, span) and gap == ". " and ordinary(low) and not is_listed_name(low)
 
 
 def _is_salutation(text: str, span: Span, cued: set[str]) -> bool:
     """Return whether a guess opens its line as a greeting does. "Dear" is a surname too."""
     word = text[span.start : span.end]
     is_guess = span.category in PEOPLE and span.rule in _BY_LOOK | _SPREAD and word not in cued
-    opens_line = span.start == 0 or text[span.start - 1] == "\n"
-    return is_guess and opens_line and fold_word(word) in _GREETS - {"you"}
+    return is_guess and opens_line(text, span) and fold_word(word) in _GREETS - {"you"}
 
 
 def _names_a_field(word: str) -> bool:

@@ -97,12 +97,12 @@ def list_open_places(text: str, spans: Iterable[Span]) -> Iterator[Place]:
 
 def find_hidden(spans: Iterable[Span]) -> Covered:
     """Return the ranges in which a number needs no proposal of its own."""
-    return Covered(
-        (span.start, span.end)
-        for span in spans
-        if span.confidence >= DROP_BELOW
-        and (span.category not in READ_BY_SOME or span.detector == BY_HAND)
-    )
+    return Covered((span.start, span.end) for span in spans if _hides_from_everybody(span))
+
+
+def _hides_from_everybody(span: Span) -> bool:
+    is_read_by_some = span.category in READ_BY_SOME and span.detector != BY_HAND
+    return span.confidence >= DROP_BELOW and not is_read_by_some
 
 
 def find_numbers(text: str, numbers: Collection[str], spans: Sequence[Span]) -> Iterator[Span]:

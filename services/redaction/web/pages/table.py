@@ -121,11 +121,8 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
     rows = [one for one in table.rows if request.args.get("section", "") in {"", one.section}]
-    to_confirm = [
-        row
-        for row in rows
-        if confirms and table.waits_for_second_reader(row) and me not in row.authors
-    ]
+    decided_by_others = [row for row in rows if me not in row.authors]
+    to_confirm = list(filter(table.waits_for_second_reader, decided_by_others)) if confirms else []
     together = _select_together(to_confirm)
     one_by_one = {row.id for row in to_confirm} - {row.id for row in together}
     waiting = {
