@@ -176,7 +176,7 @@ format: dev ## Format the code
 	@$(BIN)/ruff check --fix --quiet . ; $(BIN)/ruff format --quiet .
 
 lock: dev ## Resolve the requirements again (hashes, no index addresses)
-	@for name in base dev demo bench assets mail; do \
+	@for name in base dev demo bench assets fonts mail; do \
 	  $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
 	    --no-emit-index-url --no-emit-find-links --no-header --no-strip-extras --upgrade \
 	    requirements/$$name.in -o requirements/$$name.txt; done

@@ -328,6 +328,8 @@ _UNUSED = {
     "redaction.domain.decisions": "whole_words",
     "redaction.domain.reader_notes": "find_notes strip_notes",
     "redaction.domain.terms": "make_named_term",
+    "redaction.editions.chips": "SHORTER clipped initials shorten",
+    "redaction.editions.strips": "SHORTER clipped initials shorten",
     "redaction.engine.page_cache": "share_page_cache",
     "redaction.engine.paragraphs": "judge_paragraphs",
     "redaction.handlers.approving.second_reading": "remembered",

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import struct
 from pathlib import Path
@@ -12,6 +13,16 @@ STYLES = {  # ours: as Google Fonts, DejaVu Sans and DejaVu Serif name it
     "italic": ("400Regular_Italic", "-Oblique", "-Italic"),
     "bolditalic": ("700Bold_Italic", "-BoldOblique", "-BoldItalic"),
 }
+_WESTERN = bytes(range(32, 256)).decode("cp1252", "ignore")
+_EUROPEAN = (
+    _WESTERN
+    + "".join(map(chr, range(0x100, 0x180)))  # Latin Extended-A
+    + "\u0218\u0219\u021a\u021b"  # Romanian
+    + "\u1e80\u1e81\u1e82\u1e83\u1e84\u1e85\u1ef2\u1ef3"  # Welsh
+    + "\u03bc\u2010\u2032\u2033\u2212\u2248\u2260\u2264\u2265"  # signs of measures
+)
+_ALPHABETS = {"western": _WESTERN, "european": _EUROPEAN}
+_DRAWING_TABLES = {"GlyphOrder", "cmap", "glyf", "head", "hhea", "hmtx", "loca", "maxp", "post"}
 
 
 def collect_fonts(modules: Path, folder: Path) -> None:
@@ -32,6 +43,44 @@ def collect_fonts(modules: Path, folder: Path) -> None:
         shutil.copy(dejavu / f"ttf/DejaVuSerif{serif}.ttf", faces / f"dejavu-serif-{style}.ttf")
     (folder / "layer").mkdir()
     (folder / "layer" / "blank.ttf").write_bytes(make_blank_font(0x600, 0x1FFF))
+    _cut_subsets(sorted(faces.iterdir()), folder / "subsets")
+
+
+def _cut_subsets(faces: list[Path], folder: Path) -> None:
+    """Write each face in each alphabet, with its glyph numbers and widths as a PDF needs them.
+
+    The subsets are fixed, so that a copy's fonts say nothing of its letters and the verifier knows
+    them by their digests. All faces have the same letters.
+    """
+    from fontTools.subset import Options, Subsetter  # noqa: PLC0415 - installed for this alone
+    from fontTools.ttLib import TTFont  # noqa: PLC0415
+
+    folder.mkdir()
+    in_all_faces = set.intersection(*(set(TTFont(face).getBestCmap()) for face in faces))
+    for face in faces:
+        for alphabet, letters in _ALPHABETS.items():
+            codes = sorted(in_all_faces & {ord(sign) for sign in letters if sign.isprintable()})
+            font = TTFont(face, recalcTimestamp=False)
+            # The tables of names would put their designers into every copy.
+            for table in set(font.keys()) - _DRAWING_TABLES:
+                del font[table]
+            subsetter = Subsetter(Options(hinting=False))
+            subsetter.populate(unicodes=codes)
+            subsetter.subset(font)
+
+            name = f"{face.stem}-{alphabet}"
+            font.save(folder / f"{name}.ttf")
+            glyphs = font.getBestCmap()
+            numbers = [
+                font.getGlyphID(glyphs[code]) if code in codes else 0
+                for code in range(codes[-1] + 1)
+            ]
+            (folder / f"{name}.map").write_bytes(struct.pack(f">{len(numbers)}H", *numbers))
+            to_thousandths = 1000 / font["head"].unitsPerEm
+            widths = {
+                chr(code): round(font["hmtx"][glyphs[code]][0] * to_thousandths) for code in codes
+            }
+            (folder / f"{name}.json").write_text(json.dumps(widths), encoding="ascii")
 
 
 def make_blank_font(first: int, last: int) -> bytes:

@@ -49,9 +49,12 @@ class Assets(BuildHookInterface):
     """No wheel or source archive is made without the front-end assets."""
 
     def dependencies(self) -> list[str]:
-        """A Node.js for the build alone, where the assets are due and the machine has none."""
+        """Where the assets are due: fontTools, and a Node.js if the machine has none."""
         assets = runpy.run_path(str(HERE / "build.py"))
-        return [] if assets["is_current"]() or assets["own_npm"]() else required("assets", "==")
+        if assets["is_current"]():
+            return []
+        node = [] if assets["own_npm"]() else required("assets", "==")
+        return [*required("fonts", "=="), *node]
 
     def initialize(self, _version: str, _build_data: dict[str, Any]) -> None:
         """Build the assets where they are due."""

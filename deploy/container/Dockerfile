@@ -45,7 +45,7 @@ RUN --mount=type=cache,target=/root/.cache/pip \
 
 FROM tools AS assets
 ENV NODE_EXTRA_CA_CERTS=/etc/ssl/certs/ca-certificates.crt
-COPY requirements/assets.txt requirements/assets.txt
+COPY requirements/assets.txt requirements/fonts.txt requirements/
 COPY deploy/assets deploy/assets
 RUN --mount=type=cache,target=/root/.cache/pip \
     mkdir -p shared/web/static \

@@ -32,6 +32,7 @@ from services.redaction.domain.spans import BY_HAND, Category, Span
 from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.terms import MarkKey, Term, Terms
 from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.editions.content import bracketed
 from services.redaction.engine.page_cache import PageCache, _in_use
 from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.recipients import list_written_for
@@ -368,3 +369,27 @@ def cut_at_line_ends(text: str, pages: Sequence[Page], found: list[Span]) -> lis
     """Return ``found`` with each guess ended where its words are set apart."""
     laid_out = with_cells(Reading("pdf", text, (), tuple(pages)))
     return end_at_gaps(laid_out, found)
+
+
+_CUT = 4  # letters: words up to here are not shortened
+
+
+def clipped(label: str) -> str:
+    """A label with its longer words cut: "Soc. Wor. 2"."""
+    return " ".join(f"{w[:3]}." if w.isalpha() and len(w) > _CUT else w for w in label.split())
+
+
+def initials(label: str) -> str:
+    """A label's initials with its letter or number: "SW 2". Of "date: March 2016", the value."""
+    if ": " in label:
+        return clipped(label.partition(": ")[2])
+    shown = [w[0] if w[:1].isalpha() and len(w) > 1 else f" {w}" for w in label.split()]
+    return "".join(shown).strip()
+
+
+SHORTER: tuple[Callable[[str], str], ...] = (clipped, initials)
+
+
+def shorten(label: str, form: int) -> str:
+    """A label, with or without its brackets, in the first or second shorter form; whole for 0."""
+    return SHORTER[form - 1](bracketed(label)[1:-1]) if form else label

@@ -143,8 +143,8 @@ def _of_pdf(source: ProgramSource, asked: int) -> Screen:
 
 
 def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]) -> Section:
-    corners = [one.get_bounds()[:2] for one in drawn if one.type == pdfium.FPDF_PAGEOBJ_IMAGE]
-    typeset = (0, 0) not in corners  # a page edition's picture fills its page
+    edges = [one.get_bounds()[0] for one in drawn if one.type == pdfium.FPDF_PAGEOBJ_IMAGE]
+    typeset = 0 not in edges  # a page edition's picture begins at its page's left edge
     marked = _marked_text(page, keep_breaks=typeset)
     if re.search(f"[{ARABIC}]", "".join(marked.values())):
         from shared.reader.drawing_order import read_marked_text  # noqa: PLC0415 - slow to load
@@ -159,7 +159,7 @@ def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]
     found = [one for top in tops if top for one in tags.passages(top) if any(one.cells)]
     has_figure = any(map(_holds_figure, filter(None, tops)))
     pdfium.FPDF_StructTree_Close(tree)
-    return Section(number, tuple(found), has_figure or (bool(corners) and not typeset))
+    return Section(number, tuple(found), has_figure or (bool(edges) and not typeset))
 
 
 def _marked_text(page: Any, *, keep_breaks: bool) -> dict[int, str]:

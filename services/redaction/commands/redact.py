@@ -50,6 +50,7 @@ from services.redaction.editions.page_edition import Region
 from services.redaction.editions.pixels import cover_spot
 from services.redaction.editions.text_edition import remarks
 from services.redaction.engine import pipeline
+from services.redaction.engine._grounds import Grounds
 from services.redaction.engine._stops import locate_stops
 from services.redaction.engine.case_names import (
     _list_doubtful_numbers,
@@ -563,18 +564,19 @@ def _has_sure_words(reading: Reading) -> bool:
 
 
 def _add_missed(run: Run, part: Part, witness: pipeline.Witness) -> Part:
-    """The part with what only the verifier reads on its scanned pages, which the witness keeps."""
+    """The part with what only the verifier reads on its scans and grounds; the witness has them."""
     reading, shown = part.reading, witness.shown
-    numbers = tuple(page.number for page in list_scanned_pages(reading))
     unread = any(page.source is PageSource.NONE for page in reading.pages)  # it will be refused
-    if reading.edition is EditionKind.TEXT or unread or not numbers:
+    if reading.edition is EditionKind.TEXT or unread:
         return part
+    dpi = choose_dpi(reading, run.dpi)
+    witness.grounds = grounds = Grounds.draw(run.sandbox, part.source, reading, dpi)
+    grounds.read(reading)
     shown.sample_key = dump_register(run.register)
-    shown.draw_and_read(
-        reading, render_pages(run.sandbox, part.source, choose_dpi(reading, run.dpi), numbers)
-    )
+    if numbers := tuple(p.number for p in list_scanned_pages(reading) if p.number not in grounds):
+        shown.draw_and_read(reading, render_pages(run.sandbox, part.source, dpi, numbers))
     found = find_missed(
-        reading, shown.list_readings(), part.spans, run.register, run.find, not_seen(reading)
+        reading, witness.list_readings(), part.spans, run.register, run.find, not_seen(reading)
     )
     reading = replace(reading, spots=(*reading.spots, *found.spots))
     return replace(part, reading=reading, spans=sorted([*part.spans, *found.spans]))
@@ -623,7 +625,13 @@ def _made(
         part = parts[at]
         render = partial(render_pages, run.sandbox, part.source, choose_dpi(part.reading, run.dpi))
         built[part.path] = pipeline.build(
-            part.reading, wishes[at], labeller, render, witnesses[at], pictures=pictures.get(at)
+            part.reading,
+            wishes[at],
+            labeller,
+            render,
+            witnesses[at],
+            pictures=pictures.get(at),
+            grounds=witnesses[at].grounds,
         )
 
     for at, part in enumerate(parts):

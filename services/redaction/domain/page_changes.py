@@ -32,6 +32,7 @@ class PageChanges:
 
     Each cover has one colour, whose grey is at its index in ``shades``, and lies over those before
     it. A frame, a rule that is drawn again and an uneven edge are thin covers of their own.
+    ``foot`` rows of white are added below the page before anything is written, for a key to labels.
     """
 
     number: int
@@ -39,3 +40,4 @@ class PageChanges:
     moves: tuple[Move, ...] = ()
     written: tuple[Written, ...] = ()
     shades: tuple[int, ...] = ()
+    foot: int = 0

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import json
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Container, Sequence
 from dataclasses import astuple, dataclass
 from itertools import chain
 from typing import Protocol, Self, cast
@@ -48,7 +48,7 @@ class BuiltPage:
         image, done = self.image, self.changes
         said = (
             astuple(image)[1:], self.paragraphs, self.tags,
-            done.number, done.covers, done.moves, done.written, done.shades,
+            done.number, done.covers, done.moves, done.written, done.shades, done.foot,
         )  # fmt: skip
         return b"%b\n%b" % (json.dumps(said).encode(), image.data)
 
@@ -56,13 +56,14 @@ class BuiltPage:
     def load(cls, dumped: bytes) -> Self:
         """The page that ``dump`` wrote."""
         said, _, data = dumped.partition(b"\n")
-        image, paragraphs, tags, number, covers, moves, written, shades = json.loads(said)
+        image, paragraphs, tags, number, covers, moves, written, shades, foot = json.loads(said)
         changes = PageChanges(
             number,
             tuple(map(tuple, covers)),
             tuple(Move(tuple(box), *shift) for box, *shift in moves),
             tuple(Written(tuple(box), text) for box, text in written),
             tuple(shades),
+            foot,
         )
         return cls(
             EncodedImage(data, *image),
@@ -84,10 +85,13 @@ def hash_pages(
     regions: Sequence[Region],
     *,
     is_figure: bool,
+    chosen_areas: Sequence[Region] | None = None,
+    typed: Container[int] = (),
 ) -> dict[int, str]:
     """By number, the key of each page: of its replacements, and the boxes that could meet them.
 
     A label is shown once, so a box on another page decides where one that runs over both stands.
+    ``typed`` are the pages that have a ground.
     """
     ranges = {page.number: _find_range(page) for page in reading.pages}
     keys = {}
@@ -99,7 +103,9 @@ def hash_pages(
             for box in regions
             if box.page == number or (ranges[box.page][0] < last and first < ranges[box.page][1])
         ]
-        keys[number] = hash_inputs("page", number, own, boxes, is_figure)
+        areas = chosen_areas and [area for area in chosen_areas if area.page == number]
+        chosen = chosen_areas is not None, areas
+        keys[number] = hash_inputs("page", number, own, boxes, is_figure, chosen, number in typed)
     return keys
 
 

@@ -42,6 +42,7 @@ class Canvas:
         self._covers: list[PixelBox] = []
         self._shades: list[int] = []
         self._written: list[Written] = []
+        self._foot = 0
         self._deferred: list[tuple[Lettering, PixelBox]] = []
 
     @cached_property
@@ -105,6 +106,12 @@ class Canvas:
             chip.lay_on(self.image, left, top, ink)
             self._written.append(Written(inside, text))
 
+    def add_foot(self, rows: int) -> None:
+        """Put white paper below the finished page. ``image`` is another picture afterwards."""
+        taller = Image.new(self.image.mode, (self.image.width, self.image.height + rows), "white")
+        taller.paste(self.image)
+        self.image, self._foot = taller, self._foot + rows
+
     def clip(self, box: PixelBox) -> PixelBox | None:
         """The part of a box that is on the page, if any."""
         left, top = max(box[0], 0), max(box[1], 0)
@@ -114,7 +121,7 @@ class Canvas:
     def list_changes(self, number: int) -> PageChanges:
         """All that was done so far, as that of the page with this number."""
         done = tuple(self._covers), tuple(self.moves), tuple(self._written)
-        return PageChanges(number, *done, shades=tuple(self._shades))
+        return PageChanges(number, *done, shades=tuple(self._shades), foot=self._foot)
 
 
 def _grey(colour: tuple[int, ...]) -> int:

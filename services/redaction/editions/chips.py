@@ -9,7 +9,6 @@ from __future__ import annotations
 import io
 import json
 import threading
-from collections.abc import Callable
 from dataclasses import dataclass
 from itertools import islice
 from typing import NamedTuple
@@ -56,7 +55,6 @@ _TEMPLATE = rb"""
 """
 LABEL_SHADE = 218
 ON_CHIP = 0.784  # of a chip's height: where its base line is
-_CUT = 4  # letters: words up to here are not shortened
 _KEPT = 3_000
 _SHEET = 640.0  # points of font size that are set at once: 64 usual words, or a huge one alone
 
@@ -151,27 +149,6 @@ class Chips:
             Chip(cover.crop(box), shades.crop(box) if key.label else None)
             for key, box in zip(keys, boxes, strict=True)
         ]
-
-
-def clipped(label: str) -> str:
-    """A label with its longer words cut: "Soc. Wor. 2"."""
-    return " ".join(f"{w[:3]}." if w.isalpha() and len(w) > _CUT else w for w in label.split())
-
-
-def initials(label: str) -> str:
-    """A label's initials with its letter or number: "SW 2". Of "date: March 2016", the value."""
-    if ": " in label:
-        return clipped(label.partition(": ")[2])
-    shown = [w[0] if w[:1].isalpha() and len(w) > 1 else f" {w}" for w in label.split()]
-    return "".join(shown).strip()
-
-
-SHORTER: tuple[Callable[[str], str], ...] = (clipped, initials)
-
-
-def shorten(label: str, form: int) -> str:
-    """A label, with or without its brackets, in the first or second shorter form; whole for 0."""
-    return SHORTER[form - 1](bracketed(label)[1:-1]) if form else label
 
 
 def _shown(key: ChipKey) -> str:

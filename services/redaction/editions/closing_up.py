@@ -14,8 +14,9 @@ import numpy as np
 
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Word
+from services.redaction.editions._label_key import FORMS
 from services.redaction.editions.canvas import Canvas
-from services.redaction.editions.chips import ON_CHIP, SHORTER, Chips
+from services.redaction.editions.chips import ON_CHIP, Chips
 from services.redaction.editions.ink import Ink, Mask, grow_mask, join_boxes, to_pixels
 from services.redaction.editions.values import Label, Neighbours, Value
 
@@ -176,7 +177,7 @@ def _find_base(ink: Ink, stays: Mask) -> int | None:
 
 
 def _draw_labels(values: Sequence[Value], chips: Chips) -> Iterator[tuple[Label, ...]]:
-    for form in range(len(SHORTER) + 1):
+    for form in FORMS:
         yield from zip(*(value.draw_sizes(chips, form) for value in values), strict=True)
 
 

@@ -12,6 +12,7 @@ from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.page_remarks import is_note
 from services.redaction.domain.reading import Page, PageSource, Word
 from services.redaction.domain.recognised import Range
+from services.redaction.editions._label_key import LabelKey
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import ChipKey, Chips
 from services.redaction.editions.closing_up import Closed, close_up
@@ -38,7 +39,9 @@ class KeptLines:
         scale: float,
         notes: Sequence[Range] = (),
         least_label: float = 0,
+        key: LabelKey | None = None,
     ) -> None:
+        self._key = key or LabelKey()
         self.set_anew: set[Word] = set()
         self._page, self._lines, self._stops, self._text = page, lines, stops, text
         self._boxes, self._scale, self._least = boxes, scale, least_label
@@ -72,10 +75,12 @@ class KeptLines:
             placed += self._place_labels(segment, values, places)
             placed += self._place_words(segment, shifts)
         canvas.write_deferred()
-        for segment in self._segments:
-            if segment.items is None:
-                placed += self._place_words(segment, {})
-        return placed
+        return placed + self.place_untouched()
+
+    def place_untouched(self) -> list[Placed]:
+        """The text layer of the segments in which nothing is replaced."""
+        untouched = (segment for segment in self._segments if segment.items is None)
+        return [word for segment in untouched for word in self._place_words(segment, {})]
 
     def _list_touched(self) -> list[tuple[Segment, list[Value]]]:
         touched = []
@@ -83,7 +88,9 @@ class KeptLines:
             if segment.items is not None and (first := segment.words[0]) not in self.set_anew:
                 if first not in self._values:
                     size = self._measure_size(segment)
-                    self._values[first] = list_values(segment, self._remarks, size, self._least)
+                    self._values[first] = list_values(
+                        segment, self._remarks, size, self._least, self._key
+                    )
                 touched.append((segment, self._values[first]))
         return touched
 

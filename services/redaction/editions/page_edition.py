@@ -1,4 +1,7 @@
-"""The page edition: rendered pages, masked, in a fresh PDF with a clean, tagged text layer.
+"""The page edition: the source's pages in a fresh, tagged PDF.
+
+A typed page is its ground with the surviving words as type (``_typed_pages``). Any other page is a
+masked picture with an invisible text layer (``painting``).
 
 Guarantees:
 
@@ -16,6 +19,8 @@ When it raises, what has been written to ``out`` is not a PDF and the caller thr
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from contextlib import suppress
+from dataclasses import replace
 from typing import BinaryIO, cast
 
 from services.redaction.domain.page_changes import PageChanges
@@ -24,7 +29,11 @@ from services.redaction.domain.pagination import A4
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, PageSource, Reading, Words
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.apply import check_replacements
+from services.redaction.editions._type import NotTypeset
+from services.redaction.editions._type_writer import TypedPdf
+from services.redaction.editions._typed_closing import make_blank_ground, set_closing_pages
+from services.redaction.editions._typed_pages import PageSetter, Typesetting, shows_picture
+from services.redaction.editions.apply import Piece, check_replacements
 from services.redaction.editions.built_pages import BuildCache, BuiltPage, hash_pages
 from services.redaction.editions.closing_pages import (
     draw_closing_pages,
@@ -33,7 +42,6 @@ from services.redaction.editions.closing_pages import (
 )
 from services.redaction.editions.encode import encode_image
 from services.redaction.editions.page_tags import tag_layer
-from services.redaction.editions.pdf_writer import PagePdf
 from services.redaction.editions.pixels import Region
 from services.redaction.editions.segments import Segmenter
 from services.redaction.readers.host.client import RenderedPage
@@ -60,6 +68,7 @@ def build_page_edition(
     is_figure: bool = False,
     cache: BuildCache | None = None,
     chosen_areas: Sequence[Region] | None = None,
+    typesetting: Typesetting | None = None,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
@@ -69,7 +78,8 @@ def build_page_edition(
     each page of the source, and what is written on each closing page. ``is_figure`` makes labels
     larger, for a picture that a paper shows smaller than it is. A page that is in ``cache`` is not
     painted again, and a function that stands for its pixels is not called. With
-    ``chosen_areas``, all outside them is erased.
+    ``chosen_areas``, all outside them is erased. With ``typesetting``, typed pages stay real type
+    where they can; their pixels are not used, and ``on_page`` is not told of them.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -84,54 +94,72 @@ def build_page_edition(
         _check_page(reading, page, replacements, segmenter, reviewed)
     if len(reading.pages) >= _LONG:
         give_back()  # what detection held: a file that grows is not put into its gaps
-    file = PagePdf(out, title=title)
+    grounds = typesetting.grounds if typesetting else None
+    keys: dict[int, str] = {}
+    if cache:
+        keys = hash_pages(
+            reading, replacements, segmenter, regions, is_figure=is_figure,
+            chosen_areas=chosen_areas, typed=grounds or (),
+        )  # fmt: skip
+    setter = grounds and PageSetter(reading, replacements, grounds, regions, chosen_areas)
+    picture_keys = setter.list_picture_keys() if setter else ()
+    fetched = cache.fetch([*keys.values(), *picture_keys]) if cache else ()
+
+    file = TypedPdf(out, title=title)
     try:
-        for page, built in _build_pages(
+        typed = dict(setter.set_pages(cache, keys, fetched)) if setter else {}
+        if typesetting:
+            for number, typed_page in typed.items():  # pages may share a picture
+                typesetting.changes[number] = replace(typed_page.ground.changes, number=number)
+        cached = {number for number, key in keys.items() if key in fetched} - typed.keys()
+        painted = _paint(
             reading,
-            replacements,
             pages,
             segmenter,
             regions,
-            cache,
+            cached | typed.keys(),
             chosen_areas,
             is_figure=is_figure,
-        ):
+        )
+        for page in reading.pages:
+            if page.number in typed:
+                file.typed_page(typed[page.number].content, typed[page.number].ground.image)
+                continue
+            if cache and page.number in cached:
+                built = BuiltPage.load(cache.get(keys[page.number]))
+            else:
+                built = next(painted)
+                if cache:
+                    cache.put(keys[page.number], built.dump())
             if on_page is not None:
                 on_page(built.changes)
-            file.page(page.width, page.height, built.image, built.paragraphs, tags=built.tags)
+            height = page.height * built.image.height / (built.image.height - built.changes.foot)
+            file.page(page.width, height, built.image, built.paragraphs, tags=built.tags)
+        next(painted, None)  # takes the rest of the pages, and refuses one too many
+
         closing = list_closing_paragraphs(reading, replacements, regions, notes)
-        for number, (image, layer) in enumerate(
-            draw_closing_pages(closing), len(reading.pages) + 1
-        ):
-            if on_page is not None:
-                on_page(list_written(number, layer))
-            file.page(*A4, image, layer, drawn=True)
+        _add_closing_pages(
+            file, closing, len(reading.pages) + 1, on_page, typesetting if typed else None
+        )
     finally:
         forget()
     file.finish()
 
 
-def _build_pages(
+def _paint(
     reading: Reading,
-    replacements: Sequence[Replacement],
     pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
     segmenter: Segmenter,
     regions: Sequence[Region],
-    cache: BuildCache | None,
+    skipped: Collection[int],
     chosen_areas: Sequence[Region] | None,
     *,
     is_figure: bool,
-) -> Iterator[tuple[Page, BuiltPage]]:
+) -> Iterator[BuiltPage]:
+    """Each page but the ``skipped``, as a picture with its text layer."""
     from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
 
-    if chosen_areas is not None:
-        cache = None  # Such pages are one relative's alone.
-    keys = (
-        hash_pages(reading, replacements, segmenter, regions, is_figure=is_figure) if cache else {}
-    )
-    fetched = cache.fetch(keys.values()) if cache else ()
-    skipped = {number for number, key in keys.items() if key in fetched}
-    painted = paint_pages(
+    for page, canvas, placed in paint_pages(
         reading,
         pages,
         segmenter,
@@ -139,33 +167,33 @@ def _build_pages(
         is_figure=is_figure,
         skipped=skipped,
         chosen_areas=chosen_areas,
-    )
-    for page in reading.pages:
-        if cache and page.number in skipped:
-            yield page, BuiltPage.load(cache.get(keys[page.number]))
-            continue
-        _, canvas, placed = next(painted)
-        drawn = page.source is PageSource.TEXT and not _shows_picture(reading, page, regions)
+    ):
+        is_typed = page.source is PageSource.TEXT
+        drawn = is_typed and not shows_picture(reading, page, regions)
         tagged = list(tag_layer(reading.blocks, placed))
         tags, words = [own for own, _ in tagged], [some for _, some in tagged]
-        image = encode_image(canvas.image, drawn=drawn, typed=page.source is PageSource.TEXT)
-        built = BuiltPage(image, words, tags, canvas.list_changes(page.number))
-        if cache:
-            cache.put(keys[page.number], built.dump())
-        yield page, built
-    next(painted, None)  # takes the rest of the pages, and refuses one too many
+        image = encode_image(canvas.image, drawn=drawn, typed=is_typed)
+        yield BuiltPage(image, words, tags, canvas.list_changes(page.number))
 
 
-def _shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> bool:
-    """Whether a page has pictures, unless they were offered as regions and are all covered."""
-    if not page.has_images:
-        return False
-    boxes = [region for region in regions if region.page == page.number]
-    spots = [spot for spot in reading.spots if spot.page == page.number] if boxes else []
-    return not spots or not all(
-        any(b.x0 <= s.x0 and b.y0 <= s.y0 and s.x1 <= b.x1 and s.y1 <= b.y1 for b in boxes)
-        for s in spots
-    )
+def _add_closing_pages(
+    file: TypedPdf,
+    paragraphs: Sequence[Sequence[Piece]],
+    first_number: int,
+    on_page: Callable[[PageChanges], None] | None,
+    typesetting: Typesetting | None,
+) -> None:
+    """Set the closing pages as type if other pages are; else, or in another script, draw them."""
+    if typesetting:
+        with suppress(NotTypeset):
+            for number, content in enumerate(set_closing_pages(paragraphs), first_number):
+                typesetting.changes[number] = PageChanges(number)
+                file.typed_page(content, make_blank_ground())
+            return
+    for number, (image, layer) in enumerate(draw_closing_pages(paragraphs), first_number):
+        if on_page is not None:
+            on_page(list_written(number, layer))
+        file.page(*A4, image, layer, drawn=True)
 
 
 def _check_regions(reading: Reading, regions: Sequence[Region]) -> None:

@@ -6,16 +6,25 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from operator import attrgetter
+from typing import Protocol, TypeVar
 
 from services.redaction.domain.reading import Block, BlockKind
-from services.redaction.editions.pdf_writer import PARAGRAPH, Placed, Tags
+from services.redaction.editions.pdf_writer import PARAGRAPH, Tags
 
 _DEEPEST = 6
 
 
+class _InText(Protocol):
+    @property
+    def at(self) -> int: ...
+
+
+_Word = TypeVar("_Word", bound=_InText)
+
+
 def tag_layer(
-    blocks: Sequence[Block], layer: Sequence[Sequence[Placed]]
-) -> Iterator[tuple[Tags, Sequence[Placed]]]:
+    blocks: Sequence[Block], layer: Sequence[Sequence[_Word]]
+) -> Iterator[tuple[Tags, Sequence[_Word]]]:
     """The words of each block or cell with their tags; a row has its empty cells too.
 
     ``layer`` has the words by block, in order. A block of which nothing is shown has no tag.
@@ -30,7 +39,7 @@ def tag_layer(
             yield PARAGRAPH, rest
 
 
-def _tag_block(block: Block, words: Sequence[Placed]) -> Iterator[tuple[Tags, Sequence[Placed]]]:
+def _tag_block(block: Block, words: Sequence[_Word]) -> Iterator[tuple[Tags, Sequence[_Word]]]:
     if block.kind is BlockKind.ROW and block.cells:
         starts = [start for start, _ in block.cells[1:]]
         by_cell = groupby(words, lambda word: bisect_right(starts, word.at))

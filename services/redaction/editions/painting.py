@@ -7,24 +7,27 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import groupby, pairwise
 from operator import attrgetter
-from statistics import median
-
-import numpy as np
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.guesses import HANDWRITING
-from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Reading
 from services.redaction.editions._chosen_areas import erase_outside
+from services.redaction.editions._label_key import FORMS, KEY_SIZE, WHOLE
+from services.redaction.editions._region_covers import (
+    list_label_sizes,
+    list_labelled,
+    locate_in_text,
+    locate_region,
+    measure_large_writing,
+    paint_regions,
+)
 from services.redaction.editions.canvas import Canvas
-from services.redaction.editions.chips import ChipKey, Chips
+from services.redaction.editions.chips import ON_CHIP, Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
-from services.redaction.editions.covers import DARK_COVER
 from services.redaction.editions.faces import FaceMatcher, find_plain_face
-from services.redaction.editions.ink import grow_box
 from services.redaction.editions.ink_check import keeps_ink, list_lost_ink
 from services.redaction.editions.pdf_writer import Placed
-from services.redaction.editions.pixels import REMOVED, Region, as_image
+from services.redaction.editions.pixels import Region, as_image
 from services.redaction.editions.segments import Segmenter
 from services.redaction.editions.strip_places import LEGIBLE
 from services.redaction.editions.strips import PagePainter
@@ -34,9 +37,6 @@ from shared.domain.errors import Invalid
 
 _IN_FIGURE = 1 / 42  # of its width: a label that can be read when the page is shown in a text
 _TOGETHER, _HELD = 5, 10_000_000  # pages that wait for their chips at most, and bytes of them
-_PALE_COVER, _FRAME = 200, 3.0  # a shade, and points
-_LARGE = 0.03  # of a page: a larger box has only its frame dark, or OCR misreads the rest
-_COVER_LABEL, _LARGEST, _OF_WRITING = 10.0, 96.0, 0.8  # points, and of the words' height
 _SLIVER = 0.5  # points: no pen or type is so thin
 _AROUND = {PageSource.TEXT: 1.0, PageSource.OCR: 2.5, PageSource.NONE: 2.5}
 
@@ -74,7 +74,9 @@ def paint_pages(
             _refuse_lost_writing(painter)
         if chosen_areas is not None:
             areas = [area for area in chosen_areas if area.page == painter.page.number]
-            erase_outside(painter.canvas, [_to_pixels(area, painter.dpi) for area in areas])
+            erase_outside(painter.canvas, [locate_region(area, painter.dpi) for area in areas])
+        in_figure = painter.page.width * _IN_FIGURE if is_figure else 0
+        _add_key(painter, round(max(KEY_SIZE, in_figure, measure_large_writing(painter.page))))
         placed.sort(key=attrgetter("at"))
         said = placed[:1] + [b for a, b in pairwise(placed) if not a.text == b.text == HANDWRITING]
         paragraphs = groupby(said, lambda one: bisect_right(starts, one.at))
@@ -95,12 +97,6 @@ def _refuse_lost_writing(painter: PagePainter) -> None:
                 "box over that part of the page, or ask for a clearer copy.",
                 page=page.number,
             )
-
-
-def _measure_large_writing(page: Page) -> int:
-    """The size for labels on a page whose words are larger than any usual label; else 0."""
-    high = median([word.y1 - word.y0 for word in page.words] or [0])
-    return round(min(_OF_WRITING * high, _LARGEST)) if high > 2 * _COVER_LABEL else 0
 
 
 def _blanked(
@@ -126,12 +122,12 @@ def _blanked(
         pixels = pixels() if callable(pixels) else pixels
         image, dpi = as_image(pixels, page), pixels.dpi
         rules = Rules(image, dpi, _AROUND[page.source])
-        boxes = [_to_pixels(region, dpi) for region in regions if region.page == page.number]
+        boxes = [locate_region(region, dpi) for region in regions if region.page == page.number]
         if dpi not in chips:
             chips[dpi] = _chips.get((reading.text, dpi), partial(Chips, dpi))
         own, least = chips[dpi], round(page.width * _IN_FIGURE) * is_figure
         painter = PagePainter(
-            page, image, dpi, own, rules, boxes, max(least, _measure_large_writing(page))
+            page, image, dpi, own, rules, boxes, max(least, measure_large_writing(page))
         )
         painter.blank(
             *segmenter.lines(page, rules),
@@ -166,44 +162,50 @@ def _drawn(waiting: list[PagePainter]) -> Iterator[PagePainter]:
         yield waiting.pop(0)
 
 
-def _to_pixels(region: Region, dpi: float) -> PixelBox:
-    s = dpi / 72
-    return int(region.x0 * s), int(region.y0 * s), int(region.x1 * s) + 2, int(region.y1 * s) + 2
-
-
 def _cover_regions(painter: PagePainter, regions: Sequence[Region]) -> list[Placed]:
     """Cover the boxes of a page; answers their labels for the text layer."""
-    canvas = painter.canvas
-    for region in regions:
-        left, top, right, bottom = box = _to_pixels(region, painter.dpi)
-        canvas.give_up(np.ones_like(canvas.given_up[top:bottom, left:right]), left, top)
-        canvas.cover(box, DARK_COVER)
-        if (right - left) * (bottom - top) > _LARGE * canvas.given_up.size:
-            frame = round(_FRAME * canvas.scale)
-            canvas.cover(grow_box(box, -frame, -frame), _PALE_COVER)
-    labelled = [region for region in regions if region.label]
-    return [_label_cover(painter, r) for r in labelled if not any(map(r.is_inside, labelled))]
+    paint_regions(painter.canvas, regions, painter.dpi)
+    return [_label_cover(painter, region) for region in list_labelled(regions)]
 
 
 def _label_cover(painter: PagePainter, region: Region) -> Placed:
-    """Write the label in the middle of a box: else "[Removed]", else "[…]", as there is room."""
+    """Write the label in the middle of a box, or a letter for it. Else only the layer has it."""
     s, page, face = painter.dpi / 72, painter.page, find_plain_face()._replace(bold=True)
     x0, y0, x1, y1 = region.x0, region.y0, min(region.x1, page.width), min(region.y1, page.height)
-    keys = [
-        ChipKey(text, label=True, size=size, face=face)
-        for text in (region.label, REMOVED, "…")
-        for size in filter(None, (_measure_large_writing(page), _COVER_LABEL, LEGIBLE))
-    ]
-    at = min((word.start for word in page.words if region.cuts(word)), default=page.end)
-    drawn = painter.chips.draw(keys)
-    for key in keys:
-        chip = drawn[key]
-        if chip.width <= (x1 - x0) * s and chip.height <= (y1 - y0) * s:
-            left, top = int((x0 + x1) * s - chip.width) // 2, int((y0 + y1) * s - chip.height) // 2
-            painter.canvas.write(chip, left, top, bracketed(key.text))
-            text = bracketed(key.text if key.text == region.label else REMOVED)
-            return chip.place(text, left, top, s)._replace(at=at)
-    return Placed(bracketed(REMOVED), x0, y0, x1, min(y1, y0 + LEGIBLE), at)
+    label, at = bracketed(region.label), locate_in_text(page, region)
+    for form in FORMS:
+        shown = label if form == WHOLE else painter.key.abbreviate(label)
+        keys = [ChipKey(shown, label=True, size=size, face=face) for size in list_label_sizes(page)]
+        for chip in map(painter.chips.draw(keys).__getitem__, keys):
+            if chip.width <= (x1 - x0) * s and chip.height <= (y1 - y0) * s:
+                left = int((x0 + x1) * s - chip.width) // 2
+                top = int((y0 + y1) * s - chip.height) // 2
+                painter.canvas.write(chip, left, top, shown)
+                return chip.place(label, left, top, s)._replace(at=at)
+    return Placed(label, x0, y0, x1, min(y1, y0 + LEGIBLE), at)
+
+
+def _add_key(painter: PagePainter, size: float) -> None:
+    """Write the key to the letters that stand for labels below the page."""
+    canvas, page = painter.canvas, painter.page
+    written = {text for _, text in canvas.list_changes(page.number).written}
+
+    def draw(text: str, *, is_letter: bool = False) -> Chip:
+        key = ChipKey(text, is_letter, size, find_plain_face())
+        return painter.chips.draw([key])[key]
+
+    def measure(text: str) -> float:
+        return draw(text, is_letter=text in written).width / canvas.scale
+
+    words, height = painter.key.lay_out(written, page.width, size, measure)
+    if not words:
+        return
+    bottom = canvas.image.height
+    canvas.add_foot(round(height * canvas.scale))
+    for word in words:
+        chip = draw(word.text, is_letter=word.is_letter)
+        top = bottom + round(word.base * canvas.scale - ON_CHIP * chip.height)
+        canvas.write(chip, round(word.x * canvas.scale), top, word.text)
 
 
 def _mismatch(page: int) -> Invalid:

@@ -11,8 +11,8 @@ from __future__ import annotations
 import re
 import zlib
 from codecs import utf_16_be_encode
-from collections.abc import Iterable, Sequence
-from itertools import groupby
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import groupby, zip_longest
 from typing import BinaryIO, NamedTuple
 from xml.sax.saxutils import escape
 
@@ -22,6 +22,8 @@ from services.redaction.editions.encode import EncodedImage, encode_image
 from services.redaction.editions.pdf_objects import PdfObjects
 
 _UNIT = 500  # advance of every character, in thousandths of the font size
+_SPACE = 100  # that of a space, which follows a word outside its box and must not reach the next
+_TOUCHING = 0.3  # points between two texts that are one word
 LEFTWARD = re.compile("[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3]")  # Hebrew and Arabic letters
 _TO_UNICODE = """/CIDInit /ProcSet findresource begin
 12 dict begin
@@ -98,24 +100,34 @@ class PagePdf:
         there are any, so that a screen reader reads the words in their order and nothing else.
         """
         tags = tags or [PARAGRAPH] * len(paragraphs)
-        number = self._file.reserve(4)
+        picture = self._file.reserve()
         encoded = image if isinstance(image, EncodedImage) else encode_image(image, drawn=drawn)
-        self._image(number + 2, encoded)
-        for words in paragraphs:
-            said = "".join([word.text for word in words])
-            self._blocks.update(_wide(said)[::2])  # the high byte is the block
+        self._image(picture, encoded)
         drawing = f"/Artifact BMC\nq {_n(width)} 0 0 {_n(height)} 0 0 cm /I Do Q\nEMC\nBT 3 Tr\n"
-        layer = [
-            b"/%b <</MCID %d>> BDC\n%bEMC\n"
-            % (own[-1][0].encode(), at, b"".join([_shown(w, height) for w in words]))
-            for at, (own, words) in enumerate(zip(tags, paragraphs, strict=True))
-        ]
-        self._stream(number + 1, "", b"".join([drawing.encode(), *layer, b"ET\n"]))
+        layer = []
+        for number, (own, words) in enumerate(zip(tags, paragraphs, strict=True)):
+            self._blocks.update(_list_blocks("".join([word.text for word in words])))
+            shown = b"".join([_shown(word, height) for word in _with_spaces(words)])
+            layer.append(b"/%b <</MCID %d>> BDC\n%bEMC\n" % (own[-1][0].encode(), number, shown))
+        content = b"".join([drawing.encode(), *layer, b"ET\n"])
+        self._add_page((width, height), zlib.compress(content, 6), picture, tags)
+
+    def _add_page(
+        self,
+        size: tuple[float, float],
+        packed: bytes,
+        picture: int,
+        tags: Sequence[Tags],
+        fonts: str = "",
+    ) -> None:
+        """Adds a page with this deflated content; ``fonts`` are those beside the layer's."""
+        number = self._file.reserve(3)
+        self._raw_stream(number + 1, "/Filter /FlateDecode", packed)
         self._object(
             number,
-            f"<< /Type /Page /Parent {_PAGES} 0 R /MediaBox [0 0 {_n(width)} {_n(height)}] "
-            f"/Contents {number + 1} 0 R /Resources << /Font << /F {_FONT} 0 R >> "
-            f"/XObject << /I {number + 2} 0 R >> >> /StructParents {len(self._kids)} /Tabs /S >>",
+            f"<< /Type /Page /Parent {_PAGES} 0 R /MediaBox [0 0 {_n(size[0])} {_n(size[1])}] "
+            f"/Contents {number + 1} 0 R /Resources << /Font << /F {_FONT} 0 R{fonts} >> "
+            f"/XObject << /I {picture} 0 R >> >> /StructParents {len(self._kids)} /Tabs /S >>",
         )
         self._structure(number, tags)
         self._kids.append(number)
@@ -142,8 +154,9 @@ class PagePdf:
                     write(kids[-1], tag, parent, write_inside(kids[-1], inside, depth + 1))
             return f"[{' '.join(f'{kid} 0 R' for kid in kids)}]"
 
-        write(page + 3, "Sect", _DOCUMENT, write_inside(page + 3, range(len(tags)), 0))
-        self._sections.append(page + 3)
+        section = page + 2
+        write(section, "Sect", _DOCUMENT, write_inside(section, range(len(tags)), 0))
+        self._sections.append(section)
         self._marked.append((first, len(tags)))
 
     def finish(self) -> None:
@@ -190,7 +203,7 @@ class PagePdf:
             _CID_FONT,
             "<< /Type /Font /Subtype /CIDFontType2 /BaseFont /Layer /CIDToGIDMap /Identity "
             "/CIDSystemInfo << /Registry (Adobe) /Ordering (Identity) /Supplement 0 >> "
-            f"/FontDescriptor {_DESCRIPTOR} 0 R /DW {_UNIT} >>",
+            f"/FontDescriptor {_DESCRIPTOR} 0 R /DW {_UNIT} /W [32 [{_SPACE}]] >>",
         )
         self._object(
             _DESCRIPTOR,
@@ -218,11 +231,28 @@ class PagePdf:
         self._file.write(number, body.encode())
 
 
+def _with_spaces(words: Sequence[Placed]) -> Iterator[Placed]:
+    """The words, each with the space after it: a screen reader does not guess spaces from gaps."""
+    for word, following in zip_longest(words, words[1:]):
+        is_touched = following is not None and abs(following.x0 - word.x1) <= _TOUCHING
+        is_level = following is not None and following.y0 < (word.y0 + word.y1) / 2 < following.y1
+        is_divided = not is_level and word.text.endswith("-") and word.text[-2:-1].isalpha()
+        # Only a label parts a word: recognition often gives two words boxes that touch.
+        is_glued = is_level and is_touched and "[" in word.text + following.text
+        yield word if is_divided or is_glued else word._replace(text=f"{word.text} ")
+
+
+def _list_blocks(text: str) -> set[int]:
+    return set(_wide(text)[::2])  # the high byte is the block
+
+
 def _shown(word: Placed, page_height: float) -> bytes:
     text, x0, y0, x1, y1, _ = word
     codes = _hex(text).encode()
     size = max(y1 - y0, 1.0)
-    natural = size * _UNIT / 1000 * (len(codes) / 4)
+    inside = text.rstrip(" ")
+    advance = _UNIT * len(_wide(inside)) / 2 - (_UNIT - _SPACE) * inside.count(" ")
+    natural = size * max(advance, _SPACE) / 1000
     stretch = 100 * max(x1 - x0, 0.5) / natural
     base = page_height - y1 + 0.2 * size
     # PDF readers take mirrored letters to be in reading order from the right.

@@ -191,14 +191,16 @@ class Segmenter:
     def _is_recognised(self, page: Page, line: Sequence[Word]) -> bool:
         """Whether a line was read from pixels, as that of a picture on a page of text is.
 
-        Stored readings do not say so. There, boxes that hug their letters tell it: a font gives
-        all of its words one height.
+        Readings up to release 0.3 do not say so. There, boxes that hug their letters tell it: a
+        font gives all of its words one height.
         """
         start, end = min(word.start for word in line), max(word.end for word in line)
         if page.source is not PageSource.TEXT or find_note(self._reading, start, end):
             return True
         if overlaps(self._reading.recognised, start, end):
             return True
+        if self._reading.notes is not None:
+            return False
         heights = {round(word.y1 - word.y0, 1) for word in line}
         return page.has_images and len(heights) > max(len(line) // 3, 1)
 

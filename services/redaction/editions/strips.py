@@ -30,19 +30,10 @@ from PIL import Image, ImageDraw
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Page, PageSource, Word
 from services.redaction.domain.recognised import Range
+from services.redaction.editions._label_key import LETTERED, WHOLE, LabelKey
 from services.redaction.editions._line_cache import LineCache
 from services.redaction.editions.canvas import Canvas
-from services.redaction.editions.chips import (
-    LABEL_SHADE,
-    ON_CHIP,
-    SHORTER,
-    Chip,
-    ChipKey,
-    Chips,
-    clipped,
-    initials,
-    shorten,
-)
+from services.redaction.editions.chips import LABEL_SHADE, ON_CHIP, Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import FaceMatcher, list_families, measure_advance
 from services.redaction.editions.kept_lines import KeptLines
@@ -67,7 +58,7 @@ from services.redaction.editions.turned_strips import keep_in_cell, set_turned
 from services.redaction.imaging.pixels import above
 from services.redaction.imaging.ruled_lines import Box, Rule, Rules
 
-__all__ = ["SHORTER", "PagePainter", "clipped", "initials"]
+__all__ = ["SHORTER", "PagePainter", "clipped", "initials"]  # noqa: F822 - see shared._moved
 
 _WHITE = 255
 _SHADED = 6  # levels by which a ground differs from the paper
@@ -97,6 +88,7 @@ class PagePainter:
         self.image = image
         self.dpi = dpi
         self.chips = chips
+        self.key = LabelKey()
         self.canvas = Canvas(image, dpi / 72)
         self._scale = dpi / 72
         self._rules, self._boxes = rules, boxes
@@ -134,8 +126,17 @@ class PagePainter:
 
         ``notes`` are the reading's, and ``watermarked`` says that it found a drawn watermark.
         """
+        self.key = LabelKey(text[self.page.start : self.page.end])
         self._kept = KeptLines(
-            self.page, lines, stops, text, self._boxes, self._scale, notes, self._least_label
+            self.page,
+            lines,
+            stops,
+            text,
+            self._boxes,
+            self._scale,
+            notes,
+            self._least_label,
+            self.key,
         )
         whole = [segment for line in lines for segment in line if not segment.recognised]
         if self.page.source is PageSource.TEXT and any(one.items is not None for one in whole):
@@ -149,14 +150,12 @@ class PagePainter:
         for strip, keys in self._strips:
             pictures = [drawn[key] for key in keys]
             shown = keys
-            for form in range(1, len(SHORTER) + 1):
-                if self._fit(strip, pictures) >= min(1.0, strip.least):
-                    break
-                shown = self._keys(strip, form)
+            if self._fit(strip, pictures) < min(1.0, strip.least):
+                shown = self._keys(strip, LETTERED)
                 pictures = list(map(self.chips.draw(shown).__getitem__, shown))
             self._lay(strip, pictures, shown)
         for segment, room, size in self._turned:
-            self._placed += set_turned(self.canvas, self.chips, segment, room, size)
+            self._placed += set_turned(self.canvas, self.chips, segment, room, size, self.key)
         self._placed += self._kept.paint(self.canvas, self.chips)
         return sorted(self._placed, key=attrgetter("at"))
 
@@ -208,7 +207,7 @@ class PagePainter:
         self._rooms = {segment.words[0]: room for segment, room in rooms.items()}
         for strip in (strip for strip in strips if strip.segment in rooms):
             fitted = self._fit_into_room(strip, blanks[strip.segment])
-            self._strips.append((fitted, self._keys(fitted, 0)))
+            self._strips.append((fitted, self._keys(fitted, WHOLE)))
         self._turned = [(one, rooms[one].box, em) for one in turned if one in rooms]
         grounds = {one: self._find_cell_ground(one, room.box) for one, room in rooms.items()}
         for segment, room in rooms.items():
@@ -307,10 +306,10 @@ class PagePainter:
         return int(x0 * s), int(y0 * s), int(x1 * s) + 1, int(y1 * s) + 1
 
     def _keys(self, strip: Strip, form: int) -> list[ChipKey]:
-        """What is typeset of a strip, in order, with its labels whole or in a shorter form."""
+        """What is typeset of a strip, in order, with its labels whole or as letters."""
         label_size, size = (round(one * 2) / 2 for one in (strip.label_size, max(4.0, strip.size)))
         return [
-            ChipKey(shorten(item.text, form), label=True, size=label_size, face=style.face)
+            ChipKey(self.key.write(item, form), label=True, size=label_size, face=style.face)
             if item.label
             else ChipKey(item.text, label=False, size=size, face=style.face)
             for item, style in zip(

@@ -10,8 +10,9 @@ import numpy as np
 from PIL import Image
 
 from services.redaction.domain.page_changes import PixelBox
+from services.redaction.editions._label_key import FORMS, LabelKey
 from services.redaction.editions.canvas import Canvas
-from services.redaction.editions.chips import SHORTER, Chip, ChipKey, Chips, shorten
+from services.redaction.editions.chips import Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import find_plain_face
 from services.redaction.editions.ink import SURE_INK
@@ -40,12 +41,17 @@ def keep_in_cell(canvas: Canvas, segment: Segment, blank: Blank) -> Blank:
 
 
 def set_turned(
-    canvas: Canvas, chips: Chips, segment: Segment, room: PixelBox, size: float
+    canvas: Canvas,
+    chips: Chips,
+    segment: Segment,
+    room: PixelBox,
+    size: float,
+    key: LabelKey | None = None,
 ) -> list[Placed]:
     """Write what stays of a segment upwards in its blank ``room``; answers its text layer.
 
     It begins at the foot of a cell, or stands in the middle of a longer room. Its place therefore
-    tells nothing of what is hidden. Where not even short labels fit, only the text layer has it.
+    tells nothing of what is hidden. Where not even letters fit, only the text layer has it.
     """
     items, scale = sorted(segment.items or (), key=attrgetter("at")), canvas.scale
     if not items:
@@ -53,14 +59,16 @@ def set_turned(
     left, top, right, bottom = room
     clear = round(_CLEAR * scale)
     size = max(min(round(2 * size) / 2, int((right - left) / scale / _CHIP)), LEGIBLE)
-    keys, pictures, gaps = _fit(chips, items, size, bottom - top - 2 * clear, scale)
+    keys, pictures, gaps = _fit(
+        chips, items, size, bottom - top - 2 * clear, scale, key or LabelKey()
+    )
     length = sum(gaps) + sum(chip.width for chip in pictures)
     foot = bottom - clear if bottom - top <= _CELL * scale else (top + bottom + length) // 2
     at = foot
-    for key, chip, gap in zip(keys, pictures, gaps, strict=True):
+    for chip_key, chip, gap in zip(keys, pictures, gaps, strict=True):
         at -= gap + chip.width
         turned = Chip(_turn(chip.cover), chip.shades and _turn(chip.shades))
-        said = bracketed(key.text) if key.label else key.text
+        said = bracketed(chip_key.text) if chip_key.label else chip_key.text
         canvas.write(turned, (left + right - turned.width) // 2, at, said)
     said = "".join(
         " " * (not item.glued) + (bracketed(item.text) if item.label else item.text)
@@ -71,13 +79,13 @@ def set_turned(
 
 
 def _fit(
-    chips: Chips, items: Sequence[Item], size: float, length: int, scale: float
+    chips: Chips, items: Sequence[Item], size: float, length: int, scale: float, key: LabelKey
 ) -> tuple[list[ChipKey], list[Chip], list[int]]:
     """The fullest and largest form that is no longer than ``length``, with the gap before each."""
     face = find_plain_face()
-    for form in range(len(SHORTER) + 1):
+    for form in FORMS:
         for tried in dict.fromkeys((size, max((size + LEGIBLE) // 2, LEGIBLE), LEGIBLE)):
-            keys = [ChipKey(shorten(i.text, form * i.label), i.label, tried, face) for i in items]
+            keys = [ChipKey(key.write(i, form), i.label, tried, face) for i in items]
             pictures = list(map(chips.draw(keys).__getitem__, keys))
             gaps = [0, *(round(SPACE * tried * scale) * (not item.glued) for item in items[1:])]
             if sum(gaps) + sum(chip.width for chip in pictures) <= length:

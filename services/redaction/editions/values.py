@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from itertools import compress, pairwise
 
 import numpy as np
@@ -11,8 +11,9 @@ from numpy.typing import NDArray
 
 from services.redaction.domain.page_changes import PixelBox
 from services.redaction.domain.reading import Word
+from services.redaction.editions._label_key import FORMS, LabelKey
 from services.redaction.editions.canvas import Canvas
-from services.redaction.editions.chips import LABEL_SHADE, SHORTER, Chip, ChipKey, Chips, shorten
+from services.redaction.editions.chips import LABEL_SHADE, Chip, ChipKey, Chips
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import find_plain_face
 from services.redaction.editions.ink import Mask, to_pixels
@@ -58,6 +59,7 @@ class Value:
     words: tuple[Word, ...]
     items: tuple[Item, ...]
     size: float
+    key: LabelKey = field(default_factory=LabelKey, compare=False)
 
     @property
     def text(self) -> str:
@@ -72,16 +74,15 @@ class Value:
         return boxes + [one for one in spaces if one[0] < one[2] and one[1] < one[3]]
 
     def list_keys(self, form: int = 0) -> list[ChipKey]:
-        """Its chips, with the labels whole or in one of their shorter forms."""
+        """Its chips, with the labels whole or, in form 1, as letters of the page's key."""
         face = find_plain_face()
         return [
-            ChipKey(shorten(item.text, form * item.label), item.label, self.size, face)
-            for item in self.items
+            ChipKey(self.key.write(item, form), item.label, self.size, face) for item in self.items
         ]
 
     def draw_labels(self, chips: Chips) -> Iterator[Label]:
-        """Its label in every legible size, and then so in each shorter form: the best first."""
-        for form in range(len(SHORTER) + 1):
+        """Its label in every legible size, and then so as letters: the best first."""
+        for form in FORMS:
             yield from self.draw_sizes(chips, form)
 
     def draw_sizes(self, chips: Chips, form: int) -> Iterator[Label]:
@@ -96,7 +97,11 @@ class Value:
 
 
 def list_values(
-    segment: Segment, remarks: Collection[Word], size: float, least: float = 0
+    segment: Segment,
+    remarks: Collection[Word],
+    size: float,
+    least: float = 0,
+    key: LabelKey | None = None,
 ) -> list[Value]:
     """The values of a touched segment from left to right; ``remarks`` are words without ink.
 
@@ -116,7 +121,8 @@ def list_values(
                 groups[-1][0].append(word)
                 groups[-1][1].extend(new)
         last = word if word in hidden else None
-    return [Value(tuple(words), tuple(items), size) for words, items in groups]
+    key = key or LabelKey()
+    return [Value(tuple(words), tuple(items), size, key) for words, items in groups]
 
 
 def _lie_apart(left: Word, right: Word) -> bool:

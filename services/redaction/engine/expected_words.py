@@ -4,14 +4,16 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 
 from services.redaction.domain.guesses import replace_guesses
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Reading
+from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.diagrams import list_left_out
+from services.redaction.editions.pixels import Region
 from services.redaction.engine.paper_wording import RIGHT_TO_LEFT
 
 _OTHER_SIGN = re.compile("[^\0-\x7f\xa3\xb0\u2013\u2014\u2018-\u201d]")
@@ -39,3 +41,20 @@ def count_expected_words(reading: Reading, written: Sequence[Replacement]) -> di
             (once if part in _SHOWN_ONCE else counts).update(_WORD.findall(said.lower()))
     counts.update(once)
     return dict(counts)
+
+
+def _count_typed_words(
+    reading: Reading, written: Sequence[Replacement], boxes: Sequence[Region], pages: Container[int]
+) -> dict[str, int]:
+    """The same for some pages of a page edition: their own words that no mark or box touches."""
+    gone = [(replaced.start, replaced.end) for replaced in written]
+    left_out = merge_ranges([*gone, *list_notes(reading), *reading.recognised])
+    said = []
+    for page in (page for page in reading.pages if page.number in pages):
+        own_boxes = [box for box in boxes if box.page == page.number]
+        for word in page.words:
+            is_covered = any(box.meets(word) for box in own_boxes)
+            if not is_covered and not overlaps(left_out, word.start, word.end):
+                said.append(reading.text[word.start : word.end])
+    plain = " ".join(text for text in said if text.isascii() or not _OTHER_SIGN.search(text))
+    return dict(Counter(_WORD.findall(plain.lower())))

@@ -15,6 +15,7 @@ from typing import Any
 from services.redaction.domain._paper_wording import Reworded, reword
 from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR, list_replacements
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.page_changes import PageChanges
 from services.redaction.domain.papers import Paper
 from services.redaction.domain.passages import is_everything, with_withheld
 from services.redaction.domain.policy import may_stay
@@ -23,6 +24,7 @@ from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
+from services.redaction.editions._typed_pages import Typesetting
 from services.redaction.editions.built_pages import BuildCache, hash_inputs
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
 from services.redaction.editions.figures import Figure
@@ -39,7 +41,8 @@ from services.redaction.editions.withheld import (
     with_covers,
     without_blocks,
 )
-from services.redaction.engine.expected_words import count_expected_words
+from services.redaction.engine._grounds import Grounds
+from services.redaction.engine.expected_words import _count_typed_words, count_expected_words
 from services.redaction.engine.page_cache import PageCache
 from services.redaction.engine.paper_wording import _describe_paper
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -140,13 +143,14 @@ def build(
     cache: PageCache | None = None,
     pictures: ProvedPictures | None = None,
     built: BuildCache | None = None,
+    grounds: Grounds | None = None,
 ) -> bytes:
     """The edition of one reading, as a file of its ``edition_type``.
 
     ``witness`` sees every page of the source, and those that it holds are not drawn again.
     ``cache`` is of this reading alone. ``pictures`` are this audience's copies of the
     ``list_picture_parts``; a picture without one has only its note. ``built`` has what other
-    editions of this reading were made of.
+    editions of this reading were made of. Pages that have ``grounds`` stay real type.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -179,24 +183,46 @@ def build(
             return built.get(key)
         built.put(key, file := typeset())
         return file
+    return _build_pages(reading, wanted, made, render, witness, cache, built, grounds)
+
+
+def _build_pages(
+    reading: Reading,
+    wanted: Wanted,
+    made: Sequence[Replacement],
+    render: Render,
+    witness: Witness | None,
+    cache: PageCache | None,
+    built: BuildCache | None,
+    grounds: Grounds | None,
+) -> bytes:
+    """The page edition. The witness hears what was done to each page."""
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
+        witness.grounds = grounds
+    regions = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    typed: dict[int, PageChanges] = {}
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(create_memfd("edition"), "w+b") as out:
         build_page_edition(
             reading,
             made,
-            _show_pages(reading, render, witness, cache or PageCache(0)),
+            _show_pages(reading, render, witness, cache or PageCache(0), typed),
             out,
             title=wanted.title,
-            regions=with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures),
+            regions=regions,
             reviewed=wanted.reviewed,
             notes=[*list_page_remarks(reading), *_notes(wanted)],
             on_page=witness.hear if witness else None,
             is_figure=wanted.is_figure,
             cache=built,
             chosen_areas=wanted.chosen_areas,
+            typesetting=Typesetting(grounds, typed) if grounds else None,
         )
+        if witness is not None and typed:
+            for changes in typed.values():
+                witness.hear_typed(reading, changes, regions)
+            witness.words = _count_typed_words(reading, made, regions, typed)
         if out.tell() >= _LARGE:
             give_back()  # what the pages and their chips held
         out.seek(0)
@@ -315,25 +341,37 @@ def _by_hand(wanted: Wanted) -> bool:
 
 
 def _show_pages(
-    reading: Reading, render: Render, witness: Witness | None, cache: PageCache
+    reading: Reading,
+    render: Render,
+    witness: Witness | None,
+    cache: PageCache,
+    typed: Collection[int] = (),
 ) -> Iterator[RenderedPage | Callable[[], RenderedPage]]:
-    held = witness.shown if witness else ShownPages(0)
+    """The pixels of every page. Nothing is drawn or opened for those that were set as type.
+
+    The builder has filled in ``typed`` by the time that it asks for the first page.
+    """
     read = {page.number: page for page in reading.pages}
+    painted = [number for number in read if number not in typed]
+    if witness and witness.open_pages and painted:
+        witness.shown = witness.open_pages(painted)
+    held = witness.shown if witness else ShownPages(0)
 
     def show(drawn: RenderedPage) -> RenderedPage:
         if drawn.number in held:
             return held.unpack(drawn.number)
-        if known := read.get(drawn.number):
-            return cache.get_page(drawn.number, partial(show_page, drawn, known, reading))
-        return drawn
+        if drawn.number in typed or drawn.number not in read:
+            return drawn
+        return cache.get_page(drawn.number, partial(show_page, drawn, read[drawn.number], reading))
 
-    if witness is not None and read and all(number in held for number in read):
+    if read and all(number in held for number in painted):
         for number in read:
-            witness.see_held(reading, number)
+            if witness is not None and number not in typed:
+                witness.see_held(reading, number)
             yield partial(held.unpack, number)
         return
     for page in map(show, render()):
-        if witness is not None:
+        if witness is not None and page.number not in typed:
             witness.see(reading, page)
         yield page
 
@@ -398,7 +436,9 @@ def prove_all(
     For a process that proves only ``once``, the verifier reads no reference specimen beforehand.
     """
     handles = [_in_memory(content) for _, content in files]
-    paged = {at: one for at, one in enumerate(witnesses) if isinstance(one, Witness) and one.pages}
+    paged = {
+        at: one for at, one in enumerate(witnesses) if isinstance(one, Witness) and one.has_pages
+    }
     seen: dict[int, Evidence] = {
         at: one for at, one in enumerate(witnesses) if isinstance(one, ProvedPictures)
     }
@@ -406,6 +446,7 @@ def prove_all(
     words = {at: {"words": one.words} for at, one in enumerate(witnesses) if one and one.words}
     try:
         given = [*handles, *(one.handle() for one in seen.values())]
+        given += [one.grounds.pixels.handle() for one in paged.values() if one.grounds]
         request = {
             "register": proof_register(register, audience),
             "audience": str(audience),
@@ -433,7 +474,11 @@ def prove_all(
 def _evidence(witness: Evidence | None, given: list[int]) -> dict[str, Any]:
     if witness is None:
         return {}
-    return {"evidence": {"fd": given.index(witness.handle()), **witness.describe()}}
+    evidence = {"fd": given.index(witness.handle()), **witness.describe()}
+    if isinstance(witness, Witness) and witness.grounds:
+        handle = given.index(witness.grounds.pixels.handle())
+        evidence["grounds"] = {"fd": handle, **witness.describe_typed()}
+    return {"evidence": evidence}
 
 
 def _in_memory(content: bytes) -> int:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any, Self
 
 from services.redaction.domain.page_changes import PageChanges, PixelBox
@@ -11,6 +11,8 @@ from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import Range, overlaps
+from services.redaction.editions.pixels import Region
+from services.redaction.engine._grounds import Grounds
 from services.redaction.engine.shown_pages import (
     MOST_BYTES,
     ShownPages,
@@ -29,12 +31,17 @@ class Witness:
 
     ``shown`` are pages that were drawn and read before; else it keeps up to ``most`` bytes itself.
     ``memo`` is the verifier's of earlier editions of this source, and gets its new entries.
+    ``open_pages`` gives the ``shown`` once it is known which pages are painted. ``grounds`` are
+    those on which the builder sets typed pages.
     """
 
     def __init__(self, most: int = WITNESS_BYTES, shown: ShownPages | None = None) -> None:
         self.pages: list[dict[str, Any]] = []
         self.shown = ShownPages(most) if shown is None else shown
         self.memo: dict[str, str] = {}
+        self.open_pages: Callable[[Sequence[int]], ShownPages] | None = None
+        self.grounds: Grounds | None = None
+        self._typed: list[dict[str, Any]] = []
         self.words: dict[str, int] = {}  # that a typeset copy must have
         self._known: dict[int, Page] = {}
         self._scanned: set[int] = set()
@@ -79,23 +86,61 @@ class Witness:
         typed = () if scanned else (one for one in known.words if not is_note(one, self._notes))
         words = [describe_word(reading.text, word, scale) for word in typed]
         self.pages.append({"number": number, "words": words})
-        self._kept[number] = [
-            _widen(word, scale)
-            for word in (known.words if self._kept_ranges else ())
+        self._kept[number] = [_widen(word, scale) for word in self._list_kept(known)]
+
+    def hear(self, changes: PageChanges) -> None:
+        """Note what the builder says it did to a page."""
+        self._changes.append(_describe_changes(changes))
+
+    def hear_typed(self, reading: Reading, changes: PageChanges, boxes: Sequence[Region]) -> None:
+        """Note that a page is set as type, and what the builder says it did to its ground.
+
+        ``boxes`` are those of the whole edition, inside which no word may be set.
+        """
+        assert self.grounds is not None
+        self._models = may_use_models(reading) if not self._typed else self._models
+        number, kept, ground = changes.number, [], 0
+        if number in self.grounds:  # else it is a closing page
+            ground = self.grounds.identify(number)
+            page = next(page for page in reading.pages if page.number == number)
+            words = [
+                w for w in self._list_kept(page) if overlaps(reading.recognised, w.start, w.end)
+            ]
+            kept = [
+                _widen(word, self.grounds.pixels.describe(ground)["dpi"] / 72) for word in words
+            ]
+        places = [(box.x0, box.y0, box.x1, box.y1) for box in boxes if box.page == number]
+        self._typed.append(
+            _describe_changes(changes) | {"kept": kept, "ground": ground, "boxes": places}
+        )
+
+    def _list_kept(self, page: Page) -> list[Word]:
+        return [
+            word
+            for word in (page.words if self._kept_ranges else ())
             if overlaps(self._kept_ranges, word.start, word.end)
             and not overlaps(self._hidden_ranges, word.start, word.end)
         ]
 
-    def hear(self, changes: PageChanges) -> None:
-        """Note what the builder says it did to a page."""
-        self._changes.append({
-            "number": changes.number, "covers": changes.covers, "shades": changes.shades,
-            "moves": changes.moves, "written": changes.written,
-        })  # fmt: skip
+    @property
+    def has_pages(self) -> bool:
+        """Whether it has seen or heard of any page."""
+        return bool(self.pages or self._typed)
+
+    def list_readings(self) -> dict[int, str]:
+        """The verifier's readings by page: of the whole page, or else of its ground."""
+        return (self.grounds.list_readings() if self.grounds else {}) | self.shown.list_readings()
+
+    def describe_typed(self) -> dict[str, Any]:
+        """The verifier's evidence of the typed pages, whose grounds are in a file of their own."""
+        assert self.grounds is not None
+        used = sorted({page["ground"] for page in self._typed} - {0})
+        return {"pages": list(map(self.grounds.pixels.describe, used)), "typed": self._typed}
 
     def describe(self) -> dict[str, Any]:
         """The verifier's evidence. It first reads the scanned pages that it has not read."""
-        self.shown.read(sorted(self._scanned), models=self._models)
+        painted = {page["number"] for page in self.pages}
+        self.shown.read(sorted(self._scanned & painted), models=self._models)
         pages = [self.shown.describe(page["number"]) | page for page in self.pages]
         changes = [one | {"kept": self._kept.get(one["number"], ())} for one in self._changes]
         return {"pages": pages, "changes": changes, "models": self._models, "memo": self.memo}
@@ -107,6 +152,14 @@ class Witness:
     def close(self) -> None:
         """Forget everything."""
         self.pages, self._changes, self._known, self.shown = [], [], {}, ShownPages(0)
+        self.grounds, self._typed = None, []
+
+
+def _describe_changes(changes: PageChanges) -> dict[str, Any]:
+    return {
+        "number": changes.number, "covers": changes.covers, "shades": changes.shades,
+        "moves": changes.moves, "written": changes.written, "foot": changes.foot,
+    }  # fmt: skip
 
 
 def _widen(word: Word, scale: float) -> PixelBox:

@@ -1,8 +1,8 @@
 """The verifier as a process: a JSON request on standard input, a JSON report on standard output.
 
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
-perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, or ``pictures``: see
-the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
+perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, ``grounds`` of typed
+pages, or ``pictures``: see the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
 ``quote``, ``withheld``. Evidence of pages may have a ``memo``; the answer has its new entries, by
 file.
 Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
@@ -24,7 +24,7 @@ from typing import Any, BinaryIO, TextIO
 
 from services.redaction.proof._paper_text import PaperText
 from services.redaction.proof.case_secrets import Secrets
-from services.redaction.proof.evidence import Evidence, read_evidence, read_pictures
+from services.redaction.proof.evidence import Evidence, _read_typed, read_evidence, read_pictures
 from services.redaction.proof.kept import read_kept
 from services.redaction.proof.verify import verify_files
 from services.redaction.proof.withheld import Withheld
@@ -166,6 +166,8 @@ def _evidence(given: Any) -> Evidence:
     evidence.models = given.get("models") is not False
     evidence.sample_key = str(given.get("sample_key", ""))
     evidence.pictures = read_pictures(given["pictures"]) if "pictures" in given else None
+    if isinstance(grounds := given.get("grounds"), dict):
+        evidence.grounds, evidence.typed = _evidence(grounds), _read_typed(grounds.get("typed"))
     evidence.memo.earlier = given["memo"] if isinstance(given.get("memo"), dict) else {}
     return evidence
 

@@ -58,6 +58,7 @@ class Changes:
     """What is said to have been done to a page, in this order, and where people kept words.
 
     Each cover has the grey at its index in ``shades``; a move takes a box of the source to another.
+    ``foot`` rows of white are added below the source first.
     """
 
     covers: tuple[Box, ...] = ()
@@ -65,6 +66,19 @@ class Changes:
     moves: tuple[tuple[Box, Box], ...] = ()
     written: tuple[tuple[Box, str], ...] = ()
     kept: tuple[Box, ...] = ()
+    foot: int = 0
+
+
+@dataclass(frozen=True, slots=True)
+class TypedClaim:
+    """A page that is said to be type over a ground, which is a page of ``Evidence.grounds``.
+
+    ``changes`` were made to the ground. No word may be set inside the ``boxes``, given in points.
+    """
+
+    ground: int
+    changes: Changes
+    boxes: tuple[tuple[float, ...], ...] = ()
 
 
 @dataclass(slots=True)
@@ -83,6 +97,8 @@ class Evidence:
     pictures: tuple[Box, ...] | None = None
     memo: Memo = field(default_factory=Memo)
     sample_key: str = ""
+    grounds: Evidence | None = None
+    typed: Mapping[int, TypedClaim] = field(default_factory=dict)
 
     def hash_page(self, number: int) -> str:
         """The digest of a page's packed pixels, which ties a reading to them."""
@@ -113,7 +129,11 @@ class Evidence:
             return None
         if len(pixels) != amount:
             return None
-        return Image.frombytes("RGB" if page.colour else "L", (page.width, page.height), pixels)
+        mode, foot = "RGB" if page.colour else "L", self.changes.get(number, Changes()).foot
+        if page.width * (page.height + foot) > _MOST_PIXELS:
+            return None
+        white = b"\xff" * (amount // page.height * foot)
+        return Image.frombytes(mode, (page.width, page.height + foot), pixels + white)
 
 
 def read_evidence(given: object, held: bytes | mmap.mmap, changes: object = None) -> Evidence:
@@ -128,6 +148,18 @@ def read_evidence(given: object, held: bytes | mmap.mmap, changes: object = None
         with suppress(TypeError, KeyError, ValueError):  # then its page is read
             claimed[int(one["number"])] = _read_changes(one)
     return Evidence(pages, held, claimed)
+
+
+def _read_typed(given: object) -> dict[int, TypedClaim]:
+    """``Evidence.typed`` as a request has it; a page in any other form is read."""
+    claims = {}
+    for page in given if isinstance(given, list) else ():
+        with suppress(TypeError, KeyError, ValueError):
+            boxes = tuple((float(a), float(b), float(c), float(d)) for a, b, c, d in page["boxes"])
+            claims[int(page["number"])] = TypedClaim(
+                int(page["ground"]), _read_changes(page), boxes
+            )
+    return claims
 
 
 def read_pictures(given: object) -> tuple[Box, ...]:
@@ -145,6 +177,7 @@ def _read_changes(given: Any) -> Changes:
         tuple((_read_box(box), _read_box(box, x, y)) for box, x, y in given["moves"]),
         tuple((_read_box(box), str(text)) for box, text in given["written"]),
         tuple(map(_read_box, given["kept"])),
+        max(int(given.get("foot", 0)), 0),
     )
 
 

@@ -58,6 +58,7 @@ def serve(control: socket.socket) -> None:
             if order == FORK_FOR_PAGES and order not in prepared:
                 run_pixel_control()  # loads OpenCV, which starts no thread here
                 Image.preinit()
+                _hash_fonts()
                 _warm_up()
             prepared.add(order)
             with socket.socket(fileno=given[0]) as channel:
@@ -66,6 +67,12 @@ def serve(control: socket.socket) -> None:
     finally:
         for pid in children:
             _end(pid)
+
+
+def _hash_fonts() -> None:
+    from services.redaction.proof._typed_pages import list_installed  # noqa: PLC0415 - loads OpenCV
+
+    list_installed()
 
 
 def _warm_up() -> None:

@@ -21,7 +21,7 @@ from services.redaction.proof._typed_lines import place_typed
 from services.redaction.proof.evidence import Changes, Evidence, SourcePage
 from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.memo import make_key
-from services.redaction.proof.pixel_check import LOST, ExpectedPage
+from services.redaction.proof.pixel_check import ADDED, LOST, ExpectedPage
 from services.redaction.proof.placed_words import PageReading
 from services.redaction.proof.report import Finding
 from services.redaction.proof.sameness import count_sampled
@@ -88,6 +88,27 @@ class PageProof:
             key = make_key("words", given, self.values)
             check = partial(self._check_staying, number, shown.size, changes, words)
             yield from evidence.memo.recall(key, check)
+
+    def check_ground(
+        self, number: int, shown: Image.Image, evidence: Evidence
+    ) -> tuple[list[Found | Finding], bool]:
+        """What the picture of a typed page shows, and whether that spares reading the page.
+
+        The ``evidence`` has its ground as the page's source. A blank one needs no reading.
+        """
+        changes, known = evidence.changes[number], evidence.pages[number]
+        reading = self._choose_reading(known, evidence, number)
+        if reading is None:
+            ground = evidence.picture(number)
+            if self.typed or (ground is not None and ground.getextrema() == (255, 255)):
+                reading = _as_reading(known)
+        faults = self._compare(number, shown, changes, evidence, reading)
+        if faults is None:
+            return [Finding(0, PIXELS, ADDED, number)], False
+        if reading is None:
+            return list(faults), False
+        words = self._check_staying(number, shown.size, changes, reading)
+        return [*faults, View(WRITTEN, _write_new_words(changes), number), *words], True
 
     def _compare(
         self,

@@ -43,7 +43,7 @@ from services.redaction.proof.word_counts import _list_lost_words
 from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
-VERIFIER = "lockgate-proof/8"
+VERIFIER = "lockgate-proof/9"
 _BEYOND_ASCII = 128
 _CHECKS = (
     "file-name", "raw-bytes", "utf16", "hex", "base64", "streams", "containers", "metadata",
@@ -158,7 +158,8 @@ def views(
     looked: _Looked,
 ) -> Iterator[Found | Finding]:
     """Every view of one file, what an eye would read included, and findings in its pixels."""
-    inner = partial(_open_picture, evidence, looked) if evidence and evidence.pages else None
+    is_paged = evidence is not None and bool(evidence.pages or evidence.typed)
+    inner = partial(_open_picture, evidence, looked) if evidence and is_paged else None
     yield from look(name, data, inner)
     proved: frozenset[bytes] | None = frozenset()
     if kind == "pdf" and evidence is not None and evidence.pictures is not None:
@@ -209,7 +210,7 @@ def _view_by_eye(
     if by_specimen and not eyes.unread_typefaces(data, looked.known):
         looked.specimen = True
         return
-    if kind == "pdf" and not by_specimen and evidence is not None and evidence.pages:
+    if kind == "pdf" and not by_specimen and evidence and (evidence.pages or evidence.typed):
         yield from _view_page_edition(data, engine, evidence, looked)
         return
     looked.note_use(engine)
@@ -224,11 +225,13 @@ def _view_page_edition(
 ) -> Iterator[Found | Finding]:
     """Pages are proved by pixels where their changes are known, and read where that is not all."""
     may_read = evidence.models or engine != eyes.MODELS
-    if evidence.changes and looked.needles is not None:
+    if (evidence.changes or evidence.typed) and looked.needles is not None:
+        from services.redaction.proof._typed_pages import TypedProof  # noqa: PLC0415
         from services.redaction.proof.page_proof import PageProof  # noqa: PLC0415 - loads OpenCV
 
         proof = PageProof(looked.needles, typed=engine == eyes.MODELS, values=looked.decided)
         yield from proof.check_file(data, evidence)
+        yield from TypedProof(data, evidence, proof).check_pages()
         looked.compared, looked.proved = True, proof.done
         looked.engines |= proof.engines
         looked.account.sampled += proof.sampled

@@ -21,6 +21,7 @@ from services.redaction.proof.search import View
 
 RUN = 4
 _PAGE = re.compile(r"\d{1,3}")
+_LETTER_FOR_LABEL = re.compile(r"\[[a-z]{1,2}\]")
 _PAGE_FOOT = re.compile(r"Page\s*\d+\s*of\s*\d+")
 _BY_CHANCE_BELOW = 16  # letters: a PDF's fonts say "Adobe Identity"
 
@@ -91,6 +92,7 @@ class Runs:
         return _list_pieces(self._words(self._withheld.notices))
 
     def _words(self, text: str) -> list[str]:
+        text = _LETTER_FOR_LABEL.sub(" ", text)
         return [word for word in spaced(plain(text)).split() if word not in self._passed]
 
     def _of(self, text: str) -> Iterator[tuple[str, ...]]:

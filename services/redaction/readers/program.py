@@ -2,7 +2,8 @@
 
 ``{"task": "read", "ocr": bool, "hint": str, "jobs": n}`` emits progress, text, blocks, pages and
 attachments, and last an ``end`` object. ``{"task": "render", "dpi": n, "pages": [..] or null}``
-emits, for each page, its size as an object and then its pixels. Ends in a result or a refusal code.
+emits, for each page, its size as an object and then its pixels. The task ``ground`` draws a PDF's
+typed pages without their words (``pdfs._grounds``). Ends in a result or a refusal code.
 A file that LibreOffice must convert is read only when the request names ``soffice``. With
 ``asks`` the caller recognises pixels for it. The hint ``paper`` asks for diagrams and alt text.
 """
@@ -11,7 +12,8 @@ from __future__ import annotations
 
 import gc
 import os
-from collections.abc import Iterator, Mapping
+import sys
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
@@ -68,13 +70,17 @@ AHEAD = tuple(
 def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Read or render the file. Raises ProgramRefusal; anything a parser trips over is damage."""
     os.environ["OMP_THREAD_LIMIT"] = "1"
-    if request.get("asks") and isinstance(source, Asking):
-        ocr.ask_with(source.ask)
+    ask = source.ask if isinstance(source, Asking) else None
+    if request.get("asks") and ask:
+        ocr.ask_with(ask)
     gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to collect garbage
     file_type = identify(source.size, source.read_at, str(request.get("hint", "")))
     with _errors_as_damage():
         if (opened := apply_built_in_key(source, file_type)) is not source:
             source, file_type = opened, identify(opened.size, opened.read_at)
+    if request["task"] == "ground":
+        _draw_grounds(request, source, emit, ask)
+        return
     modules = RENDERERS if request["task"] == "render" else READERS
     converted = file_type in CONVERTED and modules is READERS
     if converted:
@@ -101,6 +107,21 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
             if converted and not assembly.length and not made.holds_files:
                 raise ProgramRefusal("file-not-converted")  # what it makes of some damaged files
             assembly.finish()
+
+
+def _draw_grounds(
+    request: Mapping[str, Any],
+    source: ProgramSource,
+    emit: Emit,
+    ask: Callable[[bytes], bytes] | None,
+) -> None:
+    if sys.modules.get("numpy", sys) is None:
+        del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
+    from services.redaction.readers.pdfs import _grounds  # noqa: PLC0415 - loads PDFium
+
+    assert ask is not None
+    with _errors_as_damage():
+        _grounds.draw_grounds(source, emit, int(request["dpi"]), request["pages"], ask)
 
 
 @contextmanager

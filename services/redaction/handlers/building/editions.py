@@ -41,6 +41,7 @@ from services.redaction.domain.second_reading import EditionSummary
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import cover_spot
 from services.redaction.engine import pipeline
+from services.redaction.engine._grounds import Grounds, list_typed_pages
 from services.redaction.engine._stops import locate_stops
 from services.redaction.engine.line_states import count_lines
 from services.redaction.engine.proved_pictures import ProvedPictures
@@ -334,7 +335,7 @@ def _refuse_for_findings(
     job: _Job, report: Report, labeller: Labeller, witness: pipeline.Witness, workshop: Workshop
 ) -> _Outcome:
     """Return the outcome of an edition in which the verifier found something."""
-    page_readings = witness.shown.list_readings()
+    page_readings = witness.list_readings()
     written = pipeline.written(job.reading, job.wanted, labeller)
     stops = locate_stops(report.findings, job.reading, job.wanted, written)
     sealed_stops = seal_stops(job.edition, stops, workshop.vault)
@@ -350,17 +351,26 @@ def _build(
     workshop: Workshop,
 ) -> bytes:
     """Return the edition. Its scanned pages are made from the pixels that the verifier has read."""
-    wanted = job.wanted
+    wanted, grounds = job.wanted, None
+    dpi = choose_dpi(job.reading, workshop.dpi)
     if pipeline.is_paged(job.reading, wanted):
         # The verifier is not told of a word that one person alone kept. If it reads a registered
         # value there, that is a finding.
         kept_alone = _find_kept_by_one_person(job, workshop)
         wanted = replace(wanted, kept=[place for place in wanted.kept if place not in kept_alone])
-        if workshop.verifier:
-            witness.shown = workshop.verifier.open_all_pages(job.item, job.reading, _BUILDER)
-    dpi = choose_dpi(job.reading, workshop.dpi)
+        if verifier := workshop.verifier:
+            grounds = verifier.open_grounds(job.item, job.reading, _BUILDER)
+            witness.open_pages = partial(verifier.open_all_pages, job.item, job.reading, _BUILDER)
+        else:
+            grounds = _draw_grounds(
+                job.item, job.reading, workshop.vault, workshop.sandbox, _BUILDER, dpi
+            )
+            if grounds:
+                grounds.read(job.reading)
     render = _make_renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, dpi)
-    return pipeline.build(job.reading, wanted, labeller, render, witness, None, pictures, cache)
+    return pipeline.build(
+        job.reading, wanted, labeller, render, witness, None, pictures, cache, grounds
+    )
 
 
 def _find_kept_by_one_person(job: _Job, workshop: Workshop) -> set[tuple[int, int]]:
@@ -505,7 +515,8 @@ def preview_file(
 
     dpi = choose_dpi(reading, pipeline.DPI)
     render = _make_renderer(item, vault, sandbox, actor, dpi, pages)
-    built = pipeline.build(reading, wanted, labeller, render)
+    grounds = _draw_grounds(item, reading, vault, sandbox, actor, dpi) if is_paged else None
+    built = pipeline.build(reading, wanted, labeller, render, grounds=grounds)
     return built, pipeline.edition_type(reading, wanted)
 
 
@@ -533,6 +544,14 @@ def _make_renderer(
         return render_pages(sandbox, source, dpi, tuple(pages) or None)
 
     return render
+
+
+def _draw_grounds(
+    item: Item, reading: Reading, vault: Vault, sandbox: Sandbox, actor: Actor, dpi: int
+) -> Grounds | None:
+    if not list_typed_pages(reading):
+        return None
+    return Grounds.draw(sandbox, vault.open(item.object, source_context(item), actor), reading, dpi)
 
 
 def certificate_context(edition: Edition) -> ObjectContext:

@@ -1,0 +1,49 @@
+"""Where on its ground a typed line can be set again."""
+
+from __future__ import annotations
+
+import math
+
+import numpy as np
+
+from services.redaction.editions._type import NotTypeset
+from services.redaction.editions.ink import Shades
+from services.redaction.editions.segments import Segment
+
+_ABOVE, _BELOW = 0.72, 0.3  # ems from the base line: the letters' rows, and those of an underline
+_PLAIN = 10  # levels by which one shade varies
+_CLOSE = 0.55  # ems: what ends so soon after a line's last word ends with it
+_AT_WALL = 2.0  # points between the edge of a ruled line and its middle, at most
+_EDGE = 2  # pixels: the soft edge of a line, and the rounding of a place
+
+
+def measure_room(
+    ground: Shades, scale: float, segment: Segment, base: float, size: float
+) -> tuple[float, float]:
+    """Return from where to where the ground is as it is behind a segment, in points.
+
+    Raises NotTypeset if anything in the ground begins or ends with the segment's words. It would
+    not move with them, and it could tell how long a hidden one is.
+    """
+    first, last = math.ceil(segment.x0 * scale) + 1, int(segment.x1 * scale) - 1
+    top, foot = max(int((base - _ABOVE * size) * scale), 0), int(base * scale)
+    if not (0 <= first < ground.shape[1] and top < foot <= ground.shape[0]):
+        raise NotTypeset("line-off-page")
+    band = ground[top : int((base + _BELOW * size) * scale) + 1].astype(np.int16)
+    differs = np.abs(band - band[:, first : first + 1]) > _PLAIN
+    behind = np.flatnonzero(differs[: foot - top].any(axis=0))
+    beneath = np.flatnonzero(differs[foot - top :].any(axis=0))
+
+    left = int(behind[behind < first].max(initial=-1)) + 1
+    right = int(behind[behind >= first].min(initial=ground.shape[1]))
+    if right < last:
+        raise NotTypeset("mark-behind-words")
+
+    close = int((segment.x1 + _CLOSE * size) * scale)
+    _, wall = segment.walls
+    ends_at_wall = wall is not None and abs(wall - right / scale) <= _AT_WALL
+    if right < min(close, ground.shape[1]) and not ends_at_wall:
+        raise NotTypeset("mark-ends-with-words")
+    if ((first <= beneath) & (beneath < min(close, right - _EDGE))).any():
+        raise NotTypeset("line-under-words")
+    return left / scale, right / scale
