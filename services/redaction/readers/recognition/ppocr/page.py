@@ -9,6 +9,7 @@ import cv2
 import numpy as np
 
 from services.redaction.domain.ranges import merge_ranges
+from services.redaction.readers.recognition.ppocr._figure_columns import part_columns
 from services.redaction.readers.recognition.ppocr.detection import FINE_DPI, find_lines
 from services.redaction.readers.recognition.ppocr.lines import ReadLine, read_lines
 from services.redaction.readers.recognition.ppocr.models import Grey
@@ -29,6 +30,7 @@ def read_pixels(
     with ThreadPoolExecutor(jobs) as pool:
         lines = read_lines(page, find_lines(page, dpi), pool)
         lines = _look_closer(page, dpi, lines, pool)
+        lines = part_columns(page, lines, pool)
     found = ((line.box.quarters, find_words(page, line)) for line in lines)
     return [{"quarters": quarters, "words": words} for quarters, words in found if words]
 

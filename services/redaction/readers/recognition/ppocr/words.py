@@ -17,6 +17,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
+from services.redaction.readers.recognition.ppocr._joined_figures import part_at_walls
 from services.redaction.readers.recognition.ppocr.lines import ReadLine, Sign
 from services.redaction.readers.recognition.ppocr.models import Grey
 
@@ -27,6 +28,7 @@ _BEYOND = 24  # pixels by which a line's first and last strokes may leave its bo
 _CORE = 5  # pixels to either side of the middle, which every letter reaches
 _INK, _LEAST_INK = 0.35, 12  # of the line's contrast; shades
 _RULE = 2 * _HIGH
+_WALL = 0.85  # of the height of a line's box: no figure is so high
 _SPACE, _SIGN = 18, 26  # pixels: a gap that parts words; the furthest a sign's ink is from it
 _NEARLY, _NARROW = 0.75, 5  # of a line's usual space, and pixels at least
 _CONTEXT = 24  # pixels to either side of a word that count for its being handwritten
@@ -53,12 +55,14 @@ def find_words(page: Grey, line: ReadLine) -> list[FoundWord]:
     long = max(round(line.box.long / pixel), 1)
     size = long + 2 * _BEYOND, _HIGH + 2 * _ROOM
     tall = line.box._replace(long=size[0] * pixel, high=size[1] * pixel)
-    ink, matrix = _find_ink(tall.cut(page, *size)), tall.map_to_page(*size)
+    ink, walls = _find_ink(tall.cut(page, *size))
+    matrix = tall.map_to_page(*size)
     columns = ink[_ROOM:-_ROOM].sum(0)
     signs = [one._replace(text=one.text.translate(_FULL_WIDTH)) for one in line.signs]
     signs = [one._replace(at=_BEYOND + one.at * long) for one in signs]
     space = _SPACE if line.hand.mean() > 0 else _measure_space(signs, columns)
-    words = list(_part_words(signs, columns, space))
+    spaced = _part_words(signs, columns, space)
+    words = [part for word in spaced for part in part_at_walls(word, walls, columns)]
     frames = np.linspace(_BEYOND, _BEYOND + long, len(line.hand))
     hand = np.interp(np.arange(size[0]), frames, line.hand)
     found = []
@@ -82,8 +86,11 @@ def find_words(page: Grey, line: ReadLine) -> list[FoundWord]:
     return found
 
 
-def _find_ink(cut: Grey) -> Mask:
-    """The strokes of a line, dark or light, without rules and without other lines' letters."""
+def _find_ink(cut: Grey) -> tuple[Mask, list[int]]:
+    """The strokes of a line, dark or light, without rules and without other lines' letters.
+
+    The columns in which upright rules stand come second.
+    """
     low, ground, high = np.percentile(cut[_ROOM:-_ROOM], (3, 50, 97))
     rim = np.median(cut[[_ROOM, -_ROOM - 1]])  # heavy letters may take most of their box
     light = high - ground > ground - low and high - rim > rim - low
@@ -91,6 +98,7 @@ def _find_ink(cut: Grey) -> Mask:
     depth = cv2.morphologyEx(cut, cv2.MORPH_TOPHAT if light else cv2.MORPH_BLACKHAT, shape)
     least = max(_INK * np.percentile(depth[_ROOM:-_ROOM], 98), _LEAST_INK)
     ink = (depth > least).astype(np.uint8)
+    walls = np.flatnonzero(ink[_ROOM:-_ROOM].mean(axis=0) > _WALL).tolist()
     for rule in ((1, _RULE + 1), (len(cut) - 1, 1)):
         whole = cv2.morphologyEx(ink, cv2.MORPH_OPEN, np.ones(rule, np.uint8), borderValue=0)
         whole[cv2.morphologyEx(whole, cv2.MORPH_OPEN, np.ones((_ROOM, _ROOM), np.uint8)) > 0] = 0
@@ -105,7 +113,7 @@ def _find_ink(cut: Grey) -> Mask:
     own &= (stats[:, 0] < cut.shape[1] - _BEYOND) & (stats[:, 0] + stats[:, 2] > _BEYOND)
     own[0] = False
     kept: Mask = own[labels]
-    return kept
+    return kept, walls
 
 
 def _measure_space(signs: Sequence[Sign], columns: NDArray[Any]) -> float:
