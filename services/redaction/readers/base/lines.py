@@ -16,6 +16,7 @@ from services.redaction.readers.base.right_to_left import as_read, kind_of, runs
 
 _SHAPES = "\u25a0-\u25ff\u2b1b-\u2b2a\u2756\u274d\u2794\u27a2-\u27a4\u2043\u2219\u2666"
 BULLET = re.compile(rf"(?:[•‣·{_SHAPES}*\u2013-]|\(?(?:\d{{1,3}}|[a-z]|[ivx]{{1,5}})[.)])\Z")
+_BOXES = frozenset("\u2610\u2612")  # to tick: they stand alone, and are no loose letters
 _COLUMN_GAP = 0.65
 _SPACED_RUN = 4
 _FRAGMENT, _MOSTLY, _BESIDE = 2, 0.6, 2
@@ -330,7 +331,7 @@ def _is_torn(words: Sequence[RawWord]) -> bool:
     """Whether nearly everything on the line stands by itself, letter by letter."""
     if len(words) < _SPACED_RUN:
         return False
-    sizes = [len(word.text) for word in words]
+    sizes = [len(word.text) for word in words if word.text not in _BOXES]
     return sum(map(sizes.count, range(_FRAGMENT + 1))) >= _MOSTLY * len(words)
 
 

@@ -24,6 +24,7 @@ from services.redaction.readers.marks.wording import insert_marks, place_marked
 from services.redaction.readers.pdfs.pdf_file import usable_dpi
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
+from services.redaction.readers.recognition._print_beside import PrintBeside
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing, ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
@@ -89,9 +90,14 @@ def _looked_over(
         usable_dpi(*size, unread_regions.DPI) < unread_regions.DPI
     ):  # too large to be searched for regions
         return None, [], []
-    pixels = (_pixels(size[0], unread_regions.DPI), _pixels(size[1], unread_regions.DPI))
-    small = turn.image(frame.resize(pixels, Image.Resampling.BOX))
-    marks, found = find_scanned_marks(small, words, rings)
+
+    def draw(dpi: float) -> Image.Image:
+        pixels = (_pixels(size[0], dpi), _pixels(size[1], dpi))
+        return turn.image(frame.resize(pixels, Image.Resampling.BOX))
+
+    small = draw(unread_regions.DPI)
+    beside = PrintBeside(words, size, draw)
+    marks, found = find_scanned_marks(small, words, rings, cut_back=beside.cut_back)
     if unread_regions.is_unread(small, found, words):
         return None, [], found
     if unread_regions.has_faint_marks(small, found, words):

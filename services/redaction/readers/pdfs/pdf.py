@@ -47,6 +47,7 @@ from services.redaction.readers.pdfs.pdf_file import (
     draw_grey,
     drawn_on,
     fields_on,
+    leave_out,
     open_page,
     open_pdf,
     share_of_page,
@@ -63,10 +64,16 @@ from services.redaction.readers.pdfs.scanned_pages import (
     needs_enlarging,
 )
 from services.redaction.readers.pdfs.struck_lines import with_strikes
-from services.redaction.readers.pdfs.tick_boxes import with_ticks
+from services.redaction.readers.pdfs.tick_boxes import read_ticks
 from services.redaction.readers.pdfs.underlines import Underline, find_underlines, select_answers
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
+from services.redaction.readers.recognition._pictured_ticks import (
+    is_made_of,
+    is_small,
+    read_small_pictures,
+)
+from services.redaction.readers.recognition._print_beside import PrintBeside
 from services.redaction.readers.recognition.codes import find_codes
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import ScanPrefetch
@@ -175,6 +182,7 @@ class _PageReader:
         self._found: list[Found] = []
         self._codes: list[Box] = []
         self._grounds: list[Box] = []
+        self._ticks: list[Box] = []
         self._underlines: list[Underline] = []
 
     def read(self, notes: list[Mark]) -> set[str]:
@@ -235,6 +243,10 @@ class _PageReader:
         width, height, pixels = draw(self._page, dpi, grey=False)
         return self._turn.image(Image.frombytes("RGB", (width, height), pixels))
 
+    def _draw_without_typed_words(self, dpi: float) -> Image.Image:
+        with leave_out(self._drawn.texts if self._source is PageSource.TEXT else []):
+            return self._draw_upright(dpi)
+
     def _is_prose(self, lines: list[Line], text: PageText) -> bool:
         if any(y1 - y0 > _BULLET for _, y0, _, y1 in (*self._drawn.walls, *self._drawn.frames)):
             return False
@@ -260,6 +272,11 @@ class _PageReader:
         curves = [turn.box(box, size) for box in self._drawn.curves]
         images = [turn.box(box, size) for box in self._drawn.images]
         found = self._found + unread_regions.drawn_by_pen(curves, words, turn.size(size))
+        is_typed = self._source is PageSource.TEXT
+        pictures = images if is_typed else unread_regions.list_pictures(images, turn.size(size))
+        beside = PrintBeside(words, turn.size(size), self._draw_without_typed_words, pictures)
+        if self._source is not PageSource.NONE:
+            found = [piece for region in found for piece in beside.cut_back(region)]
         if not images or self._source is PageSource.NONE:
             return found
         if (
@@ -268,13 +285,16 @@ class _PageReader:
             self._unread()
             return found
         picture = self._draw_upright(unread_regions.DPI)
-        if self._source is PageSource.TEXT:
-            named = self._find_explained()
+        if is_typed:
+            named = self._find_explained() + self._ticks
             explained = [RawWord("", *box, 0.0) for box in named]
             images = [box for box in images if not _is_same(box, named + self._grounds)]
-            found += unread_regions.find_spots(picture, words + explained, images) if images else []
+            spots = unread_regions.find_spots(picture, words + explained, images) if images else []
+            found += [piece for region in spots for piece in beside.cut_back(region)]
         else:
-            self._marks, spots = find_scanned_marks(picture, words, self._marks, images)
+            self._marks, spots = find_scanned_marks(
+                picture, words, self._marks, images, beside.cut_back
+            )
             found += spots
             if unread_regions.is_unread(picture, found, words):
                 self._unread()
@@ -322,7 +342,7 @@ class _PageReader:
             shapes.small = [one for one in shapes.small if not mark.is_within(one.box, known)]
             shapes.strokes = [s for s in shapes.strokes if not mark.is_within(box_of(s), known)]
             drawn.walls = [box for box in drawn.walls if not mark.is_within(box, known)]
-        if ticked := with_ticks(text.words, shapes.small):
+        if ticked := self._read_ticks(text.words):
             self._warnings.add("drawn-tick-boxes")
             written = set(map(id, text.words))
             known += [mark.pad_box(mark.get_box(w), 3) for w in ticked if id(w) not in written]
@@ -331,7 +351,7 @@ class _PageReader:
             self._warnings.add("drawings")  # too large to be searched
             self._found = [((0, 0, *size), SpotKind.PICTURE)]
         elif drawn.covering:
-            page = pdf_marks.TypedMarks(self._page, drawn, text, known + self._fields)
+            page = pdf_marks.TypedMarks(self._page, drawn, text, known + self._fields, self._ticks)
             recognised = self._shared.ocr and recognition.engine() is not None
             self._marks, self._found = page.find_marks(recognised=recognised)
             links = self._find_notes(LINK)  # the ground of one is a button
@@ -353,6 +373,17 @@ class _PageReader:
         words = ticked or text.words
         text.words = insert_marks(words, self._marks)
         return words
+
+    def _read_ticks(self, words: list[RawWord]) -> list[RawWord] | None:
+        """Return the words with a sign for each box to tick, or None if the page has none."""
+        drawn = self._drawn
+        pictured = []
+        if small := [box for box in drawn.images if is_small(box)]:
+            image, dpi = self._drawn_to_read()
+            pictured = read_small_pictures(image.picture(), dpi, small)
+        ticked, self._ticks = read_ticks(words, drawn.shapes.small, pictured)
+        drawn.curves = [box for box in drawn.curves if not mark.is_within(box, self._ticks)]
+        return ticked
 
     def _unread(self) -> None:
         self._source = PageSource.NONE
@@ -525,7 +556,9 @@ class _PageReader:
             if w.handwritten and _inside(w, logos)
             else w
             for w in drawn
-            if not _on_any(w, written) and not _inside(w, self._codes)
+            if not _on_any(w, written)
+            and not _inside(w, self._codes)
+            and not is_made_of(w, self._ticks)
         ]
 
     def _drawn_to_read(self, dpi: float = recognition.DPI) -> tuple[GreyImage, float]:

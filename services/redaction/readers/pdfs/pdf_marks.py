@@ -42,10 +42,21 @@ _MOST = 400  # shapes that are judged one by one; more are one drawing
 
 
 class TypedMarks:
-    """Looks at one page. What lies within the ``known`` boxes is accounted for already."""
+    """Looks at one page. What lies within the ``known`` boxes is accounted for already.
 
-    def __init__(self, page: Any, drawn: Drawn, text: PageText, known: Sequence[Box]) -> None:
-        self._drawn, self._hidden, self._known = drawn, text.hidden, known
+    ``ticks`` are boxes to tick, which are no drawing however many stand together.
+    """
+
+    def __init__(
+        self,
+        page: Any,
+        drawn: Drawn,
+        text: PageText,
+        known: Sequence[Box],
+        ticks: Sequence[Box] = (),
+    ) -> None:
+        self._drawn, self._hidden, self._known = drawn, text.hidden, [*known, *ticks]
+        self._ticks = ticks
         self._words = [word for word in text.words if word.group < 0]
         watermark = _find_watermark(drawn, self._words)
         self.has_watermark = bool(watermark)
@@ -81,7 +92,9 @@ class TypedMarks:
         marks += [*self._find_white_covers(), *self._find_rings(edges)]
         marks = [m for m in marks if m.name == mark.REDACTION or not is_within(m.box, self._known)]
         named = [one.box for one in marks]
-        pictures = [box for box in drawn.images if not is_within(box, named, _JOINED)]
+        pictures = [
+            box for box in drawn.images if not is_within(box, [*named, *self._ticks], _JOINED)
+        ]
         shown = (box for box in pictures[:_MOST] if box not in self.grounds)
         marks += [Mark(mark.PICTURE, box) for box in shown if self._is_content(box)]
         spots: list[Found] = []
@@ -168,7 +181,7 @@ class TypedMarks:
             pen.rectangle(pad_box(self._clip(box), 2), outline=0, width=_JOINED + 1)
         for ring in (one for one in marks if one.name == mark.RING):
             pen.ellipse(pad_box(self._clip(ring.box), 2), outline=0, width=2 * _JOINED)
-        for box in filterfalse(_is_strip, self._drawn.images):
+        for box in (*filterfalse(_is_strip, self._drawn.images), *self._ticks):
             pen.rectangle(pad_box(self._clip(box), 2), fill=0)
         found = [one.box for one in find_components(grown(ink, (_JOINED, _JOINED)))]
         for outer in found if len(found) <= _MOST else [around(found)]:

@@ -9,9 +9,12 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
+from typing import NamedTuple
 
 from services.redaction.readers.base.lines import Box, RawWord
+from services.redaction.readers.marks.mark import is_within
 from services.redaction.readers.pdfs.pdf_shapes import Point, Shape, Stroke, WordsByHeight, box_of
+from services.redaction.readers.recognition._pictured_ticks import CROSS_SIGN, TICK_SIGN, Answer
 from shared.office.symbol_fonts import TICKED, UNTICKED
 
 _LEAST_BOX = 5.5  # points
@@ -20,42 +23,93 @@ _SQUARE, _CLEAR, _ROUND, _DOT = 0.25, 0.15, 0.33, 0.72  # of a box's side
 _FOOT, _SHORT_ARM, _PEN = (0.15, 0.48), (0.2, 0.85), 0.3  # of the box round a tick
 _ENDS = 2
 _MOST = 1_000  # shapes that are compared with one another; more are a drawing
-_TICK, _CROSS = "\u2713", "\u2717"
+_SHARED_SIDE = 0.5  # points
 _SOLID, _WRITTEN = "solid", ""  # boxes that say something only beside others, or by their letter
 _MARKS = frozenset("xv/\u00d7\u221a\u2022\u25cf\u25a0\u2713\u2714\u2715\u2716\u2717\u2718")
 _ANSWERS = frozenset(("yes", "no", "y", "n"))
 
 
+class _Sign(NamedTuple):
+    """What a shape says. A box that is not plain holds something else, which may be a letter."""
+
+    box: Box
+    text: str
+    is_plain: bool
+
+
 def with_ticks(words: Sequence[RawWord], shapes: Sequence[Shape]) -> list[RawWord] | None:
     """The words with a sign where each tick and each box stands; None where there are none."""
-    if not shapes:
-        return None
+    return read_ticks(words, shapes)[0]
+
+
+def read_ticks(
+    words: Sequence[RawWord], shapes: Sequence[Shape], pictured: Sequence[Answer] = ()
+) -> tuple[list[RawWord] | None, list[Box]]:
+    """Return what ``with_ticks`` does, and the boxes that surely hold no more than an answer.
+
+    ``pictured`` are the answers that small pictures show. They overrule a frame drawn round them.
+    """
+    if not shapes and not pictured:
+        return None, []
     page = WordsByHeight(words)
-    sized = [shape for shape in shapes if _is_as_large_as_words(shape, page)]
+    pictured = [answer for answer in pictured if _is_as_large_as_words(answer.box, page)]
+    pictured_boxes = [answer.box for answer in pictured]
+    shapes = [shape for shape in shapes if not is_within(shape.box, pictured_boxes)]
+    sized = [shape for shape in shapes if _is_as_large_as_words(shape.box, page)]
     if sized and len(shapes) > _MOST:
-        return list(words)
-    found = list(_signs(sized, shapes, page))
-    if all(sign == _SOLID for _, sign in found):  # bullets, or a key to colours
-        return None
-    empty = {_side(box) for box, sign in found if sign == UNTICKED}
+        return list(words), []
+    cells = set(map(id, _find_cells_of_boxes(sized, shapes)))
+    sized = [shape for shape in sized if id(shape) not in cells]
+    shapes = [shape for shape in shapes if id(shape) not in cells]
+    found = [_Sign(box, sign, is_plain=True) for box, sign in pictured]
+    found += _signs(sized, shapes, page)
+    if all(sign.text == _SOLID for sign in found):  # bullets, or a key to colours
+        return None, []
+    empty = {_side(sign.box) for sign in found if sign.text == UNTICKED}
     result = list(words)
-    for box, sign in sorted(found):
-        if sign not in {_SOLID, _WRITTEN}:
-            _insert(result, box, sign)
-        elif sign == _SOLID and any(abs(_side(box) - side) < _CLEAR * side for side in empty):
+    for box, text, _ in sorted(found):
+        if text not in {_SOLID, _WRITTEN}:
+            _insert(result, box, text)
+        elif text == _SOLID and any(abs(_side(box) - side) < _CLEAR * side for side in empty):
             _insert(result, box, TICKED)
-    return result
+    return result, [sign.box for sign in found if sign.is_plain]
 
 
-def _is_as_large_as_words(shape: Shape, page: WordsByHeight) -> bool:
-    side = _side(shape.box)
-    beside = page.between(shape.box[1], shape.box[3]) if side >= _LEAST_BOX else []
+def _find_cells_of_boxes(sized: Sequence[Shape], shapes: Sequence[Shape]) -> list[Shape]:
+    """Return the small cells of a table that lie round or against a box to tick.
+
+    Such a box would else pass for one more square of the grid.
+    """
+    if not sized:
+        return []
+    rectangles = [shape for shape in shapes if _is_rectangle(shape)]
+    cells = [
+        shape for shape in rectangles if any(_abuts(shape.box, other.box) for other in rectangles)
+    ]
+    cell_ids = set(map(id, cells))
+    frames = [shape.box for shape in sized if _is_frame(shape) and id(shape) not in cell_ids]
+    return [cell for cell in cells if any(_meets(frame, cell.box) for frame in frames)]
+
+
+def _is_rectangle(shape: Shape) -> bool:
+    x0, y0, x1, y1 = shape.box
+    corners = {(x, y) for x in (x0, x1) for y in (y0, y1)}
+    return set(shape.parts[0]) == corners and min(x1 - x0, y1 - y0) >= _LEAST_BOX
+
+
+def _abuts(box: Box, other: Box) -> bool:
+    """Return whether two boxes share a side, as cells do."""
+    gap = max(box[0] - other[2], other[0] - box[2], box[1] - other[3], other[1] - box[3])
+    return abs(gap) < _SHARED_SIDE
+
+
+def _is_as_large_as_words(box: Box, page: WordsByHeight) -> bool:
+    side = _side(box)
+    beside = page.between(box[1], box[3]) if side >= _LEAST_BOX else []
     return any(_BULLET <= side / max(word.y1 - word.y0, 1.0) <= _EMBLEM for word in beside)
 
 
-def _signs(
-    sized: Sequence[Shape], shapes: Sequence[Shape], page: WordsByHeight
-) -> Iterator[tuple[Box, str]]:
+def _signs(sized: Sequence[Shape], shapes: Sequence[Shape], page: WordsByHeight) -> Iterator[_Sign]:
     """Each answer once, however many shapes draw it: marks first, then boxes from the outside."""
     used: set[int] = set()
     for marks in (True, False):
@@ -66,7 +120,9 @@ def _signs(
             sign = _mark(shape, near) if marks else _answer(shape, near, page)
             if sign is not None:
                 used.update(map(id, (shape, *near)))
-                yield shape.box, sign
+                frames = [other.box for other in near if _is_frame(other)]
+                is_plain = marks or (sign != _WRITTEN and len(frames) == len(near))
+                yield _Sign(shape.box, sign, is_plain)
 
 
 def _insert(words: list[RawWord], box: Box, sign: str) -> None:
@@ -91,11 +147,11 @@ def _mark(shape: Shape, near: Sequence[Shape]) -> str | None:
     """The sign for a tick or a cross, or for one stroke of them."""
     loose = [part for one in (shape, *near) if not _is_frame(one) for part in one.parts]
     if any(map(_is_tick, shape.parts)) or (not _is_frame(shape) and _is_tick([*chain(*loose)])):
-        sign = _TICK
+        sign = TICK_SIGN
     elif any(map(_diagonal, shape.parts)) and {1, -1} <= set(
         map(_diagonal, [*shape.parts, *loose])
     ):
-        sign = _CROSS
+        sign = CROSS_SIGN
     else:
         return None
     return TICKED if any(map(_is_frame, (shape, *near))) else sign

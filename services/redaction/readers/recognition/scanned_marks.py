@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from itertools import zip_longest
 from operator import sub
 from statistics import median_high
@@ -26,9 +26,16 @@ _SLICE = 6  # points
 
 
 def find_scanned_marks(
-    page: Image.Image, words: Sequence[RawWord], rings: Sequence[Mark], images: Sequence[Box] = ()
+    page: Image.Image,
+    words: Sequence[RawWord],
+    rings: Sequence[Mark],
+    images: Sequence[Box] = (),
+    cut_back: Callable[[Found], list[Found]] = lambda region: [region],
 ) -> tuple[list[Mark], list[Found]]:
-    """The marks and the regions of a page in colour, one pixel to the point."""
+    """The marks and the regions of a page in colour, one pixel to the point.
+
+    ``cut_back`` gives the pieces of a region that leave out the print beside it.
+    """
     grey = page.convert("L")
     codes = [one.box for one in rings if one.name == mark.CODE]
     rings, page = [one for one in rings if one.name != mark.CODE], page.copy()
@@ -56,7 +63,10 @@ def find_scanned_marks(
             options = _find_options(box, level)
             if options or kind is SpotKind.PICTURE:
                 marks.append(Mark(mark.UNREAD, box))
-        spots.append((around([box, *(pad_box(get_box(word), 1) for word in options)]), kind))
+        if options:
+            spots.append((around([box, *(pad_box(get_box(word), 1) for word in options)]), kind))
+        else:
+            spots += cut_back((box, kind))
     return marks, spots
 
 

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from PIL import ImageStat
+from PIL import Image, ImageStat
 
 from services.redaction.imaging.pixels import dark_on_light
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.turning import Turn
 from services.redaction.readers.marks.mark import CODE, Mark, pad_box
 from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition._pictured_ticks import add_answers, find_answers
+from services.redaction.readers.recognition._print_beside import PrintBeside
 from services.redaction.readers.recognition.background import evenly_lit, on_white, without_specks
 from services.redaction.readers.recognition.bars import erase_bars
 from services.redaction.readers.recognition.codes import find_codes
@@ -41,8 +43,21 @@ def read_ringed_scan(image: GreyImage, dpi: float) -> tuple[list[RawWord] | None
         return None, Turn(), rings
     if words:
         words, upright, rings = read_rings(words, clean.turned(Turn(quarters)), dpi)
+        words = add_answers(words, find_answers(upright.picture(), dpi))
+        words = _cut_back_handwriting(words, upright, dpi)
         placed = cell_by_cell([word for word in words if not word.turned], upright, dpi)
         words = placed + [replace(w, group=len(placed) + w.group) for w in words if w.turned]
     size = (level.width * 72 / dpi, level.height * 72 / dpi)
     rings += [Mark(CODE, Turn(quarters).box(box, size)) for box in codes]
     return words, Turn(quarters, turn.tilt), rings
+
+
+def _cut_back_handwriting(words: list[RawWord], page: GreyImage, dpi: float) -> list[RawWord]:
+    """Return the words, those of handwriting without the print that their boxes held."""
+    size = (page.width * 72 / dpi, page.height * 72 / dpi)
+
+    def draw(wanted_dpi: float) -> Image.Image:
+        width, height = (max(round(side * wanted_dpi / 72), 1) for side in size)
+        return page.picture().resize((width, height), Image.Resampling.BOX)
+
+    return list(map(PrintBeside(words, size, draw).cut_back_word, words))

@@ -90,7 +90,7 @@ def find_spots(
     """
     size = page.width, page.height
     words = [w for w in words if not (_may_be_ticks(page, w) or _may_be_picture(page, w))]
-    pictures = [box for box in images if _sane(box, size)]
+    pictures = list_pictures(images, size)
     found: list[Found] = [(box, _pictured(box, size)) for box in pictures]
     found += [(box, SpotKind.TEXT) for box in _turned(words) if not _within(box, pictures)]
     read = [word for word in words if word.sure >= _SURE and len(word.text) >= _LEAST_LETTERS]
@@ -122,6 +122,11 @@ def find_spots(
         for face in _faces(page, box)
     ]
     return found + faces
+
+
+def list_pictures(images: Iterable[Box], size: tuple[float, float]) -> list[Box]:
+    """Return those of a file's images that are offered: not specks, and not the page itself."""
+    return [box for box in images if _sane(box, size)]
 
 
 def _may_be_ticks(page: Image.Image, word: RawWord) -> bool:
@@ -282,7 +287,7 @@ def _is_one_shade(page: Image.Image, box: Box) -> bool:
     return high - low <= _ONE_SHADE
 
 
-def _sane(box: Box, size: tuple[int, int]) -> bool:
+def _sane(box: Box, size: tuple[float, float]) -> bool:
     """Whether a picture is on the page, more than a speck, and less than the page itself."""
     across = min(box[2], size[0]) - max(box[0], 0)
     down = min(box[3], size[1]) - max(box[1], 0)
