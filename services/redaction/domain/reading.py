@@ -168,6 +168,7 @@ class SpotKind(StrEnum):
     TEXT = "text"  # that lies upside down or on its side
     UNREAD = "not read"  # a line of print or handwriting that recognition found and cannot read
     CODE = "code"  # a bar code or a QR code
+    STAMP = "stamp"  # writing in a second ink across print, which could not be read in full
     DETAIL = "personal detail"  # that only the verifier read, where the reader has no words
 
 
@@ -184,6 +185,20 @@ class Spot:
     x1: float
     y1: float
     kind: SpotKind
+
+
+@dataclass(frozen=True, slots=True)
+class Stamp:
+    """Writing in a second ink across the print of a scanned page: a stamp or a watermark.
+
+    What it says stands in the text from ``start`` to ``end``, after the last page. The ``boxes``
+    are in points from the page's top left, and together they hold its ink.
+    """
+
+    page: int
+    start: int
+    end: int
+    boxes: tuple[tuple[float, float, float, float], ...]
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,6 +225,7 @@ class Reading:
     ``spots``, of its pixels if it is a picture and else empty; or it has none. ``comment_anchors``
     are the start of a Word comment, and the range of the paragraphs or the table that it is on.
     ``has_earlier_sentences`` says that a release up to 0.5.0 read it: see ``file_sentences``.
+    ``stamps`` are those across print of which something was read.
     """
 
     file_type: str
@@ -234,3 +250,4 @@ class Reading:
     spot_hashes: tuple[str, ...] = ()
     comment_anchors: tuple[tuple[int, int, int], ...] = ()
     has_earlier_sentences: bool = False
+    stamps: tuple[Stamp, ...] = ()

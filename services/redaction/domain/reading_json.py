@@ -17,12 +17,13 @@ from services.redaction.domain.reading import (
     Reading,
     Spot,
     SpotKind,
+    Stamp,
     Words,
 )
 
 _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
-    "spot_hashes comment_anchors"
+    "spot_hashes comment_anchors stamps"
 ).split()
 _SENTENCE_RULES = 2  # those of `shared.text`; releases up to 0.5.0 wrote no number
 
@@ -74,6 +75,7 @@ def from_bytes(data: bytes) -> Reading:
         picture_sizes=tuple(map(tuple, raw.get("picture_sizes", ()))),
         comment_anchors=tuple(map(tuple, raw.get("comment_anchors", ()))),
         spot_hashes=tuple(raw.get("spot_hashes", ())),
+        stamps=tuple(map(_stamp, raw.get("stamps", ()))),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
         has_earlier_sentences="sentences" not in raw,
     )
@@ -88,6 +90,10 @@ def extract_notes(data: bytes) -> list[tuple[int, int]]:
     """Only its ``notes``; none where they are not recorded."""
     found = re.search(rb',"notes":(\[[\d,\[\]]*\])', data)
     return [(start, end) for start, end in json.loads(found[1])] if found else []
+
+
+def _stamp(raw: dict[str, Any]) -> Stamp:
+    return Stamp(raw["page"], raw["start"], raw["end"], tuple(map(tuple, raw["boxes"])))
 
 
 def _block(raw: dict[str, Any]) -> Block:

@@ -9,15 +9,18 @@ from dataclasses import replace
 
 from rapidfuzz.distance import Levenshtein
 
+from services.redaction.detectors.ner.words import is_everyday, is_listed_name
 from services.redaction.detectors.structured import labelled
 from services.redaction.domain.overlap import PEOPLE, READ_BY_SOME, moved
-from services.redaction.domain.reading import PageSource, Reading
+from services.redaction.domain.reading import Page, PageSource, Reading, SpotKind
 from services.redaction.domain.recognised import list_guesses, overlaps
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.readers.marks.mark import OPTIONS
+from services.redaction.readers.marks.mark import OPTIONS, is_within
 
 UNCLEAR, UNCLEAR_NUMBER = "unclear word", "unclear number"
+_SIGNATURE = "signature"
+_LONE_WORDS = re.compile(r"[.,!]\n([A-Z][a-z]*(?:\.? [A-Z][a-z]*){0,2})(?=\.?$)", re.MULTILINE)
 _NAMED = PEOPLE | {Category.ORGANISATION}
 _MISREAD_DATE = re.compile(
     r"(?<![\w/.-])(0[1-9]|[12]\d|3[01])[1/](0[1-9]|1[0-2])[1/]((?:19|20)?\d\d)(?![\w/-])"
@@ -54,9 +57,54 @@ def allow_for_misreading(reading: Reading, spans: Sequence[Span], register: Regi
                 register=register,
             ):
                 insort(own, found)
+        for start, last in _find_lone_signatures(reading, page):
+            if not any(span.start < last and start < span.end for span in own):
+                insort(own, _propose(start, last, _SIGNATURE))
         judged += [*spans[done:first], *own]
         done = end
-    return [*judged, *spans[done:]]
+    judged += spans[done:]
+    for unknown in list(_find_unknown_stamped(reading, judged)):
+        insort(judged, unknown)
+    return judged
+
+
+def _find_unknown_stamped(reading: Reading, spans: Sequence[Span]) -> Iterator[Span]:
+    """Yield the words of stamps that are no everyday words, and that nothing else has found.
+
+    Print hides parts of a stamp's letters, so a name may be misread although recognition is sure.
+    """
+    offered = [spot for spot in reading.spots if spot.kind is SpotKind.STAMP]
+    for stamp in reading.stamps:
+        boxes = [
+            (spot.x0, spot.y0, spot.x1, spot.y1) for spot in offered if spot.page == stamp.page
+        ]
+        if all(is_within(box, boxes) for box in stamp.boxes):
+            continue  # a person looks at it on its page
+        own = [span for span in spans if span.start < stamp.end and stamp.start < span.end]
+        for word in _WORD.finditer(reading.text, stamp.start, stamp.end):
+            start, end = word.span()
+            is_found = any(span.start < end and start < span.end for span in own)
+            if not is_found and not is_everyday(word[0].casefold()):
+                yield _propose(start, end, UNCLEAR)
+
+
+def _find_lone_signatures(reading: Reading, page: Page) -> Iterator[tuple[int, int]]:
+    """Yield the handwriting that stands alone under a printed sentence and can be a name.
+
+    Detection passes over a surname that is an everyday word, since nothing announces it there.
+    """
+    for line in _LONE_WORDS.finditer(reading.text, page.start, page.end):
+        start, end = line.span(1)
+        follows_print = not overlaps(reading.handwritten, line.start(), start)
+        if not follows_print or not overlaps(reading.handwritten, start, end):
+            continue
+        words = line[1].casefold().split()
+        if any(is_listed_name(word) and word not in OPTIONS for word in words):
+            yield start, end
+
+
+def _propose(start: int, end: int, label: str) -> Span:
+    return Span(start, end, Category.OTHER, label, Reason.DIRECT_ID, "recognition", 0.5)
 
 
 def _judge_name(reading: Reading, span: Span) -> Iterator[Span]:
@@ -105,7 +153,7 @@ def _judge_number(text: str, start: int, *, guessed: bool, register: Register) -
                 guessed = True
     if not guessed or len(digits) < _LONG or text.count(" ") > _SPACES:
         return None
-    return Span(start, end, Category.OTHER, UNCLEAR_NUMBER, Reason.DIRECT_ID, "recognition", 0.5)
+    return _propose(start, end, UNCLEAR_NUMBER)
 
 
 def _keep_digits(text: str) -> str:

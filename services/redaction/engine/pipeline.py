@@ -24,6 +24,7 @@ from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
+from services.redaction.editions._stamp_covers import STAMP, cover_stamps
 from services.redaction.editions._typed_pages import Typesetting
 from services.redaction.editions.built_pages import BuildCache, hash_inputs
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
@@ -200,7 +201,8 @@ def _build_pages(
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
         witness.grounds = grounds
-    regions = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    regions = [*covers, *cover_stamps(reading, made, covers)]
     typed: dict[int, PageChanges] = {}
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(create_memfd("edition"), "w+b") as out:
@@ -293,6 +295,7 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
     labels = _replaced(reading, wanted, labeller)
     marks = {one.text for one in (*labels, *wanted.withheld)} | {r.label for r in wanted.regions}
     marks |= {REMOVED, PARTLY_HIDDEN} if wanted.regions or wanted.withheld else set()
+    marks |= {STAMP, REMOVED, PARTLY_HIDDEN} if reading.stamps else set()
     marks |= {HANDWRITING, UNCLEAR} if reading.handwritten or reading.doubtful else set()
     own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
     own += [COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]

@@ -12,7 +12,7 @@ from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, repeat
 from operator import mul
-from typing import Any
+from typing import Any, NamedTuple
 
 from services.redaction.domain.formatting import UNFORMATTED, ParagraphStyle, dump_formatting
 from services.redaction.domain.ranges import merge_ranges
@@ -52,6 +52,14 @@ _FLUSH_BLOCKS = 5_000
 Found = tuple[tuple[float, float, float, float], SpotKind]
 """A region's box in points from the top left, and what it was taken for."""
 
+
+class FoundStamp(NamedTuple):
+    """What a stamp across print says, and boxes in points that together hold its ink."""
+
+    text: str
+    boxes: Sequence[tuple[float, float, float, float]]
+
+
 _PARTS = frozenset(
     (
         "Annotation", "Archive", "Attachment names", "Bookmark", "Chart", "Comment", "Deleted text",
@@ -59,7 +67,7 @@ _PARTS = frozenset(
         "Header", "Hidden columns", "Hidden layer", "Hidden rows", "Hidden sheet", "Hidden text",
         "HTML version", "Link", "Main text", "Other text", "Sheet", "Sheet header or footer",
         "Sheet names", "Stored values", "Text box", "Title", "Slide", "Hidden slide",
-        "Speaker notes",
+        "Speaker notes", "Watermark or stamp",
     )
 )  # fmt: skip
 
@@ -77,6 +85,7 @@ class Assembly:
         self._attachments = 0
         self._tables = 0
         self._spots = 0
+        self._stamps: list[tuple[int, FoundStamp]] = []
         self._warnings: dict[str, None] = {}
         self._text: list[str] = []
         self._text_chars = 0
@@ -271,6 +280,27 @@ class Assembly:
         if rows:
             self.emit({"spots": rows})
 
+    def stamps(self, page: int, size: tuple[float, float], found: Iterable[FoundStamp]) -> None:
+        """Keep the stamps of a page for the end of the text, without what is off the page."""
+        width, height = round(size[0], 2), round(size[1], 2)
+        for text, boxes in found:
+            cut = []
+            for x0, y0, x1, y1 in boxes:
+                left, top, right, bottom = max(x0, 0), max(y0, 0), min(x1, width), min(y1, height)
+                if left < right and top < bottom:
+                    cut.append((left, top, right, bottom))
+            self._stamps.append((page, FoundStamp(text, cut)))
+
+    def _write_stamps(self) -> list[list[Any]]:
+        """Append what the stamps say; answers the page, range and boxes of each."""
+        rows = []
+        for page, stamp in self._stamps:
+            self.part("Watermark or stamp")
+            if written := self.add(BlockKind.NOTE, stamp.text):
+                rows.append([page, *written, stamp.boxes])
+                self.ranges.setdefault("doubtful", []).append(written)  # print hid some of it
+        return rows
+
     def progress(self, page: int, pages: int) -> None:
         """Tell the caller how far the reading is."""
         self.emit({"progress": {"page": page, "pages": pages}})
@@ -300,6 +330,7 @@ class Assembly:
 
     def finish(self) -> None:
         """Send what is left and the closing facts."""
+        stamps = self._write_stamps()
         self.flush()
         if self.completeness.falls_short():
             self.warn(LEFT_OUT)
@@ -325,6 +356,7 @@ class Assembly:
                     "comment_anchors": self.comment_anchors,
                     "picture_sizes": list(map(list, self.picture_sizes.values())),
                     "blacked_out": [at for one in merge_ranges(self._blacked_out) for at in one],
+                    **({"stamps": stamps} if stamps else {}),
                     **({"notes": list(chain(*self.notes))} if self.knows_notes else {}),
                     **{
                         name: [at for one in merge_ranges(ranges) for at in one]

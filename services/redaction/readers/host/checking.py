@@ -20,6 +20,7 @@ from services.redaction.domain.reading import (
     Reading,
     Spot,
     SpotKind,
+    Stamp,
     Words,
 )
 from services.redaction.readers.base.assemble import MAX_SPOTS, WHOLE
@@ -131,6 +132,7 @@ class ReadingCheck:
             notes=_ranges(untrusted_end["notes"], len(text)) if "notes" in untrusted_end else None,
             comment_anchors=_check_anchors(untrusted_end.get("comment_anchors", []), len(text)),
             picture_sizes=_check_sizes(untrusted_end.get("picture_sizes", []), attachments),
+            stamps=self._check_stamps(untrusted_end.get("stamps", []), len(text)),
             engine=ENGINE if any(page.source is PageSource.OCR for page in self._pages) else "",
         )
 
@@ -193,13 +195,23 @@ class ReadingCheck:
                 raise crash("spot")
             self._hashes.append(untrusted_hash)
             page = self._pages[checked_int(number, 1, len(self._pages)) - 1]
-            x0 = checked_number(untrusted_box[0], 0, page.width)
-            y0 = checked_number(untrusted_box[1], 0, page.height)
-            x1 = checked_number(untrusted_box[2], x0, page.width)
-            y1 = checked_number(untrusted_box[3], y0, page.height)
+            x0, y0, x1, y1 = _check_box(untrusted_box, page)
             if untrusted_kind not in set(SpotKind) or len(self._spots) >= MAX_SPOTS:
                 raise crash("spot")
             self._spots.append(Spot(page.number, x0, y0, x1, y1, SpotKind(untrusted_kind)))
+
+    def _check_stamps(self, untrusted_value: Any, length: int) -> tuple[Stamp, ...]:
+        stamps = []
+        for untrusted_row in _checked_list(untrusted_value):
+            number, first, last, untrusted_boxes = _checked_list(untrusted_row, 4)
+            page = self._pages[checked_int(number, 1, len(self._pages)) - 1]
+            start = checked_int(first, 0, length)
+            end = checked_int(last, start + 1, length)
+            boxes = tuple(_check_box(box, page) for box in _checked_list(untrusted_boxes))
+            if not boxes:
+                raise crash("stamp")
+            stamps.append(Stamp(page.number, start, end, boxes))
+        return tuple(stamps)
 
     def _check_text(self, text: str) -> None:
         """What only the whole text shows: line feeds, tabs, words without white space."""
@@ -213,6 +225,13 @@ class ReadingCheck:
             covered = [text[start:end] for start, end in cast("Words", page.words).ranges()]
             if " ".join(covered).split() != covered:
                 raise crash("word")
+
+
+def _check_box(untrusted_value: Any, page: Page) -> tuple[float, float, float, float]:
+    left, top, right, bottom = _checked_list(untrusted_value, 4)
+    x0 = checked_number(left, 0, page.width)
+    y0 = checked_number(top, 0, page.height)
+    return x0, y0, checked_number(right, x0, page.width), checked_number(bottom, y0, page.height)
 
 
 def _check_tabs(text: str, block: Block) -> None:

@@ -25,6 +25,7 @@ from services.redaction.readers.pdfs.pdf_file import usable_dpi
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
 from services.redaction.readers.recognition._print_beside import PrintBeside
+from services.redaction.readers.recognition._stamps import add_stamps
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing, ScanPrefetch
 from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
@@ -63,6 +64,9 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
             words, marks, found = _looked_over(frame, turn, words, marks, assembly)
         if words is None:
             assembly.warn("pages-not-read")
+        else:
+            draw = partial(_draw_upright, frame, turn)
+            found += add_stamps(assembly, index + 1, (width, height), draw, words, found)
         start = assembly.next_start
         lines = lines_of(insert_marks(words or [], marks))
         placed = place_marked(assembly, lines, marks, scanned=True)
@@ -79,6 +83,12 @@ def _draw_ahead(image: Image.Image, index: int) -> Drawing | None:
     image.seek(index)
     fits = image.width * image.height <= MOST_PIXELS
     return _to_read(_frame(image, index, "RGB")) if fits else None
+
+
+def _draw_upright(frame: Image.Image, turn: Turn, dpi: float) -> Image.Image:
+    width, height = _points(frame)
+    pixels = (_pixels(width, dpi), _pixels(height, dpi))
+    return turn.image(frame.resize(pixels, Image.Resampling.LANCZOS))
 
 
 def _looked_over(

@@ -74,6 +74,7 @@ from services.redaction.readers.recognition._pictured_ticks import (
     read_small_pictures,
 )
 from services.redaction.readers.recognition._print_beside import PrintBeside
+from services.redaction.readers.recognition._stamps import add_stamps
 from services.redaction.readers.recognition.codes import find_codes
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import ScanPrefetch
@@ -298,8 +299,12 @@ class _PageReader:
             found += spots
             if unread_regions.is_unread(picture, found, words):
                 self._unread()
-            elif unread_regions.has_faint_marks(picture, found, words):
+                return found
+            if unread_regions.has_faint_marks(picture, found, words):
                 self._warnings.add("faint-marks")
+            found += add_stamps(
+                self._assembly, self._index + 1, turn.size(size), self._draw_upright, words, found
+            )
         return found
 
     def _find_unread_redactions(self, words: list[RawWord]) -> list[Found]:

@@ -29,6 +29,7 @@ SPOT_NAMES: dict[str, str] = {
     SpotKind.LOGO: "A logo",
     SpotKind.UNREAD: "A line that could not be read",
     SpotKind.CODE: "A bar code or QR code",
+    SpotKind.STAMP: "A stamp or watermark across the print",
     "personal detail": "Something that matches the register",
 }
 _FOUND = {

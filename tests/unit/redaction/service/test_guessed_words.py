@@ -103,6 +103,21 @@ def read_form(label, value):
     return [span.category for span in detect_past_notes(detect, reading, MOTHER)]
 
 
+@pytest.mark.parametrize(
+    ("before", "written", "goes"),
+    [
+        ("She was collected from the office.", "Cook", True),
+        ("She was collected from the office.", "Bright", True),
+        ("How did she seem?", "Bright", False),
+        ("Describe any injury.", "Bruising", False),
+        ("Say if she was seen.", "Yes", False),
+    ],
+)
+def test_handwriting_that_stands_alone_goes_if_it_can_be_a_name(before, written, goes):
+    """Nothing asks for the signature under a memo. An answer stays."""
+    assert bool(read_form(before, written)) == goes
+
+
 @pytest.mark.parametrize("value", ["08105/25", "23/11124", "14103/2024"])
 def test_a_date_whose_stroke_was_read_as_one_is_a_date(value):
     """It is no court's number, and a birth is still a birth."""

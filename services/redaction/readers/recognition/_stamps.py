@@ -1,0 +1,284 @@
+"""Finds writing in a second ink that crosses the print of a scanned page, and reads it alone.
+
+Recognition reads the print there, and passes over the stamp or watermark. A stamp on free paper
+needs none of this: it is read with the page.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from statistics import median
+
+from PIL import Image, ImageChops, ImageFilter, ImageOps
+
+from services.redaction.domain.reading import SpotKind
+from services.redaction.imaging.components import Component, draw_runs, find_components
+from services.redaction.imaging.pixels import above, dark_on_light, ground_of, grown
+from services.redaction.readers.base.assemble import Assembly, Found, FoundStamp
+from services.redaction.readers.base.lines import Box, RawWord, around
+from services.redaction.readers.marks.mark import get_box, is_within, pad_box
+from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition._second_ink import SCALE, Inks, part_inks
+
+_PixelBox = tuple[int, int, int, int]
+
+_DPI = 72 * SCALE
+_MOST_AREA = 1_100_000  # square points: a little more than A3
+
+# These are numbers of pixels of ink.
+_SPECK = 12
+_PART_OF_LETTER = 30
+_LEAST_COLOUR = 20  # in one stroke
+_LEAST_LOOSE = 8  # in one stroke, between the lines
+_LEAST_INK = 250  # in a stamp
+
+# These are lengths in pixels.
+_FILL_SIDE = 14
+_LEAST_REACH, _MOST_REACH = 10, 60  # from a stroke towards the next
+_CELL = 4
+_LEAST_HIGH = 12
+_THICKEST_FRAME = 12
+_MARGIN = 8  # of a cover round the ink
+_BAND = 16  # the height of one box of a cover
+_BLANK = 24  # round what recognition is given
+_READ_SIDE = 400  # recognition reads a watermark better when it is small
+_GLANCE_SIDE = 150  # enough to tell how a stamp lies
+
+_FILLED = 0.75  # of its box: so much ink is a highlight or a shaded cell
+_OUTSIZE = 1.8  # of the usual word's height
+_LEAST_LONG = 2.5  # of the usual word's height
+_INKED_WORD = 0.03  # of a word's box: with less of the print's ink it is not print
+_ON_PRINT = 0.1  # of a stamp's ink
+_FRAMED = 0.85  # of a row of pixels: so much ink is a side of a frame
+_MOST_LEFT = 0.08  # of a stamp's ink, which may lie outside the words that were read
+_MANY_STROKES = 6  # so many are offered even if recognition finds no writing in them
+_MOST_READ = 8  # stamps on a page; further ones are offered without a reading
+
+
+def add_stamps(
+    assembly: Assembly,
+    number: int,
+    size: tuple[float, float],
+    draw: Callable[[float], Image.Image],
+    words: Sequence[RawWord],
+    offered: Sequence[Found],
+) -> list[Found]:
+    """Give what a page's stamps say to the assembly, and return the further regions to offer.
+
+    ``draw`` makes the upright page in RGB at a resolution.
+    """
+    # A poster is searched as if it were a smaller sheet, which bounds the time and the memory.
+    shrink = min(math.sqrt(_MOST_AREA / (size[0] * size[1])), 1.0)
+    small_words = [_scale_word(word, shrink) for word in words]
+    known = [_scale(box, shrink) for box, _ in offered]
+    stamps, unread = _find_stamps(draw(_DPI * shrink), small_words, known)
+    placed = [
+        FoundStamp(stamp.text, [_scale(box, 1 / shrink) for box in stamp.boxes]) for stamp in stamps
+    ]
+    assembly.stamps(number, size, placed)
+    return [(_scale(box, 1 / shrink), SpotKind.STAMP) for box in unread]
+
+
+def _find_stamps(
+    page: Image.Image, words: Sequence[RawWord], known: Sequence[Box]
+) -> tuple[list[FoundStamp], list[Box]]:
+    """Return the stamps of which something was read, and boxes round those not read in full.
+
+    ``words`` are those of the page's first reading. The ``known`` boxes are offered already.
+    """
+    printed = [word for word in words if not (word.doubtful or word.handwritten)]
+    if not printed:
+        return [], []
+    inks = part_inks(dark_on_light(page), printed)
+    stamps: list[FoundStamp] = []
+    unread: list[Box] = []
+    print_boxes = _draw_printed_words(inks, words)
+    readings = 0
+    shortest = _LEAST_LONG * SCALE * median(word.y1 - word.y0 for word in printed)
+    for strokes in _list_writings(inks, words):
+        box = pad_box(around(stroke.box for stroke in strokes), 0)
+        ink = draw_runs((run for stroke in strokes for run in stroke.runs), box)
+        if is_within(_scale(box, 1 / SCALE), known):
+            continue
+        if _count(ImageChops.darker(ink, print_boxes.crop(box))) < _ON_PRINT * _count(ink):
+            continue  # a heading in colour, or an answer by hand
+        level = _set_level(ink)
+        if min(level.size) < _LEAST_HIGH or max(level.size) < shortest:
+            continue  # a line, a tick, or the coloured fringe of a letter
+        if _count(level) > _FILLED * level.width * level.height:
+            continue  # a shaded cell that its letters and rules have cut into pieces
+        readings += 1
+        said, is_whole = _read(level) if readings <= _MOST_READ else (None, False)
+        if said == [] and len(strokes) < _MANY_STROKES:
+            continue  # a ring or an arrow
+        bands = list(_list_bands(ink, box))
+        if text := " ".join(word.text for word in said or () if not word.unread):
+            stamps.append(FoundStamp(text, bands))
+        if not is_whole:
+            unread.append(around(bands))
+    return stamps, unread
+
+
+def _count(mask: Image.Image) -> int:
+    return mask.histogram()[255]
+
+
+def _scale(box: Sequence[float], factor: float) -> Box:
+    x0, y0, x1, y1 = box
+    return x0 * factor, y0 * factor, x1 * factor, y1 * factor
+
+
+def _scale_word(word: RawWord, factor: float) -> RawWord:
+    x0, y0, x1, y1 = _scale(get_box(word), factor)
+    return replace(word, x0=x0, y0=y0, x1=x1, y1=y1)
+
+
+def _to_pixels(word: RawWord, margin: int = 0) -> _PixelBox:
+    return pad_box(_scale(get_box(word), SCALE), margin)
+
+
+def _list_writings(inks: Inks, words: Sequence[RawWord]) -> list[list[Component]]:
+    """Return the strokes of each piece of writing in the second ink.
+
+    Blurred print is pale too. So it takes colour, or ink between the lines, to show that there is
+    such writing. Pale writing then takes in the strokes near it, which lie within the lines.
+    """
+    second = ImageChops.subtract(inks.second, inks.rules)
+    strokes = [stroke for stroke in find_components(second) if _may_be_writing(stroke)]
+    loose = _erase_words(second, words)
+    coloured = {stroke for stroke in strokes if _count_in(stroke, inks.coloured) >= _LEAST_COLOUR}
+    clear = {stroke for stroke in strokes if _count_in(stroke, loose) >= _LEAST_LOOSE} | coloured
+    in_colour: list[list[Component]] = []
+    pale: set[Component] = set()
+    for group in _group_strokes([stroke for stroke in strokes if stroke in clear], second.size):
+        if _add_up(coloured.intersection(group)) > _add_up(group) / 2:
+            in_colour.append(group)
+        else:
+            pale.update(group)
+    if not pale:
+        return in_colour
+    taken = {stroke for group in in_colour for stroke in group}
+    near = [
+        stroke
+        for stroke in strokes
+        if stroke not in taken and (stroke in clear or stroke.count >= _PART_OF_LETTER)
+    ]
+    whole = [group for group in _group_strokes(near, second.size) if pale.intersection(group)]
+    return [*in_colour, *whole]
+
+
+def _add_up(strokes: Iterable[Component]) -> int:
+    return sum(stroke.count for stroke in strokes)
+
+
+def _may_be_writing(stroke: Component) -> bool:
+    x0, y0, x1, y1 = stroke.box
+    is_fill = stroke.density > _FILLED and min(x1 - x0, y1 - y0) >= _FILL_SIDE
+    return stroke.count >= _SPECK and not is_fill
+
+
+def _erase_words(ink: Image.Image, words: Sequence[RawWord]) -> Image.Image:
+    """Return the ink between the lines. An outsize word may be a part of a watermark, and stays."""
+    tallest = _OUTSIZE * median(word.y1 - word.y0 for word in words)
+    loose = ink.copy()
+    for word in words:
+        if word.turned or word.y1 - word.y0 <= tallest:
+            loose.paste(0, _to_pixels(word, SCALE))
+    return loose
+
+
+def _count_in(stroke: Component, mask: Image.Image) -> int:
+    return _count(ImageChops.darker(draw_runs(stroke.runs, stroke.box), mask.crop(stroke.box)))
+
+
+def _group_strokes(strokes: Sequence[Component], size: tuple[int, int]) -> list[list[Component]]:
+    """Return the strokes that stand together. Large letters stand further apart than small ones."""
+    near = Image.new("L", (size[0] // _CELL + 1, size[1] // _CELL + 1))
+    for stroke in strokes:
+        x0, y0, x1, y1 = stroke.box
+        reach = min(max(min(x1 - x0, y1 - y0), _LEAST_REACH), _MOST_REACH)
+        near.paste(255, pad_box(_scale(stroke.box, 1 / _CELL), reach / _CELL))
+    areas = find_components(near)
+    area_of_cell = {
+        (x, y): number
+        for number, area in enumerate(areas)
+        for y, start, end in area.runs
+        for x in range(start, end)
+    }
+    groups: list[list[Component]] = [[] for _ in areas]
+    for stroke in strokes:
+        groups[area_of_cell[stroke.box[0] // _CELL, stroke.box[1] // _CELL]].append(stroke)
+    return [group for group in groups if _add_up(group) >= _LEAST_INK]
+
+
+def _draw_printed_words(inks: Inks, words: Sequence[RawWord]) -> Image.Image:
+    """Return a mask of the boxes of those words that are in the ink of the print."""
+    on_words = Image.new("L", inks.print.size)
+    letters = ImageChops.subtract(inks.print, inks.rules)
+    any_ink = ImageChops.lighter(inks.print, inks.second)
+    for word in words:
+        place = _to_pixels(word)
+        own = letters.crop(place)
+        if word.handwritten or _count(own) <= _INKED_WORD * own.width * own.height:
+            continue
+        has_light_letters = ground_of(any_ink, place, SCALE) > 0
+        if not has_light_letters:
+            on_words.paste(255, place)
+    return on_words
+
+
+def _set_level(ink: Image.Image) -> Image.Image:
+    """Return the ink turned so that it takes the smallest box, with its long side level."""
+    small = above(ink.reduce(max(max(ink.size) // _GLANCE_SIDE, 1)), 0)
+
+    def measure_area(degrees: int) -> int:
+        x0, y0, x1, y1 = small.rotate(degrees, expand=True).getbbox() or (0, 0, 0, 0)
+        return (x1 - x0) * (y1 - y0)
+
+    degrees = min(range(-45, 45), key=measure_area)
+    level = above(ink.rotate(degrees, Image.Resampling.BILINEAR, expand=True), 127)
+    level = level.crop(level.getbbox())
+    return level if level.width >= level.height else level.rotate(90, expand=True)
+
+
+def _cut_off_frame(level: Image.Image) -> Image.Image:
+    """Return a stamp without the frame round it, which recognition takes for letters."""
+    rows = grown(level, (0, 1)).resize((1, level.height), Image.Resampling.BOX).tobytes()
+    edge = level.height // 4
+    thicknesses = []
+    for outer_rows in (rows[:edge], rows[::-1][:edge]):
+        ruled = [row for row, share in enumerate(outer_rows) if share > 255 * _FRAMED]
+        thicknesses.append(max(ruled, default=-1) + 1)
+    if min(thicknesses) == 0 or max(thicknesses) > _THICKEST_FRAME:
+        return level
+    return ImageOps.crop(level, max(thicknesses))
+
+
+def _read(level: Image.Image) -> tuple[list[RawWord] | None, bool]:
+    """Return the words of a stamp, and whether they are sure and account for all its letters."""
+    letters = _cut_off_frame(level)
+    if max(letters.size) > _READ_SIDE:
+        letters = ImageOps.contain(letters, (_READ_SIDE, _READ_SIDE), Image.Resampling.BOX)
+    letters = ImageOps.expand(letters, _BLANK)
+    picture = ImageChops.invert(letters.filter(ImageFilter.GaussianBlur(0.7)))
+    words = ocr.recognise(ocr.GreyImage.of(picture), _DPI)
+    if not words:
+        return words, False
+    left = above(letters, 127)
+    inked = _count(left)
+    for word in words:
+        left.paste(0, _to_pixels(word, SCALE))
+    is_sure = not any(word.doubtful for word in words)
+    return words, is_sure and _count(left) <= _MOST_LEFT * inked
+
+
+def _list_bands(ink: Image.Image, box: _PixelBox) -> Iterator[Box]:
+    """Yield level boxes in points, one under the other, that hold the ink with a margin."""
+    left, top, _, _ = pad_box(box, _MARGIN)
+    roomy = grown(ImageOps.expand(ink, _MARGIN), (_MARGIN, _MARGIN))
+    for y in range(0, roomy.height, _BAND):
+        if inked := roomy.crop((0, y, roomy.width, y + _BAND)).getbbox():
+            x0, y0, x1, y1 = inked
+            yield _scale((left + x0, top + y + y0, left + x1, top + y + y1), 1 / SCALE)
