@@ -11,10 +11,16 @@ from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.register import Register
 from services.redaction.engine._stops import Stop
+from services.redaction.proof.report import Finding
 
 _MOST_PLACES = 10
 _LONGEST = 200  # characters that are quoted
 _ADVICE = "Change it in a copy of the file, or send the file through a review."
+_PIXELS = "file/pixels"  # the verifier's place for a page that is not drawn as its builder said
+_DRAWN_WRONGLY = (
+    "A page was not drawn as it should be. That is a fault in Lockgate: report it. In a review, a "
+    "box over the place may let the copy through."
+)
 
 
 def describe_stop(stop: Stop, reading: Reading, part: str, register: Register) -> str:
@@ -35,13 +41,18 @@ def describe_stop(stop: Stop, reading: Reading, part: str, register: Register) -
     return f"“{_make_printable(words[:_LONGEST])}” {place} ({subject})"
 
 
-def write_message(descriptions: Sequence[str]) -> str:
+def write_message(descriptions: Sequence[str], findings: Sequence[Finding]) -> str:
     """Return the sentences that list what stopped a file, and say what to do."""
     places = list(dict.fromkeys(descriptions))
     listed = "; ".join(places[:_MOST_PLACES])
     if len(places) > _MOST_PLACES:
         listed += "; and more"
-    return f"The verifier stopped the copy: {listed}. {_ADVICE}"
+    sentences = [f"The verifier stopped the copy: {listed}."]
+    if any(finding.place != _PIXELS for finding in findings):
+        sentences.append(_ADVICE)
+    if any(finding.place == _PIXELS for finding in findings):
+        sentences.append(_DRAWN_WRONGLY)
+    return " ".join(sentences)
 
 
 def _describe_source_place(reading: Reading, offset: int) -> str:

@@ -674,7 +674,7 @@ def _explain_stop(
         descriptions += [
             describe_stop(stop, part.reading, part.path[1:], wanted.register) for stop in stops
         ]
-    return write_message(descriptions)
+    return write_message(descriptions, report.findings)
 
 
 def _certify(

@@ -29,6 +29,7 @@ _INK, _LEAST_INK = 40, 40  # levels from the ground; pixels, about two letters
 _TRACE = 2  # levels, beside the coding's own noise
 _THINNEST = 8  # pixels of a cover under which a letter fits
 _RULE = 25  # pixels: longer than a letter's strokes
+_FOLLOWED = 0.25  # of the outlines of letters: paint that follows less of them draws none
 _FRINGE = np.ones((5, 5), np.uint8)
 _SOURCE, _COVERED, _MOVED, _WRITTEN = range(4)
 
@@ -122,7 +123,10 @@ class ExpectedPage:
         ink = np.abs(_find_depth(source)) > _INK
         letters = covered & ink & ~_find_rules(ink)
         drawn = int((painted & letters).sum())
-        return drawn >= max(_LEAST_INK, int(letters.sum()) / 2, 2 * int((painted & ~ink).sum()))
+        if drawn < max(_LEAST_INK, int(letters.sum()) / 2, 2 * int((painted & ~ink).sum())):
+            return False
+        # Heavy print is mostly ink, so a plain box that ends on it lies on the letters too.
+        return _follows_outlines(painted, letters, covered)
 
     def _shows_behind(self, shown: Grey, box: Box) -> bool:
         """Whether the source's ink can be made out between the strokes of what is written."""
@@ -173,6 +177,20 @@ def _has_trace(shown: Grey, source: Grey, where: NDArray[np.bool_]) -> bool:
             if trace > _TRACE + paper.std():
                 return True
     return False
+
+
+def _follows_outlines(
+    painted: NDArray[np.bool_], letters: NDArray[np.bool_], covered: NDArray[np.bool_]
+) -> bool:
+    """Return whether paint begins and ends where letters do, both across and down."""
+    for first, second in ((np.s_[:, :-1], np.s_[:, 1:]), (np.s_[:-1], np.s_[1:])):
+        inside = covered[first] & covered[second]
+        letter_edges = inside & (letters[first] != letters[second])
+        paint_edges = inside & (painted[first] != painted[second])
+        near_paint = cv2.dilate(paint_edges.astype(np.uint8), _FRINGE) > 0
+        if (letter_edges & near_paint).sum() < _FOLLOWED * letter_edges.sum():
+            return False
+    return True
 
 
 def _find_rules(ink: NDArray[np.bool_]) -> NDArray[np.bool_]:
