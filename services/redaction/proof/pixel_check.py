@@ -30,6 +30,8 @@ _TRACE = 2  # levels, beside the coding's own noise
 _THINNEST = 8  # pixels of a cover under which a letter fits
 _RULE = 25  # pixels: longer than a letter's strokes
 _FOLLOWED = 0.25  # of the outlines of letters: paint that follows less of them draws none
+_LINE = 41  # pixels: longer than a whole letter of ordinary print
+_ALL_RIM = 0.9  # of the ink under a cover: then it is a line along the edge, and no writing
 _FRINGE = np.ones((5, 5), np.uint8)
 _SOURCE, _COVERED, _MOVED, _WRITTEN = range(4)
 
@@ -171,12 +173,33 @@ def _has_trace(shown: Grey, source: Grey, where: NDArray[np.bool_]) -> bool:
     depth = _find_depth(under)
     paper = own[np.abs(depth) <= _INK // 2]
     for sign in (-1, 1):
-        ink = own[sign * depth > max(_INK // 2, (sign * depth).max() // 2)]
+        is_ink = sign * depth > max(_INK // 2, (sign * depth).max() // 2)
+        ink = own[is_ink]
         if min(ink.size, paper.size) >= _LEAST_INK:
             trace = sign * (_find_middle(ink) - _find_middle(paper))
-            if trace > _TRACE + paper.std():
+            if trace > _TRACE + paper.std() and _find_rim(source)[where][is_ink].mean() < _ALL_RIM:
                 return True
     return False
+
+
+def _find_rim(source: Grey) -> NDArray[np.bool_]:
+    """Return the long lines of the source that run along the edges of a cover.
+
+    A JPEG blurs a cover's edge in such lines too, as far as one block reaches.
+    """
+    marks = (np.abs(_find_depth(source)) > _INK // 2).view(np.uint8)
+    rim = np.zeros(source.shape, np.bool_)
+    level, upright = (1, _LINE), (_LINE, 1)
+    sides = (
+        (np.s_[:_BLOCK], level),
+        (np.s_[-_BLOCK:], level),
+        (np.s_[:, :_BLOCK], upright),
+        (np.s_[:, -_BLOCK:], upright),
+    )
+    for side, run in sides:
+        lines = cv2.morphologyEx(marks[side], cv2.MORPH_OPEN, np.ones(run, np.uint8), borderValue=0)
+        rim[side] |= lines > 0
+    return rim
 
 
 def _follows_outlines(

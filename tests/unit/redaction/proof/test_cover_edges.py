@@ -1,10 +1,13 @@
-"""Two covers that overlap on heavy print are not taken for letters that covers draw."""
+"""The edge of an opaque cover is not taken for the source's ink showing through it."""
+
+import io
 
 import numpy as np
 import pytest
 from PIL import Image, ImageDraw
 
 from services.redaction.commands._stop_message import write_message
+from services.redaction.editions.encode import encode_image
 from services.redaction.proof.evidence import Changes
 from services.redaction.proof.page_proof import PIXELS
 from services.redaction.proof.pixel_check import NOT_OPAQUE, ExpectedPage
@@ -49,6 +52,21 @@ def test_covers_that_draw_heavy_letters_are_found_however_coarse(dot):
     corners = zip((columns * dot).tolist(), (rows * dot).tolist(), strict=True)
     dots = [((x, y, x + dot, y + dot), DARK) for x, y in corners]
     assert find_faults(source, [(WORD, PALE), *dots]) == {NOT_OPAQUE}
+
+
+@pytest.mark.parametrize(("opacity", "faults"), [(1.0, set()), (0.95, {NOT_OPAQUE})])
+def test_a_cover_may_end_on_a_rule(opacity, faults):
+    """A JPEG blurs a cover's edge evenly all along, just as a rule under it would show through."""
+    for left in range(40, 48):
+        source, box = Image.new("L", (200, 200), 255), (left, 24, 160, 176)
+        source.paste(180, (left, 0, 200, 200))
+        source.paste(255, (left, 0, left + 1, 200))
+        ImageDraw.Draw(source).text((60, 80), "Hobbes", 60, FONT)
+        page, under = source.copy(), source.crop(box)
+        page.paste(Image.blend(under, Image.new("L", under.size, DARK), opacity), box)
+        coded = Image.open(io.BytesIO(encode_image(page).data))
+        expected = ExpectedPage(source, Changes(covers=(box,), shades=(DARK,)))
+        assert expected.find_faults(coded) == faults
 
 
 def test_a_fault_in_the_pixels_is_not_blamed_on_the_file():
