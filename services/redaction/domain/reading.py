@@ -21,6 +21,7 @@ from enum import StrEnum
 from typing import Any, NamedTuple, Self, overload
 
 from services.redaction.domain.formatting import UNFORMATTED, Formatting
+from services.redaction.domain.sheets import Sheet
 
 
 class BlockKind(StrEnum):
@@ -139,6 +140,7 @@ class Page:
 
     Words are kept as ``Words``, whatever they are given as. A page that lay askew in the scanner
     is described upright: after ``tilt`` degrees and then ``turned`` quarter turns, both clockwise.
+    If the page is a ``sheet`` in a photograph, that is cut out first.
     """
 
     number: int
@@ -151,6 +153,7 @@ class Page:
     has_images: bool = False
     turned: int = 0
     tilt: float = 0.0
+    sheet: Sheet | None = None
 
     def __post_init__(self) -> None:
         if not isinstance(self.words, Words):

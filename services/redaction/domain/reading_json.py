@@ -20,6 +20,7 @@ from services.redaction.domain.reading import (
     Stamp,
     Words,
 )
+from services.redaction.domain.sheets import Sheet
 
 _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
@@ -39,6 +40,8 @@ def to_bytes(reading: Reading) -> bytes:
         its_raw["words"] = list(page.words)
         if not page.tilt:  # the version before reads such a page; a levelled one it must not
             del its_raw["tilt"]
+        if page.sheet is None:
+            del its_raw["sheet"]
     for name in _OPTIONAL:
         if not raw[name]:
             del raw[name]
@@ -103,4 +106,9 @@ def _block(raw: dict[str, Any]) -> Block:
 
 def _page(raw: dict[str, Any]) -> Page:
     words = Words.of_columns(zip(*raw["words"], strict=True))
-    return Page(**{**raw, "source": PageSource(raw["source"]), "words": words})
+    sheet = _sheet(raw["sheet"]) if "sheet" in raw else None
+    return Page(**{**raw, "source": PageSource(raw["source"]), "words": words, "sheet": sheet})
+
+
+def _sheet(raw: dict[str, Any]) -> Sheet:
+    return Sheet(tuple((x, y) for x, y in raw["corners"]), tuple(raw["light"]))

@@ -31,14 +31,15 @@ def same_pages(old: Sequence[str], new: Sequence[str]) -> frozenset[int]:
 
 
 def list_pages_lying_alike(old: Reading, new: Reading) -> frozenset[int]:
-    """The pages that two readings of one file describe with the same size, turn and tilt.
+    """The pages that two readings of one file describe with the same cut, size, turn and tilt.
 
     A box then covers the same ink to within a point.
     """
     return frozenset(
         two.number
         for one, two in zip(old.pages, new.pages, strict=False)
-        if one.turned == two.turned
+        if one.sheet == two.sheet
+        and one.turned == two.turned
         and math.dist((one.width, one.height), (two.width, two.height)) < 1
         and math.radians(abs(one.tilt - two.tilt)) * math.hypot(two.width, two.height) / 2 < 1
     )

@@ -52,6 +52,8 @@ _REMARKS = {
     "images-left-out": "Some pictures in the original are not part of this copy.",
     "pictures-apart": "Pictures follow as parts of their own. Brackets mark their places.",
     "picture-covered": "A picture is left out because the sender covered it, or part of it.",
+    "sheet-cut-out": "The original is a photograph. The sheet was cut out of it, straightened and "
+    "evenly lit. What lay around the sheet is not shown.",
     "formatting-in-words": "Brackets name highlights and colours that may carry a meaning.",
     "formatting-left-out": "Some colours, highlights and merged cells are not shown.",
     "drawn-shapes": "Shapes drawn on the original are not shown. Brackets mark roughly where they "

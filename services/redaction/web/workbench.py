@@ -255,21 +255,27 @@ class Workbench:
             "blocks": [_some(block, _BLOCK) for block in page.blocks],
         }
 
-    def picture(self, document: str, item: str, number: int, dpi: int) -> bytes:
-        """The upright page without marks, as PNG. Raises Invalid ``page-missing``."""
+    def picture(
+        self, document: str, item: str, number: int, dpi: int, *, whole: bool = False
+    ) -> bytes:
+        """The upright page without marks, as PNG. Raises Invalid ``page-missing``.
+
+        The ``whole`` page is as it was sent, with all that lay around a photographed sheet.
+        """
         file, page = self._page(document, item, number)
         if (printed := page.printed) is None:
             raise Invalid("page-missing", "This page is text and has no picture.")
         draw = self._desk._open_page(file.item, number, dpi)  # noqa: SLF001
 
         def encode() -> bytes:
-            drawn = draw().upright(printed)
+            drawn = draw() if whole else draw().upright(printed)
             image = Image.frombytes(drawn.mode, (drawn.width_px, drawn.height_px), drawn.pixels)
             out = io.BytesIO()
             image.save(out, "PNG", compress_level=2)
             return out.getvalue()
 
-        return self._pictures.get((file.item.object, file.item.reading, number, dpi), encode)
+        key = (file.item.object, file.item.reading, number, dpi, whole)
+        return self._pictures.get(key, encode)
 
     def search(self, document: str, words: str) -> Json:
         """Where words stand, whatever their case; ``more`` when there are too many to list."""

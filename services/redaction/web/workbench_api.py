@@ -47,11 +47,12 @@ def blueprint(desk: Desk) -> Blueprint:
 
     @api.get(f"{_PAGE}/picture")
     @guarded(Action.REDACTION_SEE, desk.find_item_target)
-    @api.arguments(schemas.ResolutionSchema, location="query")
+    @api.arguments(schemas.PagePictureSchema, location="query")
     @api.response(200, {"type": "string", "format": "binary"}, content_type="image/png")
-    def page_picture(asked: dict[str, int], document: str, item: str, page: int) -> Response:
-        """The upright page without marks."""
-        return Response(bench.picture(document, item, page, asked["dpi"]), mimetype="image/png")
+    def page_picture(asked: dict[str, Any], document: str, item: str, page: int) -> Response:
+        """The upright page without marks, or the whole page as it was sent."""
+        picture = bench.picture(document, item, page, asked["dpi"], whole=asked["whole"])
+        return Response(picture, mimetype="image/png")
 
     _add_searches(api, desk, bench)
     _add_neighbours(api, desk, bench)

@@ -164,6 +164,12 @@ class ResolutionSchema(Schema):
     dpi = fields.Integer(load_default=100, validate=validate.OneOf((100, 200)))
 
 
+class PagePictureSchema(ResolutionSchema):
+    """Dots an inch, and whether to draw the page as it was sent: not cut out, and not turned."""
+
+    whole = fields.Boolean(load_default=False)
+
+
 def _shape(name: str, texts: str, numbers: str = "", flags: str = "", **more: Field) -> Field:
     """A list of objects with these fields."""
     kinds = ((texts, fields.String), (numbers, fields.Integer), (flags, fields.Boolean))

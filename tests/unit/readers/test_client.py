@@ -49,6 +49,7 @@ HONEST = [
         "page": {
             "number": 1, "width": 595.0, "height": 842.0, "start": 0, "end": 17, "source": "text",
             "has_images": False, "turned": 1, "tilt": -2.5,
+            "sheet": {"corners": [[0.1, 0.1], [0.9, 0.1], [0.9, 0.9], [0.1, 0.9]], "light": [200] * 768},
             "words": packed(WORDS),
         }
     },
@@ -121,6 +122,14 @@ def test_honest_frames_make_a_reading():
         ((3, "page", "turned"), 4),
         ((3, "page", "tilt"), 15.5),
         ((3, "page", "tilt"), None),
+        ((3, "page", "sheet"), []),
+        ((3, "page", "sheet", "corners"), [[0.1, 0.1], [0.9, 0.1], [0.9, 0.9]]),
+        ((3, "page", "sheet", "corners"), [[0.9, 0.1], [0.1, 0.1], [0.1, 0.9], [0.9, 0.9]]),
+        ((3, "page", "sheet", "corners", 1), [0.1, 0.1]),
+        ((3, "page", "sheet", "corners", 1, 0), 1.5),
+        ((3, "page", "sheet", "corners", 1, 0), float("nan")),
+        ((3, "page", "sheet", "light"), [200]),
+        ((3, "page", "sheet", "light", 5), 0),
         ((2, "blocks", 0, 1), 1),
         ((2, "blocks", 0, 1), True),
         ((2, "blocks", 0, 1), 0.0),

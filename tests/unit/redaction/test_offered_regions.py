@@ -23,7 +23,7 @@ LINES = (
 )
 
 
-def read_sheet(*, photographed, portrait=0, signed=False):
+def read_sheet(*, photographed, portrait=0, signed=False, has_note=False):
     """The reading of a sheet of 500 by 360 points, with two shaded rows."""
     page = Image.new("RGB", (1500, 1080), "#181818" if photographed else "white")
     page.paste("white", (120, 100, 1380, 980))
@@ -34,6 +34,8 @@ def read_sheet(*, photographed, portrait=0, signed=False):
     if portrait:
         shades = np.random.default_rng(1).integers(10, 220, (7, 7), np.uint8)
         page.paste(Image.fromarray(shades).resize((3 * portrait,) * 2), (1100, 300))
+    if has_note:
+        page.paste("yellow", (20, 400, 90, 470))
     if signed:
         pen.line(
             [(500 + t + 20 * math.cos(t / 5), 840 + 28 * math.sin(t / 5.5)) for t in range(300)],
@@ -48,13 +50,19 @@ def read_sheet(*, photographed, portrait=0, signed=False):
 
 def is_offered(reading, x, y):
     """Whether a region holds a pixel of the sheet."""
-    x, y = (one * reading.pages[0].width / 1500 for one in (x, y))
+    [page] = reading.pages
+    if page.sheet:
+        x, y = (x - 120) * page.width / 1260, (y - 100) * page.height / 880
+    else:
+        x, y = x * page.width / 1500, y * page.width / 1500
     return any(one.x0 <= x <= one.x1 and one.y0 <= y <= one.y1 for one in reading.spots)
 
 
-def test_a_dim_photograph_of_a_table_is_neither_a_picture_nor_blacked_out():
-    """Its shaded rows are as dark as ink is elsewhere."""
-    reading = read_sheet(photographed=True)
+@pytest.mark.parametrize("has_note", [False, True])
+def test_a_dim_photograph_of_a_table_is_neither_a_picture_nor_blacked_out(has_note):
+    """Its shaded rows are as dark as ink is elsewhere. With a note beside it, it is not cut out."""
+    reading = read_sheet(photographed=True, has_note=has_note)
+    assert (reading.pages[0].sheet is None) == has_note
     assert all(one in reading.text for one in LINES)
     assert not reading.blacked_out
     assert "[" not in reading.text

@@ -10,6 +10,7 @@ from __future__ import annotations
 from array import array
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict
 from itertools import chain, repeat
 from operator import mul
 from typing import Any, NamedTuple
@@ -17,6 +18,7 @@ from typing import Any, NamedTuple
 from services.redaction.domain.formatting import UNFORMATTED, ParagraphStyle, dump_formatting
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.domain.sheets import Sheet
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
 from services.redaction.readers.base.formatting_record import UNSTYLED, FormattingRecord
 from services.redaction.readers.base.lines import around
@@ -224,11 +226,13 @@ class Assembly:
         *,
         has_images: bool,
         turn: tuple[int, float] = (0, 0.0),
+        sheet: Sheet | None = None,
     ) -> None:
         """Send one page; ``words`` are (start, end, x0, y0, x1, y1, line).
 
         They go out column by column as ``WHOLE`` numbers, lengths in hundredths of a point.
-        ``turn`` are the quarter turns and the tilt that set the page upright.
+        ``turn`` are the quarter turns and the tilt that set the page upright, once any ``sheet``
+        is cut out.
         """
         self.flush()
         starts, ends, *edges, lines = zip(*words, strict=True) if words else ((),) * 7
@@ -248,6 +252,7 @@ class Assembly:
                     "has_images": has_images,
                     "turned": turn[0],
                     "tilt": turn[1],
+                    "sheet": asdict(sheet) if sheet else None,
                     "words": b64encode(packed).decode(),
                 }
             }

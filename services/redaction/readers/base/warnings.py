@@ -91,6 +91,8 @@ WARNINGS = MappingProxyType(
         "or file-sharing portal. Lockgate does not fetch them. Ask the agency to open them there "
         "and send the message and the files themselves.",
         "reading-order-unsure": "The order of the text on a page is uncertain.",
+        "sheet-cut-out": "A sheet was cut out of a photograph, straightened and evenly lit. Copies "
+        "show only the sheet. Check in the whole photograph that nothing beside it matters.",
         "signature-left-out": "The message is digitally signed. The signature is not checked, and "
         "is in no copy.",
         "system-files-skipped": "Files an operating system adds to archives were skipped.",

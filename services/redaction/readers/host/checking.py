@@ -23,6 +23,7 @@ from services.redaction.domain.reading import (
     Stamp,
     Words,
 )
+from services.redaction.domain.sheets import DIMMEST_LIGHT, LIGHT_GRID, Sheet
 from services.redaction.readers.base.assemble import MAX_SPOTS, WHOLE
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.formatting_check import is_formatting
@@ -183,6 +184,7 @@ class ReadingCheck:
             has_images=untrusted_images,
             turned=checked_int(untrusted_value.get("turned"), 0, 3),
             tilt=checked_number(untrusted_value.get("tilt"), -MOST_TILT, MOST_TILT),
+            sheet=_check_sheet(untrusted_value.get("sheet")),
         )
         self._pages.append(page)
 
@@ -232,6 +234,24 @@ def _check_box(untrusted_value: Any, page: Page) -> tuple[float, float, float, f
     x0 = checked_number(left, 0, page.width)
     y0 = checked_number(top, 0, page.height)
     return x0, y0, checked_number(right, x0, page.width), checked_number(bottom, y0, page.height)
+
+
+def _check_sheet(untrusted_value: Any) -> Sheet | None:
+    """Return a sheet that lies within its photograph and is not mirrored, or None for no sheet."""
+    if untrusted_value is None:
+        return None
+    if not isinstance(untrusted_value, dict):
+        raise crash("sheet")
+    corners = []
+    for untrusted_corner in _checked_list(untrusted_value.get("corners"), 4):
+        untrusted_x, untrusted_y = _checked_list(untrusted_corner, 2)
+        corners.append((checked_number(untrusted_x, 0, 1), checked_number(untrusted_y, 0, 1)))
+    untrusted_light = _checked_list(untrusted_value.get("light"), 3 * LIGHT_GRID**2)
+    light = [checked_int(level, DIMMEST_LIGHT, 255) for level in untrusted_light]
+    sheet = Sheet(tuple(corners), tuple(light))
+    if not sheet.is_convex():
+        raise crash("sheet")
+    return sheet
 
 
 def _check_tabs(text: str, block: Block) -> None:

@@ -91,11 +91,16 @@ class RenderedPage:
         return "L" if len(self.pixels) == self.width_px * self.height_px else "RGB"
 
     def upright(self, page: Page) -> Self:
-        """The same as the reading describes its ``page``: turned, if it lay askew."""
+        """The same as the reading describes its ``page``: cut out and turned, if it was."""
         turn = Turn(page.turned, page.tilt)
-        if turn == Turn():
+        if turn == Turn() and page.sheet is None:
             return self
-        image = turn.image(Image.frombytes(self.mode, (self.width_px, self.height_px), self.pixels))
+        image = Image.frombytes(self.mode, (self.width_px, self.height_px), self.pixels)
+        if page.sheet is not None:
+            from services.redaction.imaging.sheets import cut_out_sheet  # noqa: PLC0415 - OpenCV
+
+            image = cut_out_sheet(image, page.sheet)
+        image = turn.image(image)
         return replace(self, width_px=image.width, height_px=image.height, pixels=image.tobytes())
 
 

@@ -17,8 +17,9 @@ from services.redaction.domain.reading import EditionKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import RawWord, lines_of
 from services.redaction.readers.base.picture_hashes import hash_pictures
-from services.redaction.readers.base.turning import Turn
+from services.redaction.readers.base.turning import Size, Turn
 from services.redaction.readers.images import heif
+from services.redaction.readers.images._sheet_reading import read_photographed_sheet
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.marks.wording import insert_marks, place_marked
 from services.redaction.readers.pdfs.pdf_file import usable_dpi
@@ -55,13 +56,21 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     scans = ScanPrefetch(assembly.jobs, total, partial(_draw_ahead, ahead))
     for index in range(total):
         frame = _frame(image, index, "RGB")
-        words, turn, marks = (
-            scans.read_page(index, partial(_to_read, frame)) if ocr else (None, Turn(), [])
-        )
-        width, height = turn.size(_points(frame))
+        size, sheet = _points(frame), None
+        # Several frames come from a scanner or a fax, and not from a camera.
+        if ocr and total == 1 and (photographed := read_photographed_sheet(frame, size)):
+            sheet, frame = photographed.sheet, photographed.pixels
+            size = sheet.measure(size)
+            words, turn, marks = photographed.scan
+            assembly.warn("sheet-cut-out")
+        elif ocr:
+            words, turn, marks = scans.read_page(index, partial(_to_read, frame))
+        else:
+            words, turn, marks = None, Turn(), []
+        width, height = turn.size(size)
         found: list[Found] = []
         if words is not None:
-            words, marks, found = _looked_over(frame, turn, words, marks, assembly)
+            words, marks, found = _looked_over(frame, size, turn, words, marks, assembly)
         if words is None:
             assembly.warn("pages-not-read")
         else:
@@ -72,7 +81,16 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         placed = place_marked(assembly, lines, marks, scanned=True)
         span = (start if placed else assembly.length, assembly.length)
         origin = PageSource.NONE if words is None else PageSource.OCR
-        assembly.page(index + 1, (width, height), span, origin, placed, has_images=True, turn=turn)
+        assembly.page(
+            index + 1,
+            (width, height),
+            span,
+            origin,
+            placed,
+            has_images=True,
+            turn=turn,
+            sheet=sheet,
+        )
         pixels = frame.width * frame.height
         hashes = hash_pictures(found, (width, height), pixels, partial(turn.image, frame))
         assembly.spots(index + 1, (width, height), found, hashes)
@@ -92,10 +110,14 @@ def _draw_upright(frame: Image.Image, turn: Turn, dpi: float) -> Image.Image:
 
 
 def _looked_over(
-    frame: Image.Image, turn: Turn, words: list[RawWord], rings: list[Mark], assembly: Assembly
+    frame: Image.Image,
+    size: Size,
+    turn: Turn,
+    words: list[RawWord],
+    rings: list[Mark],
+    assembly: Assembly,
 ) -> tuple[list[RawWord] | None, list[Mark], list[Found]]:
     """The words, None where the page counts as read by nobody after all, its marks and regions."""
-    size = _points(frame)
     if (
         usable_dpi(*size, unread_regions.DPI) < unread_regions.DPI
     ):  # too large to be searched for regions

@@ -25,6 +25,7 @@ VIEWS = {
 }
 NOT_SHOWN = {
     "images-left-out": "The file holds pictures that are not shown here.",
+    "sheet-cut-out": "The sheet was cut out of a photograph, and only the sheet is shown here.",
     "tracked-changes": "The file holds tracked changes.",
     "formulas-without-values": "Some formulas have no stored result, so their cells are empty.",
 }

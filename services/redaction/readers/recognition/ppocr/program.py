@@ -27,10 +27,15 @@ def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None
         emit({"lines": lines})
 
 
+def allow_numpy() -> None:
+    """Let this process import numpy, which the fork server keeps from programs by default."""
+    if sys.modules.get("numpy", sys) is None:
+        del sys.modules["numpy"]
+
+
 def read_page(page: bytes) -> list[dict[str, Any]]:
     """The lines on a page that begins with ``PAGE``, read in this process."""
-    if sys.modules.get("numpy", sys) is None:
-        del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
+    allow_numpy()
     from services.redaction.readers.recognition.ppocr.page import read_pixels  # noqa: PLC0415
 
     return read_pixels(page[PAGE.size :], *PAGE.unpack_from(page))

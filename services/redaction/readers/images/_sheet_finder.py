@@ -1,0 +1,43 @@
+"""Decides whether a picture is a photograph of one sheet and of nothing else."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+import cv2
+import numpy as np
+from PIL import Image
+
+from services.redaction.domain.sheets import Sheet
+from services.redaction.imaging.sheets import straighten
+from services.redaction.readers.images._sheet_light import measure_light
+from services.redaction.readers.images._sheet_outline import find_corners
+from services.redaction.readers.images._sheet_surroundings import is_bare_surface
+
+_LONG_SIDE = 800  # pixels at which a photograph is judged
+_WHITE = 250
+_LEVEL = 0.005  # of the picture's height, between the ends of the sheet's top edge
+
+cv2.setNumThreads(1)
+
+
+def find_sheet(photograph: Image.Image) -> Sheet | None:
+    """Return the sheet in an RGB photograph, or None if anything else in it could matter."""
+    scale = _LONG_SIDE / max(photograph.size)
+    width, height = (max(round(side * scale), 1) for side in photograph.size)
+    small = photograph.resize((width, height), Image.Resampling.BOX)
+    pixels = np.asarray(small)
+    corners = find_corners(pixels)
+    if corners is None or not is_bare_surface(pixels, corners):
+        return None
+
+    shares = (corners / small.size).round(5).tolist()
+    sheet = Sheet(tuple((x, y) for x, y in shares))
+    across, down = sheet.measure(small.size)
+    light = measure_light(np.asarray(straighten(small, sheet, (round(across), round(down)))))
+    if light is None:
+        return None
+    (_, left_y), (_, right_y) = sheet.corners[:2]
+    if min(light) >= _WHITE and abs(left_y - right_y) < _LEVEL:
+        return None  # no camera took it: it is a window on a screen, or a scan with a dark edge
+    return replace(sheet, light=light)
