@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from typing import NamedTuple
 
 from PIL import Image, ImageDraw, ImageStat
@@ -41,7 +40,6 @@ def read_photographed_sheet(photograph: Image.Image, size: Size) -> Photographed
         return None
 
     # Only now is OpenCV loaded: that takes longer than all else that this process does for a scan.
-    os.environ["OPENBLAS_NUM_THREADS"] = "1"
     allow_numpy()
     from services.redaction.imaging.sheets import cut_out_sheet  # noqa: PLC0415
     from services.redaction.readers.images._sheet_finder import find_sheet  # noqa: PLC0415

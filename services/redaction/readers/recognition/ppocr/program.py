@@ -20,7 +20,6 @@ PAGE = struct.Struct(">IIdB")
 
 def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Emit ``lines`` for each page, until the caller has none."""
-    os.environ["OPENBLAS_NUM_THREADS"] = "1"
     while page := cast("Asking", source).ask(b""):
         lines = read_page(page)
         give_back()  # or the process would wait with the models' working memory, half its size
@@ -29,6 +28,7 @@ def main(_request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None
 
 def allow_numpy() -> None:
     """Let this process import numpy, which the fork server keeps from programs by default."""
+    os.environ["OPENBLAS_NUM_THREADS"] = "1"
     if sys.modules.get("numpy", sys) is None:
         del sys.modules["numpy"]
 
