@@ -7,15 +7,11 @@ there like those of a scan. A page that cannot be set for this copy is left to `
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
-from dataclasses import dataclass, field
 from functools import partial
-from typing import Protocol
 
 import numpy as np
 from PIL import Image
 
-from services.redaction.domain._typed_page import Substitute, TypedWords
-from services.redaction.domain.page_changes import PageChanges
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions._chosen_areas import erase_outside
@@ -30,6 +26,7 @@ from services.redaction.editions._region_covers import (
 from services.redaction.editions._type import PLATE_HEIGHT, NotTypeset, Piece, Type, measure
 from services.redaction.editions._type_writer import TypedContent, write_content
 from services.redaction.editions._typed_lines import LineSetter, PageWords
+from services.redaction.editions._typesetting import GroundsOfFile, TypedPage
 from services.redaction.editions.built_pages import BuildCache, BuiltPage, hash_inputs
 from services.redaction.editions.canvas import Canvas
 from services.redaction.editions.chips import Chips
@@ -39,59 +36,16 @@ from services.redaction.editions.ink import to_pixels
 from services.redaction.editions.ink_check import keeps_ink
 from services.redaction.editions.kept_lines import KeptLines
 from services.redaction.editions.pdf_writer import Placed
-from services.redaction.editions.pixels import Region, as_image
+from services.redaction.editions.pixels import Region, _shows_picture, as_image
 from services.redaction.editions.segments import Segment, Segmenter, Stops
 from services.redaction.editions.strip_places import LEGIBLE
 from services.redaction.imaging._font_subsets import BOLD_FACE, PLAIN_FACE
 from services.redaction.imaging.ruled_lines import Rules
-from services.redaction.readers.host.client import RenderedPage
 
 TYPED = b"T"
 """Begins what is cached of a typed page. A painted one begins with a bracket."""
 _AROUND = 1.0  # points by which a cell's wall reaches above and below a line
 _MIDDLE = 0.31  # of its size: how far a label's base line lies below its middle
-
-
-class GroundsOfFile(Protocol):
-    """The typed pages of one file that could be parted into a ground and words."""
-
-    @property
-    def substitutes(self) -> Sequence[Substitute]:
-        """The faces for the fonts that runs name."""
-        ...
-
-    def __contains__(self, number: object) -> bool: ...
-
-    def identify(self, number: int) -> int:
-        """Return a number that the pages with the same ground share."""
-        ...
-
-    def unpack(self, number: int) -> RenderedPage:
-        """Return a page's ground."""
-        ...
-
-    def load_words(self, number: int) -> TypedWords:
-        """Return the runs of a page's words."""
-        ...
-
-
-@dataclass(frozen=True, slots=True)
-class TypedPage:
-    """A finished page: its content, and the picture of its ground with what was changed in that."""
-
-    content: TypedContent
-    ground: BuiltPage
-
-
-@dataclass(slots=True)
-class Typesetting:
-    """The grounds from which a copy may be made, and what is done with them.
-
-    The builder fills in ``changes`` for each page that it sets as type, before it paints any other.
-    """
-
-    grounds: GroundsOfFile
-    changes: dict[int, PageChanges] = field(default_factory=dict)
 
 
 class PageSetter:
@@ -244,21 +198,9 @@ class PageSetter:
             raise NotTypeset("ink-lost")
         if areas is not None:
             erase_outside(canvas, [locate_region(area, dpi) for area in areas])
-        is_drawn = not shows_picture(self._reading, page, boxes)
+        is_drawn = not _shows_picture(self._reading, page, boxes)
         image = encode_image(canvas.image, drawn=is_drawn, typed=True)
         return BuiltPage(image, (), (), canvas.list_changes(page.number))
-
-
-def shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> bool:
-    """Whether a page has pictures, unless they were offered as regions and are all covered."""
-    if not page.has_images:
-        return False
-    boxes = [region for region in regions if region.page == page.number]
-    spots = [spot for spot in reading.spots if spot.page == page.number] if boxes else []
-    return not spots or not all(
-        any(b.x0 <= s.x0 and b.y0 <= s.y0 and s.x1 <= b.x1 and s.y1 <= b.y1 for b in boxes)
-        for s in spots
-    )
 
 
 def _is_under_boxes(segment: Segment) -> bool:

@@ -20,7 +20,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from typing import BinaryIO, cast
 
 from services.redaction.domain.page_changes import PageChanges
@@ -32,7 +32,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions._type import NotTypeset
 from services.redaction.editions._type_writer import TypedPdf
 from services.redaction.editions._typed_closing import make_blank_ground, set_closing_pages
-from services.redaction.editions._typed_pages import PageSetter, Typesetting, shows_picture
+from services.redaction.editions._typesetting import TypedPage, Typesetting
 from services.redaction.editions.apply import Piece, check_replacements
 from services.redaction.editions.built_pages import BuildCache, BuiltPage, hash_pages
 from services.redaction.editions.closing_pages import (
@@ -42,7 +42,7 @@ from services.redaction.editions.closing_pages import (
 )
 from services.redaction.editions.encode import encode_image
 from services.redaction.editions.page_tags import tag_layer
-from services.redaction.editions.pixels import Region
+from services.redaction.editions.pixels import Region, _shows_picture
 from services.redaction.editions.segments import Segmenter
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
@@ -94,82 +94,106 @@ def build_page_edition(
         _check_page(reading, page, replacements, segmenter, reviewed)
     if len(reading.pages) >= _LONG:
         give_back()  # what detection held: a file that grows is not put into its gaps
-    grounds = typesetting.grounds if typesetting else None
-    keys: dict[int, str] = {}
-    if cache:
-        keys = hash_pages(
-            reading, replacements, segmenter, regions, is_figure=is_figure,
-            chosen_areas=chosen_areas, typed=grounds or (),
-        )  # fmt: skip
-    setter = grounds and PageSetter(reading, replacements, grounds, regions, chosen_areas)
-    picture_keys = setter.list_picture_keys() if setter else ()
-    fetched = cache.fetch([*keys.values(), *picture_keys]) if cache else ()
-
+    plan = _Plan(reading, replacements, segmenter, regions, chosen_areas, is_figure)
     file = TypedPdf(out, title=title)
     try:
-        typed = dict(setter.set_pages(cache, keys, fetched)) if setter else {}
-        if typesetting:
-            for number, typed_page in typed.items():  # pages may share a picture
-                typesetting.changes[number] = replace(typed_page.ground.changes, number=number)
-        cached = {number for number, key in keys.items() if key in fetched} - typed.keys()
-        painted = _paint(
-            reading,
-            pages,
-            segmenter,
-            regions,
-            cached | typed.keys(),
-            chosen_areas,
-            is_figure=is_figure,
-        )
-        for page in reading.pages:
-            if page.number in typed:
-                file.typed_page(typed[page.number].content, typed[page.number].ground.image)
+        for page, built in _build_pages(plan, pages, cache, typesetting):
+            if isinstance(built, TypedPage):
+                file.typed_page(built.content, built.ground.image)
                 continue
-            if cache and page.number in cached:
-                built = BuiltPage.load(cache.get(keys[page.number]))
-            else:
-                built = next(painted)
-                if cache:
-                    cache.put(keys[page.number], built.dump())
             if on_page is not None:
                 on_page(built.changes)
-            height = page.height * built.image.height / (built.image.height - built.changes.foot)
+            rows = built.image.height
+            height = page.height * rows / (rows - built.changes.foot)
             file.page(page.width, height, built.image, built.paragraphs, tags=built.tags)
-        next(painted, None)  # takes the rest of the pages, and refuses one too many
-
         closing = list_closing_paragraphs(reading, replacements, regions, notes)
-        _add_closing_pages(
-            file, closing, len(reading.pages) + 1, on_page, typesetting if typed else None
-        )
+        _add_closing_pages(file, closing, len(reading.pages) + 1, on_page, typesetting)
     finally:
         forget()
     file.finish()
 
 
-def _paint(
-    reading: Reading,
+@dataclass(frozen=True, slots=True)
+class _Plan:
+    """All that decides the pages of one edition, besides their pixels."""
+
+    reading: Reading
+    replacements: Sequence[Replacement]
+    segmenter: Segmenter
+    regions: Sequence[Region]
+    chosen_areas: Sequence[Region] | None
+    is_figure: bool
+
+
+def _build_pages(
+    plan: _Plan,
     pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
-    segmenter: Segmenter,
-    regions: Sequence[Region],
+    cache: BuildCache | None,
+    typesetting: Typesetting | None,
+) -> Iterator[tuple[Page, BuiltPage | TypedPage]]:
+    """Each page in order. All that can be set as type are set before any other is painted."""
+    reading, grounds = plan.reading, typesetting.grounds if typesetting else None
+    keys: dict[int, str] = {}
+    if cache:
+        keys = hash_pages(
+            reading,
+            plan.replacements,
+            plan.segmenter,
+            plan.regions,
+            is_figure=plan.is_figure,
+            chosen_areas=plan.chosen_areas,
+            typed=grounds or (),
+        )
+    setter = None
+    if grounds:
+        from services.redaction.editions._typed_pages import PageSetter  # noqa: PLC0415 - OpenCV
+
+        setter = PageSetter(reading, plan.replacements, grounds, plan.regions, plan.chosen_areas)
+    picture_keys = setter.list_picture_keys() if setter else ()
+    fetched = cache.fetch([*keys.values(), *picture_keys]) if cache else ()
+
+    typed: dict[int, TypedPage] = {}
+    if setter and typesetting:
+        for number, typed_page in setter.set_pages(cache, keys, fetched):
+            typed[number] = typed_page
+            # Pages with the same ground share one picture, which has the first one's number.
+            typesetting.changes[number] = replace(typed_page.ground.changes, number=number)
+
+    skipped = {number for number, key in keys.items() if key in fetched} | typed.keys()
+    painted = _paint(plan, pages, skipped)
+    for page in reading.pages:
+        if page.number in typed:
+            yield page, typed.pop(page.number)
+        elif cache and page.number in skipped:
+            yield page, BuiltPage.load(cache.get(keys[page.number]))
+        else:
+            built = next(painted)
+            if cache:
+                cache.put(keys[page.number], built.dump())
+            yield page, built
+    next(painted, None)  # takes the rest of the pages, and refuses one too many
+
+
+def _paint(
+    plan: _Plan,
+    pages: Iterable[RenderedPage | Callable[[], RenderedPage]],
     skipped: Collection[int],
-    chosen_areas: Sequence[Region] | None,
-    *,
-    is_figure: bool,
 ) -> Iterator[BuiltPage]:
     """Each page but the ``skipped``, as a picture with its text layer."""
     from services.redaction.editions.painting import paint_pages  # noqa: PLC0415 - loads OpenCV
 
+    reading = plan.reading
     for page, canvas, placed in paint_pages(
         reading,
         pages,
-        segmenter,
-        regions,
-        is_figure=is_figure,
+        plan.segmenter,
+        plan.regions,
+        is_figure=plan.is_figure,
         skipped=skipped,
-        chosen_areas=chosen_areas,
+        chosen_areas=plan.chosen_areas,
     ):
         is_typed = page.source is PageSource.TEXT
-        drawn = is_typed and not shows_picture(reading, page, regions)
+        drawn = is_typed and not _shows_picture(reading, page, plan.regions)
         tagged = list(tag_layer(reading.blocks, placed))
         tags, words = [own for own, _ in tagged], [some for _, some in tagged]
         image = encode_image(canvas.image, drawn=drawn, typed=is_typed)
@@ -184,7 +208,7 @@ def _add_closing_pages(
     typesetting: Typesetting | None,
 ) -> None:
     """Set the closing pages as type if other pages are; else, or in another script, draw them."""
-    if typesetting:
+    if typesetting and typesetting.changes:
         with suppress(NotTypeset):
             for number, content in enumerate(set_closing_pages(paragraphs), first_number):
                 typesetting.changes[number] = PageChanges(number)

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 
 from PIL import Image
 
 from services.redaction.domain import records
-from services.redaction.domain.reading import Page, Spot, Word
+from services.redaction.domain.reading import Page, Reading, Spot, Word
 from services.redaction.editions.pdf_writer import Placed
 from services.redaction.imaging.pixels import tinted
 from services.redaction.readers.host.client import RenderedPage
@@ -81,3 +82,15 @@ def as_image(pixels: RenderedPage, page: Page) -> Image.Image:
 def cover_spot(spot: Spot | records.Spot) -> Region:
     """A box over a region that nobody has looked at, labelled with its kind."""
     return Region(spot.page, spot.x0, spot.y0, spot.x1, spot.y1, spot.kind.capitalize())
+
+
+def _shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> bool:
+    """Whether a page has pictures, unless they were offered as regions and are all covered."""
+    if not page.has_images:
+        return False
+    boxes = [region for region in regions if region.page == page.number]
+    spots = [spot for spot in reading.spots if spot.page == page.number] if boxes else []
+    return not spots or not all(
+        any(b.x0 <= s.x0 and b.y0 <= s.y0 and s.x1 <= b.x1 and s.y1 <= b.y1 for b in boxes)
+        for s in spots
+    )

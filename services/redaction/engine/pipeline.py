@@ -25,7 +25,7 @@ from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions._stamp_covers import STAMP, cover_stamps
-from services.redaction.editions._typed_pages import Typesetting
+from services.redaction.editions._typesetting import Typesetting
 from services.redaction.editions.built_pages import BuildCache, hash_inputs
 from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
 from services.redaction.editions.figures import Figure

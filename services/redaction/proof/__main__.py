@@ -2,9 +2,9 @@
 
 Request: ``register`` (the register's JSON text), ``files`` (each ``name`` and ``path`` or ``fd``,
 perhaps with ``evidence``: ``fd`` of packed pixels, ``pages`` and ``changes``, ``grounds`` of typed
-pages, or ``pictures``: see the module of that name), and optionally ``audience``, ``kept``, ``edition``, ``ocr``, ``show``,
-``quote``, ``withheld``. Evidence of pages may have a ``memo``; the answer has its new entries, by
-file.
+pages, or ``pictures``: see the module of that name), and optionally ``audience``, ``kept``,
+``edition``, ``ocr``, ``show``, ``quote``, ``withheld``. Evidence of pages may have a ``memo``; the
+answer has its new entries, by file.
 Exit status: 0 clean, 1 something was found, 2 the request or the register cannot be used, 3 the
 positive control failed.
 

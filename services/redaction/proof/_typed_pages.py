@@ -46,7 +46,8 @@ _PAGE = re.compile(
     rb"(?P<bars>[^E]*)EMC\nBT\n(?P<text>.*)ET\n" % ((_NUMBER,) * 3),
     re.DOTALL,
 )
-_INKLESS = re.compile(rb"(?:%b|[03] Tr\n|/\w+ <</MCID \d+>> BDC\n|/Artifact BMC\n|EMC\n)*" % _COLOUR)
+_MARK = rb"/\w+ <</MCID \d+>> BDC\n|/Artifact BMC\n|EMC\n"
+_INKLESS = re.compile(rb"(?:%b|%b|[03] Tr\n)*" % (_COLOUR, _MARK))
 _MODE = re.compile(rb"^([03]) Tr\n", re.MULTILINE)
 _PAGE_ENTRIES = {
     b"Type",

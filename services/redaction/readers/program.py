@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import gc
 import os
-import sys
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
@@ -26,6 +25,7 @@ from services.redaction.readers.protocols import (
     load_renderer,
 )
 from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition.ppocr.program import allow_numpy
 from services.redaction.readers.recognition.small_pictures import WordFinder
 from shared.domain.filetypes import CONVERTED, PICTURES, identify
 from shared.domain.refusals import refusal_of
@@ -115,8 +115,7 @@ def _draw_grounds(
     emit: Emit,
     ask: Callable[[bytes], bytes] | None,
 ) -> None:
-    if sys.modules.get("numpy", sys) is None:
-        del sys.modules["numpy"]  # the fork server keeps it from programs that have no use for it
+    allow_numpy()
     from services.redaction.readers.pdfs import _grounds  # noqa: PLC0415 - loads PDFium
 
     assert ask is not None

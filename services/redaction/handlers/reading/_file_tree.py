@@ -35,7 +35,7 @@ MAX_DEPTH = 4
 MAX_ITEMS = 200
 TABLE_ENDINGS = (".csv", ".tsv")
 READER = Actor("redaction", "read")
-READERS = 5
+READERS = 6
 """Raised when the readers hand out other files than before, or recognise pages otherwise.
 
 It is part of the id of all that reading seals. An attempt uses what the one before it sealed, but

@@ -74,7 +74,7 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
         if words is None:
             assembly.warn("pages-not-read")
         else:
-            draw = partial(_draw_upright, frame, turn)
+            draw = partial(_draw_upright, frame, size, turn, Image.Resampling.LANCZOS)
             found += add_stamps(assembly, index + 1, (width, height), draw, words, found)
         start = assembly.next_start
         lines = lines_of(insert_marks(words or [], marks))
@@ -103,10 +103,12 @@ def _draw_ahead(image: Image.Image, index: int) -> Drawing | None:
     return _to_read(_frame(image, index, "RGB")) if fits else None
 
 
-def _draw_upright(frame: Image.Image, turn: Turn, dpi: float) -> Image.Image:
-    width, height = _points(frame)
-    pixels = (_pixels(width, dpi), _pixels(height, dpi))
-    return turn.image(frame.resize(pixels, Image.Resampling.LANCZOS))
+def _draw_upright(
+    frame: Image.Image, size: Size, turn: Turn, how: Image.Resampling, dpi: float
+) -> Image.Image:
+    """Draw a frame whose ``size`` in points is that at which its words were read."""
+    pixels = (_pixels(size[0], dpi), _pixels(size[1], dpi))
+    return turn.image(frame.resize(pixels, how))
 
 
 def _looked_over(
@@ -122,11 +124,7 @@ def _looked_over(
         usable_dpi(*size, unread_regions.DPI) < unread_regions.DPI
     ):  # too large to be searched for regions
         return None, [], []
-
-    def draw(dpi: float) -> Image.Image:
-        pixels = (_pixels(size[0], dpi), _pixels(size[1], dpi))
-        return turn.image(frame.resize(pixels, Image.Resampling.BOX))
-
+    draw = partial(_draw_upright, frame, size, turn, Image.Resampling.BOX)
     small = draw(unread_regions.DPI)
     beside = PrintBeside(words, size, draw)
     marks, found = find_scanned_marks(small, words, rings, cut_back=beside.cut_back)

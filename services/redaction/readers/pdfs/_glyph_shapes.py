@@ -171,13 +171,13 @@ class GlyphShapes:
             in_use = min(faces.values(), key=distance, default=nearest)
             is_near = distance(in_use) <= _NEARLY_AS_GOOD * distance(nearest)
             faces[font] = in_use if is_near else nearest
-        return [Substitute(faces[font], self._measure_stretch(font, faces[font])) for font in self._numbers]
+        return [self._substitute(font, faces[font]) for font in self._numbers]
 
-    def _measure_stretch(self, font: SourceFont, face: str) -> float:
+    def _substitute(self, font: SourceFont, face: str) -> Substitute:
         samples = self._samples[font].items()
         ratios = [shape.width / _draw_shape(text, face).width for text, shape in samples]
         # In coarse steps, so that it does not follow which letters the file happens to have.
-        return round(median(ratios or [1.0]), 1)
+        return Substitute(face, round(median(ratios or [1.0]), 1))
 
     def _find_nearest(self, font: SourceFont) -> str:
         if font not in self._nearest:

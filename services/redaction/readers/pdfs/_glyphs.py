@@ -91,7 +91,14 @@ class PageGlyphs:
         """Return where a glyph's advance ends."""
         loose = pdfium.FS_RECTF()
         pdfium.FPDFText_GetLooseCharBox(self._text_page, glyph.index, loose)
-        return self._view.box(loose.left, loose.bottom, loose.right, loose.top)[2]
+        _, _, end, _ = self._view.box(loose.left, loose.bottom, loose.right, loose.top)
+        if end > glyph.box[2] or len(glyph.text) > 1:
+            return end
+        # pdfium's box takes in the ink that hangs over, as that of an f does.
+        font = pdfium.FPDFTextObj_GetFont(ctypes.cast(glyph.text_object, pdfium.FPDF_PAGEOBJECT))
+        advance, size = ctypes.c_float(), glyph.look.size * glyph.look.font.widening
+        pdfium.FPDFFont_GetGlyphWidth(font, ord(glyph.text), size, advance)
+        return min(glyph.x + advance.value, end) if advance.value else end
 
     def _read(self) -> Iterator[Glyph]:
         handle = ctypes.c_void_p(ctypes.addressof(self._text_page.contents))

@@ -52,6 +52,7 @@ _FRINGE = 2  # pixels by which a letter's soft edge reaches beyond its box
 _LEAST_LOST = 4  # pixels: fewer make no full stop
 _EDGE = 0.3  # of a glyph's box: the margin in which a whole glyph has ink on each side
 _PALEST, _DEEPEST = 0.4, 1.3  # of the contrast that a word's colour has on its ground
+_SHARED = 0.3  # of a glyph's box: neighbours in italics overlap less
 _APART = 0.4  # ems between two letters of a word, as in the boxes of a form
 _SAME_BASE = 0.1  # points
 _FURTHER_TRIES = 3  # places at which a glyph is looked at again: a neighbour may cross the first
@@ -121,6 +122,7 @@ class _PageParts:
         self._require_whole_letters(depth)
         self._require_same_colours(depth, bare)
         self._require_same_letters()
+        self._keep_covered(depth.shape)
         self._keep_signs(depth)
 
         if self._list_left_out() != left_out:
@@ -187,16 +189,16 @@ class _PageParts:
         boxes = [glyph.box for glyph in self._list_glyphs()]
         # pdfium moves each glyph to a whole pixel, which can take a full stop out of its box.
         left, top, right, bottom = self._to_pixels(boxes, depth.shape, 1).T
-        sums = np.pad((depth > _INK).cumsum(1, np.int32).cumsum(0, np.int32), ((1, 0), (1, 0)))
+        count_ink = _make_counter(depth > _INK)
         across = np.minimum((_EDGE * (right - left)).astype(int) + _FRINGE, right - left)
         down = np.minimum((_EDGE * (bottom - top)).astype(int) + _FRINGE, bottom - top)
-        for x0, y0, x1, y1 in (
+        for side in (
             (left, top, left + across, bottom),
             (right - across, top, right, bottom),
             (left, top, right, top + down),
             (left, bottom - down, right, bottom),
         ):
-            if not (sums[y1, x1] - sums[y0, x1] - sums[y1, x0] + sums[y0, x0]).all():
+            if not count_ink(*side).all():
                 raise _NotParted("letter-partly-hidden")
 
     def _require_same_colours(self, depth: Pixels, bare: Pixels) -> None:
@@ -234,6 +236,27 @@ class _PageParts:
                 raise _NotParted("letter-differs")
             else:
                 self._keep(new[key])
+
+    def _keep_covered(self, shape: Sequence[int]) -> None:
+        """Where two glyphs share a place, the ink may be all the one's, and the other covered.
+
+        A form that was corrected with a white box has such places. Each glyph is looked at alone,
+        and one that does not show stays in the ground, under whatever covers it.
+        """
+        glyphs = self._list_glyphs()
+        boxes = self._to_pixels([glyph.box for glyph in glyphs], shape, 0)
+        layers = np.zeros(shape, np.int16)
+        for left, top, right, bottom in boxes.tolist():
+            layers[top + 1 : bottom - 1, left + 1 : right - 1] += 1
+        left, top, right, bottom = boxes.T
+        shared = _make_counter(layers > 1)(left, top, right, bottom)
+        inner_area = np.maximum(right - left - 2, 0) * np.maximum(bottom - top - 2, 0)
+        for number in np.flatnonzero(shared > _SHARED * inner_area).tolist():
+            glyph = glyphs[number]
+            if glyph.text.isalnum() and not self._shapes.shows(
+                glyph, enlarge_glyph(self._page, glyph)
+            ):
+                self._keep([glyph])
 
     def _keep_signs(self, depth: Pixels) -> None:
         """Leave lone signs such as bullets in the ground. Nothing else may be lost."""
@@ -313,6 +336,12 @@ class _PageParts:
                 decorations=from_base,
             )
             start = end
+
+
+def _make_counter(mask: NDArray[np.bool_]) -> Callable[..., NDArray[np.int32]]:
+    """Return a function that counts a mask's pixels in many boxes at once, given their edges."""
+    sums = np.pad(mask.cumsum(1, np.int32).cumsum(0, np.int32), ((1, 0), (1, 0)))
+    return lambda x0, y0, x1, y1: sums[y1, x1] - sums[y0, x1] - sums[y1, x0] + sums[y0, x0]
 
 
 def _measure_depth(page: Pixels, bare: Pixels) -> Pixels:

@@ -1,0 +1,55 @@
+"""What a page edition needs to keep typed pages as type, and what it makes of them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import Protocol
+
+from services.redaction.domain._typed_page import Substitute, TypedWords
+from services.redaction.domain.page_changes import PageChanges
+from services.redaction.editions._type_writer import TypedContent
+from services.redaction.editions.built_pages import BuiltPage
+from services.redaction.readers.host.client import RenderedPage
+
+
+class GroundsOfFile(Protocol):
+    """The typed pages of one file that could be parted into a ground and words."""
+
+    @property
+    def substitutes(self) -> Sequence[Substitute]:
+        """The faces for the fonts that runs name."""
+        ...
+
+    def __contains__(self, number: object) -> bool: ...
+
+    def identify(self, number: int) -> int:
+        """Return a number that the pages with the same ground share."""
+        ...
+
+    def unpack(self, number: int) -> RenderedPage:
+        """Return a page's ground."""
+        ...
+
+    def load_words(self, number: int) -> TypedWords:
+        """Return the runs of a page's words."""
+        ...
+
+
+@dataclass(frozen=True, slots=True)
+class TypedPage:
+    """A finished page: its content, and the picture of its ground with what was changed in that."""
+
+    content: TypedContent
+    ground: BuiltPage
+
+
+@dataclass(slots=True)
+class Typesetting:
+    """The grounds from which a copy may be made, and what is done with them.
+
+    The builder fills in ``changes`` for each page that it sets as type, before it paints any other.
+    """
+
+    grounds: GroundsOfFile
+    changes: dict[int, PageChanges] = field(default_factory=dict)
