@@ -18,6 +18,7 @@ from pathlib import Path
 from statistics import median
 
 from benchmarks.case.__main__ import COMMIT, NAME
+from benchmarks.case.measure import measure_sharing
 from benchmarks.case.papers import Family, _type
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed import release
@@ -37,6 +38,11 @@ medians of three turns. None uses a name model. Presidio has its British pattern
 register's names; PyMuPDF edits the source in place, and nothing checks the result.
 
 {table}
+
+Four such PDFs also go through a running site with the name model, for five recipients. Each figure
+is of one run.
+
+{sharing}
 """
 
 
@@ -50,6 +56,20 @@ def measure_command(tree: Path, words: Sequence[str]) -> tuple[float, int]:
             while True:
                 os.wait()
         return cost.seconds, sum(one.stat().st_size for one in Path(out).glob("*.pdf"))
+
+
+def measure_site(family: Family, earlier: Path) -> str:
+    """The table of what four PDFs cost a running site, beside the last release."""
+    papers = [_type(family.write_pages(pages), headed=True) for pages in (1, 4, 4, 4, 4)]
+    own, old = (measure_sharing(tree, family.register, papers) for tree in (PROJECT, earlier))
+    cells = [("CPU", "Lockgate", f"Lockgate {NAME}", "ratio")]
+    for what, key in (
+        ("until submission", "before"),
+        ("after submission", "after"),
+        ("all", "cpu"),
+    ):
+        cells.append((what, f"{own[key]:.1f} s", f"{old[key]:.1f} s", f"{own[key] / old[key]:.2f}"))
+    return format_cells(cells)
 
 
 def main() -> None:
@@ -66,12 +86,14 @@ def main() -> None:
             files[-1].write_bytes(_type(family.write_pages(4), headed=True).content)
         given = ["--register", str(register), *map(str, files)]
         redact = ["services.cli", "redact", "--jobs", "1", "--audience", "REVIEWER", *given]
+        earlier = Path(release.unpacked(Path(folder), COMMIT))
         commands = {
             "Lockgate": (PROJECT, redact),
-            f"Lockgate {NAME}": (Path(release.unpacked(Path(folder), COMMIT)), redact),
+            f"Lockgate {NAME}": (earlier, redact),
             "Presidio with PyMuPDF": (PROJECT, ["benchmarks.speed.presidio_pdfs", *given]),
         }
         turns = [[measure_command(*one) for one in commands.values()] for _ in range(_RUNS)]
+        sharing = "" if sys.argv[1:] else measure_site(family, earlier)
     cells = [("program", "CPU", "Lockgate's ratio to it", "copies")]
     for at, name in enumerate(commands):
         seconds = median(turn[at][0] for turn in turns)
@@ -79,7 +101,10 @@ def main() -> None:
         cells.append((name, f"{seconds:.1f} s", f"{ratio:.2f}", f"{turns[0][at][1] / 1e3:,.0f} kB"))
     print(table := format_cells(cells))
     if not sys.argv[1:]:
-        text = _TEXT.format(commit=name_commit(), machine=describe_machine(), table=table)
+        print(sharing)
+        text = _TEXT.format(
+            commit=name_commit(), machine=describe_machine(), table=table, sharing=sharing
+        )
         write_section(PAGE, text)
 
 

@@ -20,7 +20,7 @@ from benchmarks.page import PAGE, PROJECT, describe_run, write_section
 from benchmarks.speed import release
 from benchmarks.speed.report import Row, table
 
-COMMIT, NAME = "bf2a59d7", "0.4.0"
+COMMIT, NAME = "d81e7267", "0.5.0"
 _LOTS = 10
 _TEXT = """\
 ## A whole case

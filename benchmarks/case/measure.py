@@ -77,6 +77,26 @@ def measure_scan(tree: Path, pages: int) -> dict[str, float]:
     return {"read": read, "first": one, "each": each, "five": read + one + rest, "peak": max(held)}
 
 
+def measure_sharing(tree: Path, register: Register, papers: Sequence[Paper]) -> dict[str, float]:
+    """CPU seconds until some files are submitted, and from then until five recipients have them.
+
+    The first file goes through beforehand, unmeasured.
+    """
+    first, *measured = papers
+    with _serve(tree, model=True) as settings:
+        review = Review.open(settings, register)
+        review.share(review.prepare(first, 0), tuple(RECIPIENTS))
+        wait_until_idle()
+        began = _count_served()
+        documents = [review.prepare(paper, number) for number, paper in enumerate(measured, 1)]
+        wait_until_idle()
+        submitted = _count_served()
+        review.release(documents, tuple(RECIPIENTS))
+        wait_until_idle()
+        end = _count_served()
+    return {"before": submitted - began, "after": end - submitted, "cpu": end - began}
+
+
 def measure_change(tree: Path, pages: int) -> dict[str, float]:
     """Seconds and CPU seconds until five recipients have a scan, and again after one more box.
 

@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 CASE = "tests/security/test_leak_vectors.py::test_the_needle_does_not_come_out"
 _LEAKS = "tests/security/test_leaks_editions.py::"
+_TYPED = "tests/unit/redaction/editions/test_typed_pages.py::"
 _PAGE = "tests/unit/redaction/editions/test_page_edition.py::"
 _TEXT = "tests/unit/redaction/editions/test_text_edition.py::"
 _TABLE = "tests/unit/redaction/editions/test_table_edition.py::"
@@ -28,18 +29,18 @@ class Vector:
 
 _BUILT = "the copy is rebuilt"
 _READ = "it is read and searched"
-_PIXELS = "pages become plain pixels"
+_PIXELS = "all of a page but its typed words becomes plain pixels"
 
 VECTORS: dict[int, Vector] = {
     1: Vector("Text under a drawn box", _READ, (f"{_LEAKS}test_no_needle_survives_in_an_edition",)),
     2: Vector("Objects that nothing points to", f"{_BUILT}; the verifier refuses orphans", (f"{_LEAKS}test_a_broken_edition_is_caught[orphan-text]",)),
     3: Vector("Earlier revisions", f"{_BUILT}; the verifier demands one revision", (f"{_LEAKS}test_a_broken_edition_is_caught[revision-text]",)),
     4: Vector("Text in form objects, patterns, masks, Type 3 fonts, and drawn as outlines", f"{_BUILT}; drawn letters that no extractor gives are read by recognition or stop the edition"),
-    5: Vector("Unseen, white, transparent, cropped or off-page text", _READ, (f"{_LEAKS}test_a_broken_edition_is_caught[hidden-text-text]",)),
+    5: Vector("Unseen, white, transparent, cropped or off-page text", _READ, (f"{_LEAKS}test_a_broken_edition_is_caught[hidden-text-text]", f"{_TYPED}test_words_that_the_source_does_not_show_are_in_neither_type_nor_ground")),
     6: Vector("Text layer behind a scan", "both the picture and the layer are read; only words read from pixels that survive come back"),
     7: Vector("Layers that are off", _READ),
     8: Vector("Pixels under a box", _PIXELS, (f"{_PAGE}test_no_ink_of_the_name_is_left",)),
-    9: Vector("One picture on two pages", "each page is drawn and masked by itself"),
+    9: Vector("One picture on two pages", "each page is drawn and masked by itself; typed pages share a picture only if it is the same after masking"),
     10: Vector("Metadata inside pictures of a PDF", _PIXELS, (f"{_LEAKS}test_a_broken_edition_is_caught[camera-page]",)),
     11: Vector("Document information and XMP", _BUILT, (f"{_LEAKS}test_a_broken_edition_is_caught[xmp-text]",)),
     12: Vector("Bookmarks", _READ, (f"{_LEAKS}test_a_broken_edition_is_caught[bookmark-text]",)),
@@ -50,10 +51,10 @@ VECTORS: dict[int, Vector] = {
     17: Vector("Scripts, destinations, page labels, private data, structure", _BUILT, (f"{_LEAKS}test_a_broken_edition_is_caught[script-text]",)),
     18: Vector("Replacement text that copying gives", _BUILT),
     19: Vector("Letters of removed names in fonts", "fonts are subset after redaction", (f"{_TEXT}test_edition_fonts_hold_no_letter_of_a_removed_name", f"{_LEAKS}test_a_broken_edition_is_caught[font-letters-text]")),
-    20: Vector("Width of the gap", "[the line is set again or closed up, or the cover is widened](decisions/0047-covers-keep-other-ink.md)", (f"{_PAGE}test_gap_width_says_nothing_about_twenty_names", f"{_PAGE}test_gap_width_on_scans_gives_masks_of_equal_geometry", f"{_PAGE}test_a_word_set_lower_after_a_name_says_nothing_of_its_width", f"{_TEXT}test_edition_does_not_depend_on_what_a_label_hides", "tests/unit/redaction/editions/test_covers.py::test_a_cover_in_place_has_its_width_rounded_up"), "A cover in place shows a name's length roughly: to 24 points where there is free paper, and more closely between other words. In a closed-up line of justified print, the spaces between the other words still depend on the length."),
+    20: Vector("Width of the gap", "[the line is set again or closed up, or the cover is widened](decisions/0047-covers-keep-other-ink.md)", (f"{_TYPED}test_five_names_of_different_widths_in_one_place_give_the_same_copy", f"{_PAGE}test_gap_width_says_nothing_about_twenty_names", f"{_PAGE}test_gap_width_on_scans_gives_masks_of_equal_geometry", f"{_PAGE}test_a_word_set_lower_after_a_name_says_nothing_of_its_width", f"{_TEXT}test_edition_does_not_depend_on_what_a_label_hides", "tests/unit/redaction/editions/test_covers.py::test_a_cover_in_place_has_its_width_rounded_up"), "A cover in place shows a name's length roughly: to 24 points where there is free paper, and more closely between other words. In a closed-up line of justified print, the spaces between the other words still depend on the length."),
     21: Vector("Kerning left beside a gap", "lines are set again without it"),
-    22: Vector("Joined, broken, turned and spaced letters", "words are folded before they are compared; leftward lines are read as lines; doubtful writing is read again turned, and offered as a region", ("tests/unit/readers/test_spots.py::test_words_that_lie_turned_on_an_upright_page_are_read_and_offered", "tests/unit/redaction/proof/test_eyes.py::test_slips_that_lie_turned_on_an_upright_page_are_read", "tests/unit/redaction/proof/test_rotated_and_faint.py::test_a_name_astray_is_found"), "A lone short name that is another word upside down (Sue, ans) may be read as that word. Where a page is the same as its source, the verifier takes the level words that were read there. It can miss a small watermark under dense print."),
-    23: Vector("Fonts that lie", "text that disagrees with the pixels is not believed; pixels are read instead"),
+    22: Vector("Joined, broken, turned and spaced letters", "words are folded before they are compared; leftward lines are read as lines; doubtful writing is read again turned, and offered as a region", ("tests/unit/readers/test_spots.py::test_words_that_lie_turned_on_an_upright_page_are_read_and_offered", "tests/unit/redaction/proof/test_eyes.py::test_slips_that_lie_turned_on_an_upright_page_are_read", "tests/unit/redaction/proof/test_rotated_and_faint.py::test_a_name_astray_is_found"), "A lone short name that is another word upside down (Sue, ans) may be read as that word. Where a page is the same as its source, the verifier takes the level words that were read there. It can miss a small watermark under dense print. On a scan, the reader parts a stamp or watermark from the print by its colour, or by its paler, broader strokes. One that is nearly as dark as the print on a grey scan or a fax can be missed, wholly or partly, and so can a small one that lies along a line of print. The verifier does not look for a second ink."),
+    23: Vector("Fonts that lie", "text that disagrees with the pixels is not believed; pixels are read instead; a page with a letter that its font draws as another is not set as type", (f"{_TYPED}test_a_letter_that_the_font_draws_as_another_is_not_retyped",)),
     24: Vector("Locked, damaged and exploding files", "refused with a reason; nothing is written", ("tests/security/test_hostile_files.py::test_hostile_file_ends_in_bounds",)),
     25: Vector("Signatures of a PDF", _READ),
     26: Vector("Blur or mosaic instead of cover", "masks are filled with one colour", (f"{_PAGE}test_no_ink_of_the_name_is_left",)),

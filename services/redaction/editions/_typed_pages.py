@@ -7,11 +7,13 @@ there like those of a scan. A page that cannot be set for this copy is left to `
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 
 import numpy as np
 from PIL import Image
 
+from services.redaction.domain._typed_page import TypedWords
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions._chosen_areas import erase_outside
@@ -94,10 +96,11 @@ class PageSetter:
     def _set_page(self, page: Page) -> tuple[TypedContent, BuiltPage | None]:
         """Return a page's content, and its picture if words were covered in its ground."""
         grey, dpi = self._open_grey(page)
-        lines, stops = self._segmenter.lines(page, Rules(grey, dpi, _AROUND))
+        runs = self._grounds.load_words(page.number)
+        from_origins = _start_at_origins(page, runs, self._list_boxes(page))
+        lines, stops = self._segmenter.lines(from_origins, Rules(grey, dpi, _AROUND))
         self._require_chosen(page, lines)
         made, key = Type(), LabelKey(self._reading.text[page.start : page.end])
-        runs = self._grounds.load_words(page.number)
         words = PageWords(self._reading, page, runs, self._grounds.substitutes)
         setter = LineSetter(words, self._replacements, key, made)
         setter.set_lines(lines, stops, np.asarray(grey), dpi / 72)
@@ -201,6 +204,21 @@ class PageSetter:
         is_drawn = not _shows_picture(self._reading, page, boxes)
         image = encode_image(canvas.image, drawn=is_drawn, typed=True)
         return BuiltPage(image, (), (), canvas.list_changes(page.number))
+
+
+def _start_at_origins(page: Page, runs: TypedWords, boxes: Sequence[Region]) -> Page:
+    """Return a page whose words begin where they are set, and not where their ink does.
+
+    Else the start of a line would tell a hidden name's first letter. A word that a box touches
+    keeps the place at which the box was drawn over it.
+    """
+    words = [
+        word._replace(x0=runs[word.start][0].x0)
+        if word.start in runs and not any(box.meets(word) for box in boxes)
+        else word
+        for word in page.words
+    ]
+    return replace(page, words=words)
 
 
 def _is_under_boxes(segment: Segment) -> bool:

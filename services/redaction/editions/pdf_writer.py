@@ -22,7 +22,7 @@ from services.redaction.editions.encode import EncodedImage, encode_image
 from services.redaction.editions.pdf_objects import PdfObjects
 
 _UNIT = 500  # advance of every character, in thousandths of the font size
-_SPACE = 100  # that of a space, which follows a word outside its box and must not reach the next
+_SPACE = 280  # that of a space, which follows a word outside its box: about the gap to the next
 _TOUCHING = 0.3  # points between two texts that are one word
 LEFTWARD = re.compile("[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3]")  # Hebrew and Arabic letters
 _TO_UNICODE = """/CIDInit /ProcSet findresource begin

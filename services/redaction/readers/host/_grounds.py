@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from services.redaction.domain._typed_page import Decoration, Run, Substitute
-from services.redaction.domain.page_remarks import is_note
+from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import overlaps
@@ -65,13 +65,12 @@ class _SourceWithWords:
 
 
 def _list_typed(reading: Reading, page: Page) -> list[Word]:
-    """Return the words that are the file's own text: no reader's note, and none from a picture."""
-    notes = list_notes(reading)
-    return [
-        word
-        for word in page.words
-        if not is_note(word, notes) and not overlaps(reading.recognised, word.start, word.end)
-    ]
+    """Return the words that are the file's own text.
+
+    The others were written by the reader, as notes or for a black box, or read from a picture.
+    """
+    others = merge_ranges([*list_notes(reading), *reading.blacked_out, *reading.recognised])
+    return [word for word in page.words if not overlaps(others, word.start, word.end)]
 
 
 def _spell(text: str, word: Word) -> str:

@@ -23,7 +23,12 @@ from numpy.typing import NDArray
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 
 from services.redaction.domain._typed_page import Substitute
-from services.redaction.imaging._font_subsets import PLAIN_FACE, list_faces, locate_face
+from services.redaction.imaging._font_subsets import (
+    PLAIN_FACE,
+    choose_subset,
+    list_faces,
+    locate_face,
+)
 from services.redaction.readers.pdfs._glyphs import Glyph, SourceFont
 from services.redaction.readers.pdfs.pdf_file import Box, leave_out
 
@@ -35,7 +40,7 @@ _EM = 48  # pixels at which glyphs are drawn
 _BLUR = 0.56 * np.eye(_GRID) + 0.22 * (np.eye(_GRID, k=1) + np.eye(_GRID, k=-1))
 """A product with it spreads each cell over its neighbours: no two faces have the same strokes."""
 _TELLING_GLYPHS = 24  # of a font, by which its face is chosen
-_WIDTH_WEIGHT = 0.25  # of a difference in width, beside one in ink
+_WIDTH_WEIGHT = 0.25  # of a difference in extent, beside one in ink
 _NEARLY_AS_GOOD = 1.2  # times the distance of the nearest face
 _REACH = 0.16  # ems by which faces differ in the top and the bottom of a letter
 _REACH_OF_FIGURES = 0.3  # old-style figures hang below the line
@@ -58,6 +63,7 @@ class Shape(NamedTuple):
     width: float
     top: float
     bottom: float
+    advance: float = 0.0
 
 
 def enlarge_glyph(page: Any, glyph: Glyph) -> Shape:
@@ -137,12 +143,12 @@ class GlyphShapes:
         """Return a font's place in ``list_substitutes``."""
         return self._numbers.setdefault(font, len(self._numbers))
 
-    def learn(self, glyph: Glyph, shape: Shape) -> None:
-        """Take a glyph as a sample of its font."""
+    def learn(self, glyph: Glyph, shape: Shape, end: float) -> None:
+        """Take a glyph, whose advance has this ``end``, as a sample of its font."""
         font, text = glyph.look.font, glyph.text
         samples = self._samples[font]
         if text.isalnum() and text not in samples and len(samples) < _TELLING_GLYPHS:
-            samples[text] = shape
+            samples[text] = shape._replace(advance=(end - glyph.x) / glyph.look.size)
             self._nearest.pop(font, None)
 
     def shows(self, glyph: Glyph, shape: Shape) -> bool:
@@ -192,7 +198,9 @@ def _measure_distance(samples: dict[str, Shape], face: str) -> float:
     for text, shape in samples.items():
         drawn = _draw_shape(text, face)
         distance += float(np.abs(shape.ink - drawn.ink).mean())
-        distance += _WIDTH_WEIGHT * (abs(shape.width - drawn.width) + abs(shape.top - drawn.top))
+        advance = choose_subset(face, text).measure(text)
+        extents = shape.width - drawn.width, shape.top - drawn.top, shape.advance - advance
+        distance += _WIDTH_WEIGHT * sum(map(abs, extents))
     return distance
 
 

@@ -166,9 +166,9 @@ def spell(word: str, candidates: Sequence[Glyph]) -> list[Glyph] | None:
         return list(candidates)
     # One sign stands for each glyph, so that positions in both are the same.
     signs = "".join(text if len(text) == 1 else "\ufffd" for text in texts)
+    matcher = SequenceMatcher(None, signs, word, autojunk=False)
     spelled = []
-    changes = SequenceMatcher(None, signs, word, autojunk=False).get_opcodes()
-    for change, first, last, start, end in changes:
+    for change, first, last, start, end in matcher.get_opcodes():
         glyphs, letters = candidates[first:last], word[start:end]
         if change == "delete":
             continue  # of another word that lies in the same box

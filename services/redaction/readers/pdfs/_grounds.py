@@ -226,7 +226,8 @@ class _PageParts:
 
         first_shapes = {key: enlarge_glyph(self._page, seen[0]) for key, seen in new.items()}
         for key, shape in first_shapes.items():
-            self._shapes.learn(new[key][0], shape)
+            glyph = new[key][0]
+            self._shapes.learn(glyph, shape, self._glyphs.measure_end(glyph))
         for key, (glyph, *others) in new.items():
             further = (enlarge_glyph(self._page, other) for other in others[-_FURTHER_TRIES:])
             shapes = chain([first_shapes[key]], further)

@@ -67,12 +67,17 @@ def read_ticks(
         return None, []
     empty = {_side(sign.box) for sign in found if sign.text == UNTICKED}
     result = list(words)
-    for box, text, _ in sorted(found):
+    answers = []
+    for box, text, is_plain in sorted(found):
         if text not in {_SOLID, _WRITTEN}:
             _insert(result, box, text)
         elif text == _SOLID and any(abs(_side(box) - side) < _CLEAR * side for side in empty):
             _insert(result, box, TICKED)
-    return result, [sign.box for sign in found if sign.is_plain]
+        else:
+            continue  # It may be the highlight of a short word.
+        if is_plain:
+            answers.append(box)
+    return result, answers
 
 
 def _find_cells_of_boxes(sized: Sequence[Shape], shapes: Sequence[Shape]) -> list[Shape]:

@@ -491,13 +491,13 @@ def test_lines_set_close_keep_their_letters_whole():
 
 
 def test_region_without_room_for_its_label_is_still_covered():
-    """A box too small for its label is covered without one."""
+    """A box too small even for a letter is covered without one. Its label is only read out."""
     made = edition(
         line_pdf([(50, 100, "secret")]), {}, regions=[Region(1, 48, 88, 60, 104, "Face")]
     )
     text = extract_text(io.BytesIO(made))
     assert "secret" not in text
-    assert "Face" not in text
+    assert "[Face]" in text
 
 
 def test_cut_out_words_take_no_ink_of_a_hidden_neighbour():
@@ -568,8 +568,8 @@ def test_no_label_is_too_small_to_read(size: float):
     assert "".join(extract_text(io.BytesIO(made)).split()).count("[SocialWorker2]") == 2
 
 
-def test_labels_are_shortened_before_they_are_shrunk_away():
-    """The shorter forms keep what tells two labels apart."""
+def test_programs_can_still_shorten_labels():
+    """No copy uses these forms, which earlier releases offered."""
     assert [clipped(label) for label in ("Social Worker 2", "Child A", "Mother")] == [
         "Soc. Wor. 2", "Chi. A", "Mot.",
     ]  # fmt: skip

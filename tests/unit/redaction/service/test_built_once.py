@@ -232,7 +232,7 @@ def test_a_typed_page_with_a_box_is_read_for_one_recipient_only(make_database, c
     first, second = (
         open_certificate(site, one) for one in (site.editions("doc-1")[0], share(site, "PANEL"))
     )
-    assert proofs[1] == 1 < proofs[0]  # only the search for the second recipient's values
+    assert proofs == [1, 1]  # its picture is searched for each recipient's own values
     assert {name for name in first if first[name] != second[name]} <= OWN_FIELDS
 
 
@@ -277,7 +277,7 @@ def test_a_damaged_cache_is_passed_over(make_database, clock, painted, error):
     site.accept("doc-1", pdf_text([list(PAGES[0])]))
     site.draw("doc-1", site.items("doc-1")[0].id)
     site.through("doc-1", "REVIEWER")
-    damage(site, (".built", ".typed"), error)
+    damage(site, (".built", ".grounds"), error)
     assert share(site, "PARTNER").state is EditionState.PROVED
     assert painted == [1, 1]
 

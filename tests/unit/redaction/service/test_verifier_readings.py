@@ -208,7 +208,7 @@ def test_a_scan_stored_without_the_reading_gets_it_when_it_is_first_built(site, 
 
 
 def test_a_typed_page_with_a_box_is_proved_by_its_pixels(make_database, clock, work):
-    """It is first shown as pixels when it is built, and is never read as a scan."""
+    """It is set on its ground, which is blank. So it is never drawn whole, or read as a scan."""
     site = make_site(make_database, clock, really_prove=True)
     site.open_case()
     site.accept(
@@ -218,7 +218,7 @@ def test_a_typed_page_with_a_box_is_proved_by_its_pixels(make_database, clock, w
     site.through("doc-1")
     (edition,) = site.editions("doc-1", EditionState.PROVED)
     assert "covers" in open_certificate(site, edition)["checks"]
-    assert work == ["render_pages", "ask_verifier"]
+    assert work == []
 
 
 def test_typed_pages_are_drawn_once_for_all_who_build_from_them(make_database, clock, work):
