@@ -212,12 +212,13 @@ def _start_at_origins(page: Page, runs: TypedWords, boxes: Sequence[Region]) -> 
     Else the start of a line would tell a hidden name's first letter. A word that a box touches
     keeps the place at which the box was drawn over it.
     """
-    words = [
-        word._replace(x0=runs[word.start][0].x0)
-        if word.start in runs and not any(box.meets(word) for box in boxes)
-        else word
+    origins = {
+        (word.line, word.x0): runs[word.start][0].x0
         for word in page.words
-    ]
+        if word.start in runs and not any(box.meets(word) for box in boxes)
+    }
+    # A reader's note has the box of the word that it is about.
+    words = [word._replace(x0=origins.get((word.line, word.x0), word.x0)) for word in page.words]
     return replace(page, words=words)
 
 

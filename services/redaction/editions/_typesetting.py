@@ -2,15 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from services.redaction.domain._typed_page import Substitute, TypedWords
+from services.redaction.domain._typed_page import Run, Substitute, TypedWords
 from services.redaction.domain.page_changes import PageChanges
+from services.redaction.domain.reading import Page
 from services.redaction.editions._type_writer import TypedContent
 from services.redaction.editions.built_pages import BuiltPage
 from services.redaction.readers.host.client import RenderedPage
+
+_RAISED = 0.1  # ems above or below the line
 
 
 class GroundsOfFile(Protocol):
@@ -53,3 +56,26 @@ class Typesetting:
 
     grounds: GroundsOfFile
     changes: dict[int, PageChanges] = field(default_factory=dict)
+
+
+def find_raised_or_underlined(pages: Iterable[Page], grounds: GroundsOfFile) -> set[int]:
+    """Return the starts of the words whose look a painted line would lose.
+
+    Typed again plainly, 10 to the power of 5 reads 105, and an underlined answer is none.
+    """
+    found = set()
+    for page in (page for page in pages if page.number in grounds):
+        words, before = grounds.load_words(page.number), None
+        for word in page.words:
+            for run in words.get(word.start, ()):
+                is_underlined = any(decoration.top > 0 for decoration in run.decorations)
+                if is_underlined or (before and _is_raised_or_lowered(run, before)):
+                    found.add(word.start)
+                before = run
+    return found
+
+
+def _is_raised_or_lowered(run: Run, before: Run) -> bool:
+    follows = abs(run.x0 - before.x1) < run.size
+    is_off_line = _RAISED < abs(run.base - before.base) / before.size < 1
+    return follows and is_off_line and run.size < before.size

@@ -32,7 +32,11 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions._type import NotTypeset
 from services.redaction.editions._type_writer import TypedPdf
 from services.redaction.editions._typed_closing import make_blank_ground, set_closing_pages
-from services.redaction.editions._typesetting import TypedPage, Typesetting
+from services.redaction.editions._typesetting import (
+    TypedPage,
+    Typesetting,
+    find_raised_or_underlined,
+)
 from services.redaction.editions.apply import Piece, check_replacements
 from services.redaction.editions.built_pages import BuildCache, BuiltPage, hash_pages
 from services.redaction.editions.closing_pages import (
@@ -160,6 +164,9 @@ def _build_pages(
             typesetting.changes[number] = replace(typed_page.ground.changes, number=number)
 
     skipped = {number for number, key in keys.items() if key in fetched} | typed.keys()
+    if grounds:
+        due = [page for page in reading.pages if page.number not in skipped]
+        plan.segmenter.not_retyped = find_raised_or_underlined(due, grounds)
     painted = _paint(plan, pages, skipped)
     for page in reading.pages:
         if page.number in typed:

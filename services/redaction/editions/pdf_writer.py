@@ -23,6 +23,7 @@ from services.redaction.editions.pdf_objects import PdfObjects
 
 _UNIT = 500  # advance of every character, in thousandths of the font size
 _SPACE = 280  # that of a space, which follows a word outside its box: about the gap to the next
+_BRACKET = re.compile(r"[\[\]]")
 _TOUCHING = 0.3  # points between two texts that are one word
 LEFTWARD = re.compile("[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3]")  # Hebrew and Arabic letters
 _TO_UNICODE = """/CIDInit /ProcSet findresource begin
@@ -237,8 +238,8 @@ def _with_spaces(words: Sequence[Placed]) -> Iterator[Placed]:
         is_touched = following is not None and abs(following.x0 - word.x1) <= _TOUCHING
         is_level = following is not None and following.y0 < (word.y0 + word.y1) / 2 < following.y1
         is_divided = not is_level and word.text.endswith("-") and word.text[-2:-1].isalpha()
-        # Only a label parts a word: recognition often gives two words boxes that touch.
-        is_glued = is_level and is_touched and "[" in word.text + following.text
+        # Only a label or a note parts a word: recognition often gives two words boxes that touch.
+        is_glued = is_level and is_touched and _BRACKET.search(word.text + following.text)
         yield word if is_divided or is_glued else word._replace(text=f"{word.text} ")
 
 

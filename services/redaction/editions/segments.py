@@ -134,11 +134,16 @@ def _near(ordered: list[float], x0: float, slack: float) -> int:
 
 
 class Segmenter:
-    """Cuts the pages of one reading, in page order; each label is shown once."""
+    """Cuts the pages of one reading, in page order; each label is shown once.
+
+    ``not_retyped`` are the starts of words that would lose their meaning if they were typed again
+    plainly. A segment in which one of them stays is fixed.
+    """
 
     def __init__(
         self, reading: Reading, replacements: Sequence[Replacement], regions: Sequence[Region]
     ) -> None:
+        self.not_retyped: set[int] = set()
         self._reading, self._text = reading, reading.text
         self._items = replacements
         self._ends = [item.end for item in replacements]
@@ -362,7 +367,8 @@ class Segmenter:
                 items.extend(self._parts(word, again))
         right = _wall_after(walls, max(word.x1 for word in words))
         left = _wall_before(walls, min(word.x0 for word in words))
-        return Segment(tuple(words), tuple(items), (left, right))
+        fixed = any(item.word and item.at in self.not_retyped for item in items)
+        return Segment(tuple(words), tuple(items), (left, right), fixed=fixed)
 
     def covered(self, page: Page, word: Word) -> bool:
         """Whether a region a person drew on this page touches the word."""

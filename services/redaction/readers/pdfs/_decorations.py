@@ -28,7 +28,7 @@ _ABOVE, _BELOW = 0.6, 0.35  # ems from the base line within which a strike or an
 _BEFORE = 0.15  # ems by which one may begin before its first letter; a cell's padding is wider
 _AFTER = 0.45  # ems by which one may end after its last letter, with the space that follows
 _PLAIN = 8  # levels by which pixels of one colour may differ
-_SOLID = 0.9  # share of its length that a line or a highlight must fill
+_SOLID = 0.7  # of its length: a browser leaves gaps in an underline where letters cross it
 _THINNEST = 0.4  # points
 
 

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 import numpy as np
 import pypdfium2.raw as pdfium
 
+from services.redaction.readers.base.lines import around
 from services.redaction.readers.pdfs.pdf_calls import bare
 from services.redaction.readers.pdfs.pdf_file import Box
 from services.redaction.readers.pdfs.pdf_words import ViewMatrix
@@ -115,12 +116,13 @@ class PageGlyphs:
             _get_char_origin(handle, index, *origin_places)
             left, right, bottom, top, x, y = numbers
             box = self._view.box(left, bottom, right, top)
-            if last and last.box == box and last.text_object == text_object:
-                last.text += text  # pdfium gives a ligature once for each of its letters
+            x, base, _, _ = self._view.box(x, y, x, y)
+            if last and (last.text_object, last.x, last.base) == (text_object, x, base):
+                # pdfium gives a ligature once for each letter, perhaps with a part of its box.
+                last.text, last.box = last.text + text, around([last.box, box])
                 continue
             if text_object not in looks:
                 looks[text_object] = self._read_look(index, text_object)
-            x, base, _, _ = self._view.box(x, y, x, y)
             last = Glyph(text, index, text_object, box, x, base, looks[text_object])
             yield last
 

@@ -329,7 +329,7 @@ def test_high_low_and_middle_characters_of_a_scan_keep_their_height():
     text = extract_text(
         io.BytesIO(edition(line_pdf(lines), {"Amelia": "A"}, source=PageSource.OCR))
     )
-    assert '[A] " - ; went * yes' in text
+    assert '[A] " - ; went * yes' in " ".join(text.split())
 
 
 def test_nothing_of_a_text_that_nobody_checked_is_written():

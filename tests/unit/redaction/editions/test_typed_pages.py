@@ -232,7 +232,10 @@ def test_words_that_the_source_does_not_show_are_in_neither_type_nor_ground():
     source = Source.read(type_pages(hiding))
     copy = source.build()
     assert list_ways(copy)[0] == "type"
-    assert sorted(extract_strings(copy).split()) == sorted(f"REDACTED HERE {PLAIN} {PLAIN}".split())
+    assert (
+        extract_strings(copy).split()
+        == f"[blacked out by the sender] {PLAIN} {PLAIN} REDACTED HERE".split()
+    )
     ground = source.grounds.unpack(1)
     assert set(ground.pixels[: 160 * ground.width_px]) == {255}
 
@@ -293,7 +296,7 @@ def test_a_box_hides_its_words_and_its_ground():
     assert list_ways(copy) == ["type"]
     assert "[Removed]" in extract_strings(copy)
     assert "Secret" not in extract_strings(copy)
-    assert len(extract_ground(copy).crop((80, 160, 450, 205)).getcolors()) == 1
+    assert len(extract_ground(copy).crop((90, 170, 445, 200)).getcolors()) == 1
     cut = source.build(source.want(regions=[Region(1, 35, 75, 55, 100)]))
     assert list_ways(cut) == ["painted"]
 
@@ -316,3 +319,40 @@ def test_pages_share_a_ground_and_a_copy_from_the_cache_or_a_dump_is_the_same():
     assert source.build(wanted, cache=cache) == copy
     source.grounds = Grounds.load(BytesSource(b"".join(source.grounds.dump())))
     assert source.build(wanted) == copy
+
+
+def test_a_painted_line_keeps_a_raised_figure_and_an_underlined_answer():
+    """The ring has the page painted. Typed again, the lines would say 31, and choose nobody."""
+
+    def answers(page):
+        ring(page)
+        write(page, 110, f"{NAME} lives with: mother / ", "father", " / other", "underline")
+        page.drawString(40, 80, f"{NAME} missed 3")
+        page.setFont("Helvetica", 7)
+        page.drawString(40 + measure(f"{NAME} missed 3"), 84, "1")
+
+    source = Source.read(type_pages(answers))
+    copy = source.build()
+    assert list_ways(copy) == ["painted"]
+    assert NAME not in extract_strings(copy)
+    left, _, right, _ = locate(source.content, "father")
+    assert span_colour(draw(copy), BLUE) == pytest.approx((left, right), abs=1.5)
+    x = 2 * (40 + measure(f"{NAME} missed 3"))
+    beside_the_figure = draw(copy).crop((x + 1, 2 * 150, x + 12, 2 * 162))
+    assert not is_blank(beside_the_figure.crop((0, 0, 11, 12)))
+    assert is_blank(beside_the_figure.crop((0, 15, 11, 24)))
+
+
+def test_a_longer_label_does_not_run_into_the_next_column():
+    """The two columns' lines are not level with each other."""
+
+    def columns(page):
+        page.drawString(40, 150, "The officer then rang Jo at home")
+        page.drawString(212, 143, "Jo was not there when they came.")
+        page.drawString(212, 129, "The door was locked.")
+        page.drawString(212, 115, "Nobody answered it.")
+
+    source = Source.read(type_pages(columns))
+    copy = source.build(source.want("Jo", "Social Worker 2"))
+    assert list_ways(copy) == ["type"]
+    assert locate(copy, "home")[2] < 212
