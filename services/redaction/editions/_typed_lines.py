@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from operator import attrgetter
 from statistics import median
 
@@ -30,6 +30,7 @@ from services.redaction.editions.strip_places import (
     LEGIBLE,
     Strip,
     Surroundings,
+    _keep_in_columns,
     setting,
     strips_of,
     usual_size,
@@ -115,8 +116,7 @@ class LineSetter:
 
         margin = max((segment.x1 for segment in untouched), default=self._page.width)
         sizes = {run.size for segment in typed for run in self._list_staying(segment)}
-        strips = self._place_strips(lines, typed, stops)
-        for strip in (self._keep_in_column(strip, strips) for strip in strips):
+        for strip in _keep_in_columns(self._place_strips(lines, typed, stops), untouched):
             runs = self._list_runs(strip.segment)
             if runs and strip.items:
                 main = max(runs, key=attrgetter("size"))
@@ -152,17 +152,6 @@ class LineSetter:
                 raise NotTypeset("line-not-level")
             strips += [beside.align(strip, row, page.width) for strip in own]
         return strips
-
-    def _keep_in_column(self, strip: Strip, strips: Sequence[Strip]) -> Strip:
-        """End a strip before the next column, whose lines need not be level with it."""
-        beginnings = [(other.x0, other.base, other.size) for other in self._extents]
-        beginnings += [(other.start, other.base, other.size) for other in strips]
-        limits = [
-            x0 - _OFF_WALL
-            for x0, base, size in beginnings
-            if x0 >= strip.segment.x1 and abs(base - strip.base) < max(size, strip.size)
-        ]
-        return replace(strip, limit=min([strip.limit, *limits]))
 
     def _list_staying(self, segment: Segment) -> Iterator[Run]:
         words = segment.words if segment.items is None else [item.word for item in segment.items]

@@ -314,6 +314,22 @@ def strips_of(
     return strips
 
 
+def _keep_in_columns(strips: Sequence[Strip], untouched: Sequence[Segment]) -> list[Strip]:
+    """The strips, each ended before the next column, whose lines need not be level with it."""
+    beginnings = [(segment.x0, *segment.height) for segment in untouched]
+    beginnings += [(strip.start, *strip.segment.height) for strip in strips]
+    kept = []
+    for strip in strips:
+        top, bottom = strip.base - _REACH * strip.size, strip.base
+        limits = [
+            x0 - _WALL
+            for x0, y0, y1 in beginnings
+            if x0 >= strip.segment.x1 and y0 < bottom and top < y1
+        ]
+        kept.append(replace(strip, limit=min([strip.limit, *limits])))
+    return kept
+
+
 def _wide(segment: Segment) -> float:
     """About how wide a touched segment is set, in font sizes: by what it shows only."""
     letters = sum(len(item.text) + 1 for item in segment.items or ())

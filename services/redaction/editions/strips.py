@@ -46,6 +46,7 @@ from services.redaction.editions.strip_places import (
     Blank,
     Strip,
     Surroundings,
+    _keep_in_columns,
     blanks_of,
     is_turned,
     setting,
@@ -194,6 +195,7 @@ class PagePainter:
             touched = [s for s in row if s.items is not None and s in line]
             masks = blanks_of(line, row, beside, usual, self.page, line_at)
             blanks.update(zip(touched, masks, strict=True))
+        strips = _keep_in_columns(strips, untouched)
         turned = [segment for segment in blanks if is_turned(segment, usual)]
         blanks.update({one: keep_in_cell(self.canvas, one, blanks[one]) for one in turned})
         styles = PageStyles(self.page, self.image, self._scale, text, whole, matcher)

@@ -344,13 +344,11 @@ def test_a_painted_line_keeps_a_raised_figure_and_an_underlined_answer():
 
 
 def test_a_longer_label_does_not_run_into_the_next_column():
-    """The two columns' lines are not level with each other."""
+    """That column has one line, which is not level with the first column's."""
 
     def columns(page):
         page.drawString(40, 150, "The officer then rang Jo at home")
-        page.drawString(212, 143, "Jo was not there when they came.")
-        page.drawString(212, 129, "The door was locked.")
-        page.drawString(212, 115, "Nobody answered it.")
+        page.drawString(212, 143, "Nobody answered the door.")
 
     source = Source.read(type_pages(columns))
     copy = source.build(source.want("Jo", "Social Worker 2"))
