@@ -29,6 +29,8 @@ from tests.builders.photographs import (
     write_letter,
 )
 
+BROWN = "#6e5037"
+
 
 def photograph(scene: Image.Image) -> Image.Image:
     """Return the pixels of a scene's photograph."""
@@ -44,7 +46,7 @@ def read_scene(scene: Image.Image):
 def test_a_sheet_on_a_bare_surface_comes_out_white_to_its_edges(surface):
     """Its corners are found to within three pixels."""
     taken = photograph(lay(write_letter(), make_surface(surface)))
-    sheet = find_sheet(taken)
+    sheet = find_sheet(taken).sheet
     assert np.abs(np.array(sheet.corners) * SIZE - CORNERS).max() <= 3
     below_the_text = np.asarray(cut_out_sheet(taken, sheet).convert("L").reduce(6))[40:]
     assert below_the_text.min() >= 235
@@ -60,7 +62,10 @@ def test_a_sheet_on_a_bare_surface_comes_out_white_to_its_edges(surface):
         pytest.param("cloth", (60, 600, 200, 660), SKIN, id="thumb"),
         pytest.param("wood", (400, 1100, 414, 1114), "white", id="tablet"),
         pytest.param("wood", (400, 1080, 440, 1114), (110, 15, 15), id="blood"),
-        pytest.param("skin", (300, 40, 420, 130), (218, 166, 140), id="faint bruise"),
+        pytest.param(BROWN, (810, 400, 1000, 700), SKIN, id="pale hand on a plain desk"),
+        pytest.param(BROWN, (790, 400, 1000, 700), (115, 75, 55), id="dark hand on a plain desk"),
+        pytest.param(BROWN, (300, 40, 420, 130), (98, 68, 58), id="bruise on dark skin"),
+        pytest.param("skin", (300, 40, 420, 130), (205, 150, 140), id="bruise on pale skin"),
     ],
 )
 def test_a_photograph_with_something_beside_the_sheet_stays_whole(surface, box, colour):
@@ -98,7 +103,7 @@ def test_even_light_keeps_pale_marks_and_a_printed_photograph():
     taken = photograph(
         lay(letter, make_surface("wood"), ((90, 90), (820, 90), (820, 1100), (90, 1100)))
     )
-    evened = np.asarray(cut_out_sheet(taken, find_sheet(taken)).resize(SHEET_SIZE))
+    evened = np.asarray(cut_out_sheet(taken, find_sheet(taken).sheet).resize(SHEET_SIZE))
     for (left, top, right, bottom), colour in marks.items():
         shown = np.median(evened[top:bottom, left:right], axis=(0, 1))
         assert np.abs(shown - colour).max() <= 10, colour
@@ -152,4 +157,24 @@ def test_a_light_rectangle_without_words_stays_in_its_photograph():
     """It may be a mattress on a floor."""
     scene = lay(Image.new("RGB", SHEET_SIZE, "white"), make_surface("cloth"))
     assert find_sheet(photograph(scene)) is not None
+    assert read_scene(scene).pages[0].sheet is None
+
+
+@pytest.mark.slow
+def test_a_page_on_a_plain_brown_desk_is_cut_out():
+    """The desk has a colour of skin, but the size of the print shows that the sheet is a page."""
+    page = Image.new("RGB", SHEET_SIZE, "white")
+    for number, line in enumerate(LINES):
+        ImageDraw.Draw(page).text((80, 100 + 28 * number), line, 0, FONT.font_variant(size=16))
+    reading = read_scene(lay(page, make_surface(BROWN)))
+    assert reading.pages[0].sheet is not None
+    assert not reading.spots
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("surface", "bruise"), [("skin", (218, 166, 140)), (BROWN, (108, 78, 55))])
+def test_a_card_on_what_may_be_skin_stays_in_its_photograph(surface, bruise):
+    """It may label an injury that is too faint to stand out."""
+    scene = lay(write_letter(), make_surface(surface))
+    ImageDraw.Draw(scene).ellipse((300, 40, 420, 130), bruise)
     assert read_scene(scene).pages[0].sheet is None

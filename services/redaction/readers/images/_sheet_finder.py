@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from typing import NamedTuple
 
 import cv2
 import numpy as np
@@ -12,7 +13,7 @@ from services.redaction.domain.sheets import Sheet
 from services.redaction.imaging.sheets import straighten
 from services.redaction.readers.images._sheet_light import measure_light
 from services.redaction.readers.images._sheet_outline import find_corners
-from services.redaction.readers.images._sheet_surroundings import is_bare_surface
+from services.redaction.readers.images._sheet_surroundings import Surface, judge_surface
 
 _LONG_SIDE = 800  # pixels at which a photograph is judged
 _WHITE = 250
@@ -21,14 +22,24 @@ _LEVEL = 0.005  # of the picture's height, between the ends of the sheet's top e
 cv2.setNumThreads(1)
 
 
-def find_sheet(photograph: Image.Image) -> Sheet | None:
+class FoundSheet(NamedTuple):
+    """A sheet, and whether the bare surface on which it lies could be skin."""
+
+    sheet: Sheet
+    may_be_on_skin: bool
+
+
+def find_sheet(photograph: Image.Image) -> FoundSheet | None:
     """Return the sheet in an RGB photograph, or None if anything else in it could matter."""
     scale = _LONG_SIDE / max(photograph.size)
     width, height = (max(round(side * scale), 1) for side in photograph.size)
     small = photograph.resize((width, height), Image.Resampling.BOX)
     pixels = np.asarray(small)
     corners = find_corners(pixels)
-    if corners is None or not is_bare_surface(pixels, corners):
+    if corners is None:
+        return None
+    surface = judge_surface(pixels, corners)
+    if surface is Surface.NOT_BARE:
         return None
 
     shares = (corners / small.size).round(5).tolist()
@@ -40,4 +51,4 @@ def find_sheet(photograph: Image.Image) -> Sheet | None:
     (_, left_y), (_, right_y) = sheet.corners[:2]
     if min(light) >= _WHITE and abs(left_y - right_y) < _LEVEL:
         return None  # no camera took it: it is a window on a screen, or a scan with a dark edge
-    return replace(sheet, light=light)
+    return FoundSheet(replace(sheet, light=light), surface is Surface.LIKE_SKIN)

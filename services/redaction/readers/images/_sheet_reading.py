@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from statistics import median
 from typing import NamedTuple
 
 from PIL import Image, ImageDraw, ImageStat
 
 from services.redaction.domain.sheets import Sheet
+from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.turning import Size
 from services.redaction.readers.pdfs.pdf_file import usable_dpi
 from services.redaction.readers.recognition import ocr
@@ -20,6 +22,7 @@ _MOST_DRAWN = 18_000_000  # pixels at the resolution of recognition: A2
 _GLANCE = 64  # pixels each way
 _LIGHTER = 10  # shades by which a sheet makes a photograph lighter than its rim
 _LEAST_WORDS = 3
+_PAGE_LENGTH = 60  # heights of a word: A4 in 12-point type has about 80, and a card has fewer
 
 
 class PhotographedSheet(NamedTuple):
@@ -44,9 +47,10 @@ def read_photographed_sheet(photograph: Image.Image, size: Size) -> Photographed
     from services.redaction.imaging.sheets import cut_out_sheet  # noqa: PLC0415
     from services.redaction.readers.images._sheet_finder import find_sheet  # noqa: PLC0415
 
-    sheet = find_sheet(photograph)
-    if sheet is None:
+    found = find_sheet(photograph)
+    if found is None:
         return None
+    sheet = found.sheet
     drawn = photograph.resize((width, height), Image.Resampling.LANCZOS)
     if _may_have_writing_beside(drawn, sheet, dpi):
         return None
@@ -55,9 +59,19 @@ def read_photographed_sheet(photograph: Image.Image, size: Size) -> Photographed
     scan = read_ringed_scan(GreyImage.of(pixels.convert("L")), dpi)
     words, _, _ = scan
     legible = [word for word in words or () if not word.unread and len(word.text) > 1]
-    if len(legible) < _LEAST_WORDS:
-        return None  # a mattress or a door is a light rectangle too
+    if not _is_document(legible, sheet.measure(size), may_be_on_skin=found.may_be_on_skin):
+        return None
     return PhotographedSheet(sheet, pixels, scan)
+
+
+def _is_document(legible: list[RawWord], size: Size, *, may_be_on_skin: bool) -> bool:
+    """Return whether the words of a sheet show that the photograph was taken for its sake."""
+    if len(legible) < _LEAST_WORDS:
+        return False  # a mattress or a door is a light rectangle too
+    # A card on skin may label an injury that is too faint to stand out. A whole page is too large
+    # to have nothing but even skin all round it, so it lies on a desk.
+    word_height = median(word.y1 - word.y0 for word in legible)
+    return not may_be_on_skin or max(size) >= _PAGE_LENGTH * word_height
 
 
 def _has_darker_rim(photograph: Image.Image) -> bool:

@@ -7,6 +7,7 @@ in the wood counts too: a wrong answer must leave the photograph whole.
 
 from __future__ import annotations
 
+from enum import Enum, auto
 from typing import Any, NamedTuple
 
 import cv2
@@ -25,6 +26,14 @@ _SMOOTH = 0.15  # of a grainy surface's detail: a place with less is something t
 _SKIN_RED = 1.1  # red against blue, beside the paper's: the palest skin has more
 
 
+class Surface(Enum):
+    """What a photograph shows beside its sheet."""
+
+    BARE = auto()
+    LIKE_SKIN = auto()  # bare, smooth and brown or pink, as many desks are too
+    NOT_BARE = auto()
+
+
 class _Limit(NamedTuple):
     """By how much a place may differ from its surface, as a share of the surface's shade."""
 
@@ -38,16 +47,16 @@ _SHADE = _Limit(spreads=6, least=0.08, most=0.5)
 _HUE = _Limit(spreads=6, least=0.05, most=0.15)
 
 
-def is_bare_surface(photograph: Pixels, corners: Pixels) -> bool:
-    """Return whether RGB pixels show only one surface outside these corners, and it is not skin."""
+def judge_surface(photograph: Pixels, corners: Pixels) -> Surface:
+    """Return what RGB pixels show outside these corners."""
     sheet = np.zeros(photograph.shape[:2], np.uint8)
     cv2.fillConvexPoly(sheet, corners.round().astype(np.int32), 1)
     outside = cv2.dilate(sheet, np.ones((2 * _EDGE_SHADOW + 1,) * 2, np.uint8)) == 0
     if outside.mean() < _LEAST_SURFACE:
-        return False
+        return Surface.NOT_BARE
 
     if _has_other_colour(photograph, outside):
-        return False
+        return Surface.NOT_BARE
 
     levels = np.log(photograph.mean(axis=2, dtype=np.float32) + _NOISE)
     details = {
@@ -56,17 +65,16 @@ def is_bare_surface(photograph: Pixels, corners: Pixels) -> bool:
     }
     for size, detail in details.items():
         if _has_outlier(detail[outside], _FINE_SHADE if size == _STROKE else _SHADE):
-            return False
+            return Surface.NOT_BARE
 
     grain = _blur(np.abs(details[_STROKE]), outside, _HAND)[outside]
     if np.median(grain) >= _GRAINY:
         # A hand may have the very colour of a table, but it does not have its grain.
-        return bool(grain.min() > _SMOOTH * np.median(grain))
-    # A sheet on skin may be there only to label an injury that is too faint to stand out.
+        return Surface.BARE if grain.min() > _SMOOTH * np.median(grain) else Surface.NOT_BARE
     surface = np.median(photograph[outside], axis=0) + 1
     paper = np.median(photograph[sheet > 0], axis=0) + 1
     red, _, blue = surface / paper
-    return bool(red < _SKIN_RED * blue)
+    return Surface.BARE if red < _SKIN_RED * blue else Surface.LIKE_SKIN
 
 
 def _has_other_colour(photograph: Pixels, outside: Pixels) -> bool:

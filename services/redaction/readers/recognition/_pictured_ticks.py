@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from PIL import Image, ImageChops, ImageDraw, ImageStat
 
-from services.redaction.imaging.components import find_components
+from services.redaction.imaging.components import draw_runs, find_components
 from services.redaction.imaging.pixels import below, opened
 from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks.mark import (
@@ -60,7 +60,10 @@ def find_answers(page: Image.Image, dpi: float) -> list[Answer]:
     frames = []
     for outer, inner in _find_frames(ink, scale):
         x0, y0, x1, y1 = (edge / scale for edge in outer)
-        if sign := _read_frame(ink.crop(inner)):
+        sign = _read_frame(ink.crop(inner))
+        if sign == UNKNOWN and read_mark(_cut_out_mark(ink, outer, inner)):
+            sign = TICKED
+        if sign:
             frames.append(Answer((x0, y0, x1, y1), sign))
     # Heavy letters can close to a square, so an unknown mark counts only in a box like the others.
     widths = [frame.box[2] - frame.box[0] for frame in frames if frame.sign != UNKNOWN]
@@ -76,7 +79,7 @@ def read_small_pictures(page: Image.Image, dpi: float, images: Sequence[Box]) ->
     answers = []
     for image in images:
         shown = [answer for answer in boxes if _is_picture_of(image, answer.box)]
-        bare_sign = _read_mark(ink.crop(pad_box([edge * scale for edge in image], 0)))
+        bare_sign = read_mark(ink.crop(pad_box([edge * scale for edge in image], 0)))
         if shown:
             answers += shown
         elif bare_sign:
@@ -198,11 +201,36 @@ def _find_frames(ink: Image.Image, scale: float) -> Iterator[tuple[_PixelBox, _P
             if bottom[1] - top[1] > (1 + _SQUARE) * width:
                 break
             is_below = max(abs(top[0] - bottom[0]), abs(top[2] - bottom[2])) <= _SQUARE * width
-            if is_below and abs(width - height) <= _SQUARE * max(width, height):
-                outer = min(top[0], bottom[0]), top[1], max(top[2], bottom[2]), bottom[3]
-                if inner := _find_inside(ink, outer):
-                    yield outer, inner
-                    break
+            is_square = abs(width - height) <= _SQUARE * max(width, height)
+            if is_below and is_square and (frame := _fit_frame(ink, top, bottom)):
+                yield frame
+                break
+
+
+def _fit_frame(
+    ink: Image.Image, top: _PixelBox, bottom: _PixelBox
+) -> tuple[_PixelBox, _PixelBox] | None:
+    """Return the outside and the inside of the box between two lines, if they have sides."""
+    widest = min(top[0], bottom[0]), top[1], max(top[2], bottom[2]), bottom[3]
+    # A tick that leaves by a corner makes one of the lines longer than the box.
+    narrowest = max(top[0], bottom[0]), top[1], min(top[2], bottom[2]), bottom[3]
+    for outer in (widest, narrowest):
+        if inner := _find_inside(ink, outer):
+            return outer, inner
+    return None
+
+
+def _cut_out_mark(ink: Image.Image, outer: _PixelBox, inner: _PixelBox) -> Image.Image:
+    """Return the ink that hangs together with a box, without the box: a mark and its overshoot."""
+    window = pad_box(outer, outer[2] - outer[0])
+    left, top, _, _ = window
+    nearby = ink.crop(window)
+    joined = max(find_components(nearby), key=lambda part: part.count)
+    mark = draw_runs(joined.runs, (0, 0, *nearby.size))
+    x0, y0, x1, y1 = pad_box(outer, 1)
+    mark.paste(0, (x0 - left, y0 - top, x1 - left, y1 - top))
+    mark.paste(ink.crop(inner), (inner[0] - left, inner[1] - top))
+    return mark.crop(mark.getbbox())
 
 
 def _find_inside(ink: Image.Image, outer: _PixelBox) -> _PixelBox | None:
@@ -246,12 +274,12 @@ def _read_frame(inside: Image.Image) -> str | None:
     share = ImageStat.Stat(inside).mean[0] / 255
     if share <= _SPECK:
         return UNTICKED
-    if _read_mark(inside):
+    if read_mark(inside):
         return TICKED
     return UNKNOWN if share <= _MOST_WRITTEN else None
 
 
-def _read_mark(ink: Image.Image) -> str | None:
+def read_mark(ink: Image.Image) -> str | None:
     """Return the sign for ink that lies along the strokes of a tick or a cross, and fills them."""
     bounds = ink.getbbox()
     if bounds is None or min(bounds[2] - bounds[0], bounds[3] - bounds[1]) < min(ink.size) / 3:

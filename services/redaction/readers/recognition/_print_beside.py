@@ -105,15 +105,18 @@ class PrintBeside:
         def may_be_spared(word: RawWord) -> bool:
             if not word.recognised:
                 return _is_print(word)
-            is_in_picture = is_within(get_box(word), self._images)
-            return _is_print(word) and word.y1 - word.y0 <= tallest and not is_in_picture
+            return _is_print(word) and not is_within(get_box(word), self._images)
+
+        def doubt_if_tall(word: RawWord) -> RawWord:
+            is_tall = word.recognised and word.y1 - word.y0 > tallest
+            return replace(word, doubtful=True) if is_tall else word
 
         runs: list[list[RawWord]] = []
         for line in group_words(self._words):
             for segment in Line(line).segments():
                 for is_printed, words in groupby(segment, may_be_spared):
                     if is_printed:
-                        runs += _split_at_doubts(list(words))
+                        runs += _split_at_doubts(list(map(doubt_if_tall, words)))
         return runs
 
     @cached_property

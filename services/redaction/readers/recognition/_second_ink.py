@@ -40,6 +40,7 @@ class Inks(NamedTuple):
     second: Image.Image
     coloured: Image.Image
     rules: Image.Image
+    leaning_rules: Image.Image
 
 
 def part_inks(page: Image.Image, words: Sequence[RawWord]) -> Inks:
@@ -71,7 +72,14 @@ def part_inks(page: Image.Image, words: Sequence[RawWord]) -> Inks:
     goes_on = above(ImageChops.subtract(shown.filter(blur), paper.filter(blur)), _CLEARLY)
     second = ImageChops.lighter(shown, ImageChops.darker(goes_on, inked))
     printed = ImageChops.subtract(strokes, grown(second, (1, 1)))
-    return Inks(printed, second, coloured, _find_rules(page))
+    grey = page.convert("L")
+    rules = ImageChops.lighter(_find_rules(grey, 1, 0), _find_rules(grey, 0, 1))
+    # A page is set level by its lines, so it is the upright rules that lean in a photograph.
+    unbroken = ImageChops.invert(grown(second, (0, _RULE_SIDE)))
+    leaning = ImageChops.lighter(
+        _find_rules(grey, 0, 1, sway=_NEARBY), _find_rules(unbroken, 0, 1, sway=_NEARBY)
+    )
+    return Inks(printed, second, coloured, rules, leaning)
 
 
 def _multiply(band: Image.Image, factor: float) -> Image.Image:
@@ -116,14 +124,14 @@ def _measure_colour(depths: Sequence[Image.Image]) -> Image.Image:
     return ImageChops.subtract(reduce(ImageChops.lighter, soft), reduce(ImageChops.darker, soft))
 
 
-def _find_rules(page: Image.Image) -> Image.Image:
-    """Return a mask of the long, thin lines across and down a page, with their soft edges."""
-    grey = page.convert("L")
-    rules = Image.new("L", page.size)
-    for across, down in ((1, 0), (0, 1)):
-        before = ImageChops.offset(grey, _RULE_SIDE * down, _RULE_SIDE * across)
-        after = ImageChops.offset(grey, -_RULE_SIDE * down, -_RULE_SIDE * across)
-        thin = above(ImageChops.subtract(ImageChops.darker(before, after), grey), _SEEN / 2)
-        long = opened(thin, (_RULE_REACH * across, _RULE_REACH * down))
-        rules = ImageChops.lighter(rules, long)
-    return grown(rules, (_NEARBY, _NEARBY))
+def _find_rules(grey: Image.Image, across: int, down: int, sway: int = 0) -> Image.Image:
+    """Return a mask of the long, thin lines in one direction, with their soft edges.
+
+    A line may stray to either side by ``sway`` pixels.
+    """
+    before = ImageChops.offset(grey, _RULE_SIDE * down, _RULE_SIDE * across)
+    after = ImageChops.offset(grey, -_RULE_SIDE * down, -_RULE_SIDE * across)
+    thin = above(ImageChops.subtract(ImageChops.darker(before, after), grey), _SEEN / 2)
+    widened = grown(thin, (sway * down, sway * across))
+    long = opened(widened, (_RULE_REACH * across, _RULE_REACH * down))
+    return grown(long, (_NEARBY, _NEARBY))

@@ -1,7 +1,7 @@
 """Finds writing in a second ink that crosses the print of a scanned page, and reads it alone.
 
 Recognition reads the print there, and passes over the stamp or watermark. A stamp on free paper
-needs none of this: it is read with the page.
+needs none of this: it is read with the page. Writing by hand that lies on print is offered too.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from statistics import median
+from typing import NamedTuple
 
 from PIL import Image, ImageChops, ImageFilter, ImageOps
 
@@ -20,7 +21,11 @@ from services.redaction.readers.base.assemble import Assembly, Found, FoundStamp
 from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks.mark import get_box, is_within, pad_box
 from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition._pen_across_print import find_pen_across_print
+from services.redaction.readers.recognition._pictured_ticks import read_mark
+from services.redaction.readers.recognition._print_beside import PrintBeside
 from services.redaction.readers.recognition._second_ink import SCALE, Inks, part_inks
+from shared.office.symbol_fonts import TICKED
 
 _PixelBox = tuple[int, int, int, int]
 
@@ -55,6 +60,17 @@ _FRAMED = 0.85  # of a row of pixels: so much ink is a side of a frame
 _MOST_LEFT = 0.08  # of a stamp's ink, which may lie outside the words that were read
 _MANY_STROKES = 6  # so many are offered even if recognition finds no writing in them
 _MOST_READ = 8  # stamps on a page; further ones are offered without a reading
+_BY_HAND = 0.7  # of a writing's ink: so much lies in the words of a signature
+_HELD = 0.8  # of a writing's ink: a region that holds so much leaves only the ends of strokes
+
+
+class _Writings(NamedTuple):
+    """What lies on the print of a page, in points."""
+
+    stamps: list[FoundStamp]  # of which something was read
+    unread_stamps: list[Box]  # which were not read in full
+    touching: list[Box]  # writing by hand that stands beside the print
+    crossing: list[Box]  # writing in the print's own ink
 
 
 def add_stamps(
@@ -73,29 +89,68 @@ def add_stamps(
     shrink = min(math.sqrt(_MOST_AREA / (size[0] * size[1])), 1.0)
     small_words = [_scale_word(word, shrink) for word in words]
     known = [_scale(box, shrink) for box, _ in offered]
-    stamps, unread = _find_stamps(draw(_DPI * shrink), small_words, known)
+    stamps, unread, touching, crossing = _find_writings(draw(_DPI * shrink), small_words, known)
     placed = [
         FoundStamp(stamp.text, [_scale(box, 1 / shrink) for box in stamp.boxes]) for stamp in stamps
     ]
     assembly.stamps(number, size, placed)
-    return [(_scale(box, 1 / shrink), SpotKind.STAMP) for box in unread]
+    regions: list[Found] = [(_scale(box, 1 / shrink), SpotKind.STAMP) for box in unread]
+    regions += [(_scale(box, 1 / shrink), SpotKind.UNREAD) for box in crossing]
+    beside = PrintBeside(words, size, draw)
+    for box in touching:
+        pieces = beside.cut_back((_scale(box, 1 / shrink), SpotKind.UNREAD))
+        taken = [box for box, _ in (*offered, *regions)]
+        regions += [piece for piece in pieces if not is_within(piece[0], taken)]
+    return regions
 
 
-def _find_stamps(
-    page: Image.Image, words: Sequence[RawWord], known: Sequence[Box]
-) -> tuple[list[FoundStamp], list[Box]]:
-    """Return the stamps of which something was read, and boxes round those not read in full.
+def _find_writings(page: Image.Image, words: Sequence[RawWord], known: Sequence[Box]) -> _Writings:
+    """Return what lies on the print of a page, in any ink.
 
     ``words`` are those of the page's first reading. The ``known`` boxes are offered already.
     """
     printed = [word for word in words if not (word.doubtful or word.handwritten)]
     if not printed:
-        return [], []
+        return _Writings([], [], [], [])
     inks = part_inks(dark_on_light(page), printed)
-    stamps: list[FoundStamp] = []
-    unread: list[Box] = []
-    print_boxes = _draw_printed_words(inks, words)
+    found = _find_in_second_ink(inks, words, known)
+    rest = ImageChops.subtract(ImageChops.lighter(inks.print, inks.second), inks.rules)
+    read = [box for stamp in found.stamps for box in stamp.boxes]
+    for box in (*read, *found.unread_stamps, *found.touching):
+        rest.paste(0, pad_box(_scale(box, SCALE), 0))
+    found.crossing.extend(find_pen_across_print(rest, words, known))
+    return found
+
+
+def _find_in_second_ink(inks: Inks, words: Sequence[RawWord], known: Sequence[Box]) -> _Writings:
+    """Return the writing in a second ink that lies on print."""
+    handwritten = [get_box(word) for word in words if word.handwritten]
+    found = _Writings([], [], [], [])
     readings = 0
+    for strokes, box, ink, level in _list_writings_on_print(inks, words, known):
+        if _measure_share(ink, box, handwritten) >= _BY_HAND:
+            # Recognition did not pass over it, so it stands beside the print that it touches.
+            if _measure_share(ink, box, known) < _HELD:
+                found.touching.append(_scale(pad_box(box, SCALE), 1 / SCALE))
+            continue
+        readings += 1
+        said, is_whole = _read(level) if readings <= _MOST_READ else (None, False)
+        if said == [] and len(strokes) < _MANY_STROKES:
+            continue  # a ring or an arrow
+        bands = list(_list_bands(ink, box))
+        if text := " ".join(word.text for word in said or () if not word.unread):
+            found.stamps.append(FoundStamp(text, bands))
+        if not is_whole:
+            found.unread_stamps.append(around(bands))
+    return found
+
+
+def _list_writings_on_print(
+    inks: Inks, words: Sequence[RawWord], known: Sequence[Box]
+) -> Iterator[tuple[list[Component], _PixelBox, Image.Image, Image.Image]]:
+    """Yield each writing's strokes, its box, its ink, and that ink set level."""
+    printed = [word for word in words if not (word.doubtful or word.handwritten)]
+    print_boxes = _draw_printed_words(inks, words)
     shortest = _LEAST_LONG * SCALE * median(word.y1 - word.y0 for word in printed)
     for strokes in _list_writings(inks, words):
         box = pad_box(around(stroke.box for stroke in strokes), 0)
@@ -104,21 +159,24 @@ def _find_stamps(
             continue
         if _count(ImageChops.darker(ink, print_boxes.crop(box))) < _ON_PRINT * _count(ink):
             continue  # a heading in colour, or an answer by hand
+        if all(read_mark(draw_runs(stroke.runs, stroke.box)) for stroke in strokes):
+            continue  # ticks and crosses
         level = _set_level(ink)
         if min(level.size) < _LEAST_HIGH or max(level.size) < shortest:
             continue  # a line, a tick, or the coloured fringe of a letter
         if _count(level) > _FILLED * level.width * level.height:
             continue  # a shaded cell that its letters and rules have cut into pieces
-        readings += 1
-        said, is_whole = _read(level) if readings <= _MOST_READ else (None, False)
-        if said == [] and len(strokes) < _MANY_STROKES:
-            continue  # a ring or an arrow
-        bands = list(_list_bands(ink, box))
-        if text := " ".join(word.text for word in said or () if not word.unread):
-            stamps.append(FoundStamp(text, bands))
-        if not is_whole:
-            unread.append(around(bands))
-    return stamps, unread
+        yield strokes, box, ink, level
+
+
+def _measure_share(ink: Image.Image, place: _PixelBox, boxes: Sequence[Box]) -> float:
+    """Return how much of the ink at a place on the page lies within some boxes in points."""
+    left, top, _, _ = place
+    outside = ink.copy()
+    for box in boxes:
+        x0, y0, x1, y1 = pad_box(_scale(box, SCALE), 0)
+        outside.paste(0, (x0 - left, y0 - top, x1 - left, y1 - top))
+    return 1 - _count(outside) / _count(ink)
 
 
 def _count(mask: Image.Image) -> int:
@@ -146,8 +204,13 @@ def _list_writings(inks: Inks, words: Sequence[RawWord]) -> list[list[Component]
     such writing. Pale writing then takes in the strokes near it, which lie within the lines.
     """
     second = ImageChops.subtract(inks.second, inks.rules)
-    strokes = [stroke for stroke in find_components(second) if _may_be_writing(stroke)]
-    loose = _erase_words(second, words)
+    ticked = [word for word in words if word.text == TICKED]
+    strokes = [
+        stroke
+        for stroke in find_components(second)
+        if _may_be_writing(stroke) and not _is_answer(stroke, ticked)
+    ]
+    loose = _erase_words(ImageChops.subtract(second, inks.leaning_rules), words)
     coloured = {stroke for stroke in strokes if _count_in(stroke, inks.coloured) >= _LEAST_COLOUR}
     clear = {stroke for stroke in strokes if _count_in(stroke, loose) >= _LEAST_LOOSE} | coloured
     in_colour: list[list[Component]] = []
@@ -177,6 +240,16 @@ def _may_be_writing(stroke: Component) -> bool:
     x0, y0, x1, y1 = stroke.box
     is_fill = stroke.density > _FILLED and min(x1 - x0, y1 - y0) >= _FILL_SIDE
     return stroke.count >= _SPECK and not is_fill
+
+
+def _is_answer(stroke: Component, ticked: Sequence[RawWord]) -> bool:
+    """Return whether a stroke is the mark in a ticked box, which it may overshoot by a side."""
+    x0, y0, x1, y1 = box = _scale(stroke.box, 1 / SCALE)
+    return any(
+        x0 < word.x1 and word.x0 < x1 and y0 < word.y1 and word.y0 < y1
+        for word in ticked
+        if is_within(box, [get_box(word)], word.y1 - word.y0)
+    )
 
 
 def _erase_words(ink: Image.Image, words: Sequence[RawWord]) -> Image.Image:

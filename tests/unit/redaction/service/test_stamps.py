@@ -143,6 +143,22 @@ def test_a_small_blue_cell_with_light_letters_is_no_stamp(blue):
     assert search(scan(page), [*words, RawWord("Not", *box, size=8)]) == ("", [], [])
 
 
+def test_a_column_of_coloured_ticks_on_print_is_no_stamp():
+    """No box need be found round them."""
+    page, words = print_page()
+    for top in (46, 80, 114):
+        ImageDraw.Draw(page).line((60, top + 16, 70, top + 28, 92, top), BLUE, 4)
+    assert search(scan(page), words) == ("", [], [])
+
+
+def test_the_leaning_rules_of_a_photographed_table_are_no_stamp():
+    """They are pale and lie between the lines, as a watermark does."""
+    page, words = print_page()
+    for left in (200, 222, 244, 266, 288, 310):
+        ImageDraw.Draw(page).line((left, 45, left + 26, 250), GREY, 3)
+    assert search(scan(page), words) == ("", [], [])
+
+
 def read_stamp(said):
     """Return the reading of a page with a stamp."""
     text = f"Seen at home.\nWatermark or stamp\n{said}"
