@@ -31,7 +31,7 @@ def test_the_whole_photograph_is_linked_guarded_and_logged_as_its_page(make_data
     site = reading_site(make_database, clock)
     taken = take_photograph(lay(write_letter(), make_surface("wood")))
     reading = worded_pages("A letter about Amelia")
-    page = replace(reading.pages[0], sheet=find_sheet(Image.open(io.BytesIO(taken))))
+    page = replace(reading.pages[0], sheet=find_sheet(Image.open(io.BytesIO(taken))).sheet)
     site.read.readings[taken] = replace(reading, pages=(page,), warnings=("sheet-cut-out",))
     site.accept("doc-1", taken)
 
