@@ -40,6 +40,7 @@ _EM = 48  # pixels at which glyphs are drawn
 _BLUR = 0.56 * np.eye(_GRID) + 0.22 * (np.eye(_GRID, k=1) + np.eye(_GRID, k=-1))
 """A product with it spreads each cell over its neighbours: no two faces have the same strokes."""
 _TELLING_GLYPHS = 24  # of a font, by which its face is chosen
+_DRAWN_FACES = 8
 _WIDTH_WEIGHT = 0.25  # of a difference in extent, beside one in ink
 _NEARLY_AS_GOOD = 1.2  # times the distance of the nearest face
 _REACH = 0.16  # ems by which faces differ in the top and the bottom of a letter
@@ -188,19 +189,26 @@ class GlyphShapes:
     def _find_nearest(self, font: SourceFont) -> str:
         if font not in self._nearest:
             samples = self._samples[font]
-            faces = list_faces() if samples else (PLAIN_FACE,)
+            # Drawing is what costs, so only the faces with the likest advances are drawn.
+            by_advances = sorted(list_faces(), key=partial(_compare_advances, samples))
+            faces = by_advances[:_DRAWN_FACES] if samples else [PLAIN_FACE]
             self._nearest[font] = min(faces, key=lambda face: _measure_distance(samples, face))
         return self._nearest[font]
 
 
+def _compare_advances(samples: dict[str, Shape], face: str) -> float:
+    return sum(
+        abs(shape.advance - choose_subset(face, text).measure(text))
+        for text, shape in samples.items()
+    )
+
+
 def _measure_distance(samples: dict[str, Shape], face: str) -> float:
-    distance = 0.0
+    distance = _WIDTH_WEIGHT * _compare_advances(samples, face)
     for text, shape in samples.items():
         drawn = _draw_shape(text, face)
         distance += float(np.abs(shape.ink - drawn.ink).mean())
-        advance = choose_subset(face, text).measure(text)
-        extents = shape.width - drawn.width, shape.top - drawn.top, shape.advance - advance
-        distance += _WIDTH_WEIGHT * sum(map(abs, extents))
+        distance += _WIDTH_WEIGHT * (abs(shape.width - drawn.width) + abs(shape.top - drawn.top))
     return distance
 
 

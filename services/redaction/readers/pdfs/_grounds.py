@@ -26,6 +26,7 @@ from PIL import Image
 from services.redaction.domain._typed_page import Decoration, Run
 from services.redaction.imaging._font_subsets import can_set
 from services.redaction.imaging.pixels import tinted
+from services.redaction.readers.base.lines import around
 from services.redaction.readers.pdfs._decorations import (
     NotPlain,
     Pixels,
@@ -203,19 +204,22 @@ class _PageParts:
 
     def _require_same_colours(self, depth: Pixels, bare: Pixels) -> None:
         """A word under a translucent box, or in a pattern, is not in the colour that it claims."""
+        colours, boxes = [], []
         for glyphs in self._to_set.values():
             # A thin sign such as a hyphen fills no pixel, so it never reaches its colour.
             letters = (glyph for glyph in glyphs if glyph.text.isalnum())
-            for look, alike in groupby(letters, lambda glyph: glyph.look):
-                lefts, tops, rights, bottoms = zip(*(glyph.box for glyph in alike), strict=True)
-                box = min(lefts), min(tops), max(rights), max(bottoms)
-                [(left, top, right, bottom)] = self._to_pixels([box], depth.shape, 0)
-                own = depth[top:bottom, left:right]
-                row, column = divmod(int(own.argmax()), own.shape[1])
-                beneath = bare[top + row, left + column].tolist()
-                contrast = max(map(abs, map(sub, look.colour.to_bytes(3), beneath)))
-                if not _PALEST * contrast <= own[row, column] <= _DEEPEST * contrast:
-                    raise _NotParted("colour-differs")
+            for colour, alike in groupby(letters, lambda glyph: glyph.look.colour):
+                colours.append(colour.to_bytes(3))
+                boxes.append(around(glyph.box for glyph in alike))
+        places = self._to_pixels(boxes, depth.shape, 0).tolist()
+        for levels, (left, top, right, bottom) in zip(colours, places, strict=True):
+            own = depth[top:bottom, left:right]
+            if not own.size:
+                raise _NotParted("letter-partly-hidden")
+            row, column = divmod(int(own.argmax()), own.shape[1])
+            contrast = max(map(abs, map(sub, levels, bare[top + row, left + column].tolist())))
+            if not _PALEST * contrast <= own[row, column] <= _DEEPEST * contrast:
+                raise _NotParted("colour-differs")
 
     def _require_same_letters(self) -> None:
         """Compare each distinct glyph with what it is said to be. A sign that differs is kept."""
@@ -249,6 +253,8 @@ class _PageParts:
         layers = np.zeros(shape, np.int16)
         for left, top, right, bottom in boxes.tolist():
             layers[top + 1 : bottom - 1, left + 1 : right - 1] += 1
+        if layers.max() <= 1:
+            return
         left, top, right, bottom = boxes.T
         shared = _make_counter(layers > 1)(left, top, right, bottom)
         inner_area = np.maximum(right - left - 2, 0) * np.maximum(bottom - top - 2, 0)
