@@ -354,7 +354,9 @@ def _make_counter(mask: NDArray[np.bool_]) -> Callable[..., NDArray[np.int32]]:
 def _measure_depth(page: Pixels, bare: Pixels) -> Pixels:
     """Return how far each pixel of a page differs from the same without its words."""
     difference = np.maximum(page, bare) - np.minimum(page, bare)
-    return np.maximum(np.maximum(difference[..., 0], difference[..., 1]), difference[..., 2])
+    red, green, blue = difference.transpose(2, 0, 1)
+    depth: Pixels = np.maximum(np.maximum(red, green), blue)
+    return depth
 
 
 def _identify(glyph: Glyph) -> Hashable:
