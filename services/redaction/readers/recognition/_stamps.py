@@ -25,6 +25,7 @@ from services.redaction.readers.recognition._pen_across_print import find_pen_ac
 from services.redaction.readers.recognition._pictured_ticks import read_mark
 from services.redaction.readers.recognition._print_beside import PrintBeside
 from services.redaction.readers.recognition._second_ink import SCALE, Inks, part_inks
+from services.redaction.readers.recognition.scanned_marks import _is_written_answer
 from shared.office.symbol_fonts import TICKED
 
 _PixelBox = tuple[int, int, int, int]
@@ -90,6 +91,11 @@ def add_stamps(
     small_words = [_scale_word(word, shrink) for word in words]
     known = [_scale(box, shrink) for box, _ in offered]
     stamps, unread, touching, crossing = _find_writings(draw(_DPI * shrink), small_words, known)
+    # Covered alone, a ringed answer would leave the rejected one. People check it as handwriting.
+    touching, crossing = (
+        [box for box in boxes if not _is_written_answer(_scale(box, 1 / shrink), words)]
+        for boxes in (touching, crossing)
+    )
     placed = [
         FoundStamp(stamp.text, [_scale(box, 1 / shrink) for box in stamp.boxes]) for stamp in stamps
     ]

@@ -70,6 +70,15 @@ def find_scanned_marks(
     return marks, spots
 
 
+def _is_written_answer(box: Box, words: Sequence[RawWord]) -> bool:
+    """Whether a box holds a word that was read as handwriting, on a line with printed answers."""
+    if not mark.find_words_under(box, [word for word in words if word.handwritten]):
+        return False
+    printed = [word for word in words if not (word.handwritten or word.unread)]
+    level = sorted(mark.find_level_words(box, printed), key=lambda word: word.x0)
+    return bool(level and box[3] - box[1] <= _ANSWER and _find_options(box, level))
+
+
 def _is_masked(one: Mark, words: Sequence[RawWord]) -> bool:
     """Whether a mark goes with its line when that is set afresh, so that nothing shows through."""
     if one.name == mark.REDACTION:
