@@ -10,7 +10,8 @@ Guarantees:
 * A touched line is set again or closed up where that harms nothing (see ``strips``), so that no
   width tells what is gone. No recognised word is typeset, and no guess is in the text layer.
 * A page no machine has read is refused unless a person has reviewed it.
-* A few pages are in memory at a time; the same input gives the same bytes; no clock is read.
+* The pixels of only a few pages are unpacked at a time.
+* The same input gives the same bytes; no clock is read.
 
 Refuses rather than guesses: words without a place, pages that do not match, boxes off the page.
 When it raises, what has been written to ``out`` is not a PDF and the caller throws it away.

@@ -25,6 +25,8 @@ from services.redaction.engine.shown_pages import ShownPages, may_use_models
 from services.redaction.imaging._font_subsets import list_faces
 from services.redaction.readers.host._grounds import draw_grounds
 from services.redaction.readers.host.client import RenderedPage
+from shared.domain.errors import Invalid
+from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource, Source
 
@@ -57,7 +59,7 @@ class Grounds:
 
     @classmethod
     def draw(cls, sandbox: Sandbox, source: Source, reading: Reading, dpi: int) -> Self:
-        """Part a file's typed pages in the sandbox. Raises what the sandbox port names."""
+        """Part a file's typed pages in the sandbox. Raises Unavailable as the sandbox does."""
         grounds = cls()
         first_with: dict[tuple[int, bytes], int] = {}
 
@@ -72,8 +74,13 @@ class Grounds:
                 grounds._first_with_ground[ground.number] = first
                 grounds._words[ground.number] = dump_words(words)
 
-        if pages := list_typed_pages(reading):
-            grounds.substitutes = draw_grounds(sandbox, source, reading, pages, dpi, take)
+        try:
+            if pages := list_typed_pages(reading):
+                grounds.substitutes = draw_grounds(sandbox, source, reading, pages, dpi, take)
+        except Invalid as refusal:
+            # The file has been read, and its pages can still be painted. So it is not held back.
+            logger().warning("pages-not-parted", reason=refusal.code)
+            return cls()
         return grounds
 
     def read(self, reading: Reading) -> None:

@@ -98,7 +98,8 @@ class Witness:
         ``boxes`` are those of the whole edition, inside which no word may be set.
         """
         assert self.grounds is not None
-        self._models = may_use_models(reading) if not self._typed else self._models
+        if not self._typed:
+            self._models = may_use_models(reading)
         number, kept, ground = changes.number, [], 0
         if number in self.grounds:  # else it is a closing page
             ground = self.grounds.identify(number)

@@ -7,6 +7,7 @@ import pytest
 from services.redaction.domain.records import EditionState
 from services.redaction.engine import _grounds
 from services.redaction.handlers.reading import verifier_readings
+from shared.domain.errors import Invalid
 from tests.builders.editions.typed import extract_strings, list_ways, type_pages
 from tests.builders.redaction.damaged_objects import DAMAGE, damage
 from tests.builders.redaction.site import Site, make_site
@@ -81,3 +82,20 @@ def test_damaged_grounds_are_drawn_again(site, drawn, error):
     [edition] = site.editions("doc-1", EditionState.PROVED)
     assert list_ways(site.opened(edition)) == ["type", "painted"]
     assert drawn.count("grounds") > 1
+
+
+def test_a_file_that_cannot_be_parted_is_painted_and_not_held_back(
+    make_database, clock, monkeypatch
+):
+    """Parting needs more of a file, and of the sandbox's limits, than reading it did."""
+
+    def refuse(*_given):
+        raise Invalid("sandbox-memory", "It needs too much memory.")
+
+    monkeypatch.setattr(_grounds, "draw_grounds", refuse)
+    site = make_site(make_database, clock)
+    site.open_case()
+    site.accept("doc-1", type_pages(table))
+    site.through("doc-1", "REVIEWER")
+    [edition] = site.editions("doc-1", EditionState.PROVED)
+    assert list_ways(site.opened(edition)) == ["painted"]
