@@ -143,7 +143,8 @@ def _of_pdf(source: ProgramSource, asked: int) -> Screen:
 
 
 def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]) -> Section:
-    edges = [one.get_bounds()[0] for one in drawn if one.type == pdfium.FPDF_PAGEOBJ_IMAGE]
+    pictures = [shape for shape in drawn if shape.type == pdfium.FPDF_PAGEOBJ_IMAGE]
+    edges = [picture.get_bounds()[0] for picture in pictures]
     typeset = 0 not in edges  # a page edition's picture begins at its page's left edge
     marked = _marked_text(page, keep_breaks=typeset)
     if re.search(f"[{ARABIC}]", "".join(marked.values())):

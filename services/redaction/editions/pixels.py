@@ -89,8 +89,16 @@ def _shows_picture(reading: Reading, page: Page, regions: Sequence[Region]) -> b
     if not page.has_images:
         return False
     boxes = [region for region in regions if region.page == page.number]
-    spots = [spot for spot in reading.spots if spot.page == page.number] if boxes else []
-    return not spots or not all(
-        any(b.x0 <= s.x0 and b.y0 <= s.y0 and s.x1 <= b.x1 and s.y1 <= b.y1 for b in boxes)
-        for s in spots
-    )
+    spots = [spot for spot in reading.spots if spot.page == page.number]
+    if not spots:
+        return True
+    return not all(_is_under_a_box(spot, boxes) for spot in spots)
+
+
+def _is_under_a_box(spot: Spot, boxes: Sequence[Region]) -> bool:
+    for box in boxes:
+        holds_across = box.x0 <= spot.x0 and spot.x1 <= box.x1
+        holds_down = box.y0 <= spot.y0 and spot.y1 <= box.y1
+        if holds_across and holds_down:
+            return True
+    return False

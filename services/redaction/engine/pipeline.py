@@ -440,7 +440,9 @@ def prove_all(
     """
     handles = [_in_memory(content) for _, content in files]
     paged = {
-        at: one for at, one in enumerate(witnesses) if isinstance(one, Witness) and one.has_pages
+        number: witness
+        for number, witness in enumerate(witnesses)
+        if isinstance(witness, Witness) and witness.has_pages
     }
     seen: dict[int, Evidence] = {
         at: one for at, one in enumerate(witnesses) if isinstance(one, ProvedPictures)
@@ -449,7 +451,7 @@ def prove_all(
     words = {at: {"words": one.words} for at, one in enumerate(witnesses) if one and one.words}
     try:
         given = [*handles, *(one.handle() for one in seen.values())]
-        given += [one.grounds.pixels.handle() for one in paged.values() if one.grounds]
+        given += [witness.grounds.pixels.handle() for witness in paged.values() if witness.grounds]
         request = {
             "register": proof_register(register, audience),
             "audience": str(audience),

@@ -104,11 +104,11 @@ class Witness:
         if number in self.grounds:  # else it is a closing page
             ground = self.grounds.identify(number)
             page = next(page for page in reading.pages if page.number == number)
-            words = [
-                w for w in self._list_kept(page) if overlaps(reading.recognised, w.start, w.end)
-            ]
+            scale = self.grounds.pixels.describe(ground)["dpi"] / 72
             kept = [
-                _widen(word, self.grounds.pixels.describe(ground)["dpi"] / 72) for word in words
+                _widen(word, scale)
+                for word in self._list_kept(page)
+                if overlaps(reading.recognised, word.start, word.end)
             ]
         places = [(box.x0, box.y0, box.x1, box.y1) for box in boxes if box.page == number]
         self._typed.append(

@@ -176,12 +176,10 @@ class TypedProof:
             sha256(file.content(_find_stream(file, stream)).data).digest()
             for stream in (descriptor.get(b"FontFile2"), descendant.get(b"CIDToGIDMap"))
         )
-        return (
-            kinds == (b"Type0", b"Identity-H", b"CIDFontType2")
-            and letters.identity
-            and all(text == chr(code) for code, text in letters.table.items())
-            and (program, glyph_numbers) in list_installed()
-        )
+        has_plain_codes = kinds == (b"Type0", b"Identity-H", b"CIDFontType2")
+        maps_to_itself = all(text == chr(code) for code, text in letters.table.items())
+        says_its_codes = letters.identity and maps_to_itself
+        return has_plain_codes and says_its_codes and (program, glyph_numbers) in list_installed()
 
     def _check_picture(
         self, number: int, page: dict[bytes, Any], claim: TypedClaim

@@ -100,6 +100,11 @@ class Evidence:
     grounds: Evidence | None = None
     typed: Mapping[int, TypedClaim] = field(default_factory=dict)
 
+    @property
+    def is_of_pages(self) -> bool:
+        """Whether it is the evidence of a page edition, painted or set as type."""
+        return bool(self.pages or self.typed)
+
     def hash_page(self, number: int) -> str:
         """The digest of a page's packed pixels, which ties a reading to them."""
         page = self.pages[number]

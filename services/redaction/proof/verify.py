@@ -158,8 +158,7 @@ def views(
     looked: _Looked,
 ) -> Iterator[Found | Finding]:
     """Every view of one file, what an eye would read included, and findings in its pixels."""
-    is_paged = evidence is not None and bool(evidence.pages or evidence.typed)
-    inner = partial(_open_picture, evidence, looked) if evidence and is_paged else None
+    inner = partial(_open_picture, evidence, looked) if evidence and evidence.is_of_pages else None
     yield from look(name, data, inner)
     proved: frozenset[bytes] | None = frozenset()
     if kind == "pdf" and evidence is not None and evidence.pictures is not None:
@@ -210,7 +209,7 @@ def _view_by_eye(
     if by_specimen and not eyes.unread_typefaces(data, looked.known):
         looked.specimen = True
         return
-    if kind == "pdf" and not by_specimen and evidence and (evidence.pages or evidence.typed):
+    if kind == "pdf" and not by_specimen and evidence and evidence.is_of_pages:
         yield from _view_page_edition(data, engine, evidence, looked)
         return
     looked.note_use(engine)

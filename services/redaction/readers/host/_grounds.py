@@ -12,6 +12,7 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import overlaps
 from services.redaction.imaging._font_subsets import can_set, list_faces
+from services.redaction.readers.host._wrapped_source import WrappedSource
 from services.redaction.readers.host.checking import (
     _checked_list,
     checked_int,
@@ -37,22 +38,13 @@ _STRETCHES = 0.0, 100.0
 OnGround = Callable[[RenderedPage, Sequence[Sequence[Run]]], None]
 
 
-class _SourceWithWords:
+class _SourceWithWords(WrappedSource):
     """A file for the sandbox, which may ask for the words that its reading has on a page."""
 
     def __init__(self, source: Source, reading: Reading, pages: Sequence[Page]) -> None:
-        self._source, self._reading = source, reading
+        super().__init__(source)
+        self._reading = reading
         self._pages = {b"%d" % page.number: page for page in pages}
-
-    @property
-    def size(self) -> int:
-        return self._source.size
-
-    def read_at(self, offset: int, length: int) -> bytes:
-        return self._source.read_at(offset, length)
-
-    def chunks(self) -> Iterator[bytes]:
-        return self._source.chunks()
 
     def answer(self, untrusted_number: bytes) -> bytes:
         if (page := self._pages.get(untrusted_number)) is None:

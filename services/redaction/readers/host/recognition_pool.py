@@ -8,9 +8,9 @@ from __future__ import annotations
 
 import json
 import math
-from collections.abc import Iterator
 from functools import partial
 
+from services.redaction.readers.host._wrapped_source import WrappedSource
 from services.redaction.readers.host.checking import crash
 from services.redaction.readers.recognition.ppocr.program import PAGE
 from services.redaction.readers.recognition.prefetch import MOST_JOBS
@@ -28,24 +28,12 @@ _pool = SandboxPool(min(math.ceil(count_cores() / 2), MOST_JOBS))
 """Each process holds the models, and reads a page's lines on several cores."""
 
 
-class RecognisingSource:
+class RecognisingSource(WrappedSource):
     """A file for a reader's sandbox, which may also ask what pixels say."""
 
     def __init__(self, source: Source, sandbox: Sandbox, jobs: int) -> None:
-        self._source, self._sandbox, self._jobs = source, sandbox, min(max(jobs, 1), MOST_JOBS)
-
-    @property
-    def size(self) -> int:
-        """Total number of bytes."""
-        return self._source.size
-
-    def read_at(self, offset: int, length: int) -> bytes:
-        """The bytes of ``[offset, offset+length)`` cut at the end."""
-        return self._source.read_at(offset, length)
-
-    def chunks(self) -> Iterator[bytes]:
-        """All bytes in order."""
-        return self._source.chunks()
+        super().__init__(source)
+        self._sandbox, self._jobs = sandbox, min(max(jobs, 1), MOST_JOBS)
 
     def answer(self, untrusted_page: bytes) -> bytes:
         """The lines on a page as JSON; nothing where the page is too much for recognition.

@@ -144,7 +144,8 @@ def _find_in_second_ink(inks: Inks, words: Sequence[RawWord], known: Sequence[Bo
         if said == [] and len(strokes) < _MANY_STROKES:
             continue  # a ring or an arrow
         bands = list(_list_bands(ink, box))
-        if text := " ".join(word.text for word in said or () if not word.unread):
+        legible = [word.text for word in said or () if not word.unread]
+        if text := " ".join(legible):
             found.stamps.append(FoundStamp(text, bands))
         if not is_whole:
             found.unread_stamps.append(around(bands))
@@ -251,11 +252,12 @@ def _may_be_writing(stroke: Component) -> bool:
 def _is_answer(stroke: Component, ticked: Sequence[RawWord]) -> bool:
     """Return whether a stroke is the mark in a ticked box, which it may overshoot by a side."""
     x0, y0, x1, y1 = box = _scale(stroke.box, 1 / SCALE)
-    return any(
-        x0 < word.x1 and word.x0 < x1 and y0 < word.y1 and word.y0 < y1
-        for word in ticked
-        if is_within(box, [get_box(word)], word.y1 - word.y0)
-    )
+    for word in ticked:
+        meets_across = x0 < word.x1 and word.x0 < x1
+        meets_down = y0 < word.y1 and word.y0 < y1
+        if meets_across and meets_down and is_within(box, [get_box(word)], word.y1 - word.y0):
+            return True
+    return False
 
 
 def _erase_words(ink: Image.Image, words: Sequence[RawWord]) -> Image.Image:
