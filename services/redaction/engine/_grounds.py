@@ -26,7 +26,6 @@ from services.redaction.imaging._font_subsets import list_faces
 from services.redaction.readers.host._grounds import draw_grounds
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
-from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource, Source
 
@@ -78,6 +77,9 @@ class Grounds:
             if pages := list_typed_pages(reading):
                 grounds.substitutes = draw_grounds(sandbox, source, reading, pages, dpi, take)
         except Invalid as refusal:
+            # Imported here: the log brings libraries that `lockgate redact` need not wait for.
+            from shared.observe.log import logger  # noqa: PLC0415
+
             # The file has been read, and its pages can still be painted. So it is not held back.
             logger().warning("pages-not-parted", reason=refusal.code)
             return cls()
