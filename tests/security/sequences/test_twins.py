@@ -10,6 +10,7 @@ import pytest
 
 from services.redaction.domain.passages import Passage
 from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
+from services.redaction.handlers.reading._file_tree import READERS
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders import files
@@ -133,11 +134,11 @@ def test_decisions_may_be_heard_twice_or_late_and_the_vault_follows(case):
     email = files.eml("See this.", attachments={"a.txt": wrong, "b.txt": b"Seen in class."})
     case.upload("email", email, kind="eml")
     document, officer = case.make_id("email"), Actor(case.make_id("officer"), "review")
-    sha256 = case.exchange.vault.describe(f"{document}.v1.0.1.part5").sha256
+    sha256 = case.exchange.vault.describe(f"{document}.v1.0.1.part{READERS}").sha256
 
     def open_part(path: str) -> bytes:
         place = ObjectContext(case.id, f"{document}.{path}", 1, "part")
-        return case.exchange.vault.read(f"{document}.v1.{path}.part5", place, officer)
+        return case.exchange.vault.read(f"{document}.v1.{path}.part{READERS}", place, officer)
 
     def decide(agency: str, access: str) -> set[str]:
         case.announce("wrong-file.decided", sha256=sha256, agency=agency, access=access)
@@ -168,7 +169,7 @@ def test_the_panels_pack_does_not_wait_for_a_closed_attachment(case):
     case.share("email", "panel")
     assert len(case.exchange.said["document.proved"].body["editions"]) == 2
 
-    sha256 = case.exchange.vault.describe(f"{case.make_id('email')}.v1.0.1.part5").sha256
+    sha256 = case.exchange.vault.describe(f"{case.make_id('email')}.v1.0.1.part{READERS}").sha256
     case.announce("wrong-file.decided", sha256=sha256, agency="agency-1", access="closed")
     case.settle()
 
