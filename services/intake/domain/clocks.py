@@ -13,6 +13,7 @@ from enum import StrEnum
 from functools import lru_cache
 
 from services.intake.domain import due_dates
+from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.due_dates import Due, LocalPractice, RuleSet
 from services.intake.domain.facts import (
     BREACH_ENDS,
@@ -357,6 +358,9 @@ def reckon(
     start = times.last(rule.restarts) or times.fact(starts)
     day0 = start and (start.forecast_on if rule.back else local_date(start.happened_at))
     decided = times.fact(_F.LCSPR_DECIDED)
+    if code is ClockCode.C9 and was_done(CaseStep.REVIEW_FINISHED, times) is Done.ELSEWHERE:
+        # The review was over before it came here, so no notice of its reviewer is owed.
+        return ClockView(code, ClockState.NOT_STARTED, _WAITS_FOR[starts], applies=False)
     if not start or not day0 or (code in _OF_A_COMMISSION and not decided):
         ahead = decided and rule.death is None and not times.first((*_COMPLETE, _F.CASE_CLOSED))
         shown = bool(ahead) or not rule.of_later_stage

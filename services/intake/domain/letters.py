@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.decisions import Content, NationalView, Outcome
+from services.intake.domain.facts import FactKind, Timeline
 
 _WHY_WE_WRITE = "Why we are writing"
 _DECIDED = "What we decided"
@@ -19,11 +21,12 @@ CONFIDENTIAL = "Private and confidential"
 
 NAME = "[name]"
 TELEPHONE = "[telephone number]"
-GAPS = (NAME, TELEPHONE)
+_YOUR_REASONS = "[your reasons]"
+GAPS = (NAME, TELEPHONE, _YOUR_REASONS)
 """What the writer must fill in."""
 
 UNDECIDED = "We have not yet decided whether to hold a longer review."
-"""What a letter must not say once the decision is signed."""
+"""What a letter must not say once the decision is taken."""
 
 _SORRY = (
     "We are very sorry about what has happened. We know that this letter may be hard to read. You "
@@ -55,6 +58,11 @@ _STEPS: dict[Outcome | None, str] = {
     Outcome.OTHER_LEARNING: "We will share what we have learned with the services that work with "
     "children, and check that they act on it.",
 }
+_NATIONAL_REVIEW = (
+    "The national panel of experts decided to look more closely, in a longer review of its own."
+)
+_PUBLISHED = "The review is finished. The report has been published."
+_NOT_PUBLISHED = "The review is finished. We decided not to publish the report."
 _RING = (
     "You can ring {contact} on {telephone} with any question, or to tell us what you think. Please "
     "tell us if you would like this letter in another language, or would like someone to go "
@@ -76,10 +84,34 @@ class Letterhead:
     contact: str
 
 
-def suggested(head: Letterhead, signed: Content | None) -> str:
-    """A letter with the decision and its rationale or, before it is signed, without them."""
+def _find_outcome(signed: Content | None, times: Timeline) -> Outcome | None:
+    """Return what was decided, whether it was signed here or only recorded."""
+    if was_done(CaseStep.REVIEW_COMMISSIONED, times):
+        return Outcome.COMMISSION
+    if signed:
+        return signed.outcome
+    return Outcome.NO_REVIEW if was_done(CaseStep.DECIDED, times) else None
+
+
+def _describe_next(outcome: Outcome | None, times: Timeline) -> str:
+    if was_done(CaseStep.REVIEW_PUBLISHED, times):
+        return _PUBLISHED
+    if was_done(CaseStep.REVIEW_FINISHED, times):
+        return _NOT_PUBLISHED
+    return _STEPS[outcome]
+
+
+def suggested(head: Letterhead, signed: Content | None, times: Timeline | None = None) -> str:
+    """Return a letter that says how far the case has come, by its facts and its signed decision.
+
+    The reasons of a decision that was not signed here are a gap for the writer to fill.
+    """
+    times = times or Timeline(())
     partnership = head.partnership or "your local safeguarding children partnership"
-    outcome, contact = signed.outcome if signed else None, head.contact or NAME
+    outcome, contact = _find_outcome(signed, times), head.contact or NAME
+    decided = _NATIONAL_REVIEW if times.fact(FactKind.NATIONAL_REVIEW) else _DECISIONS[outcome]
+    reasons = signed.rationale if signed and signed.outcome is outcome else _YOUR_REASONS
+    may_change = signed and not was_done(CaseStep.REVIEW_FINISHED, times)
     national = f" {_NATIONAL}" if signed and signed.national_view is NationalView.NATIONAL else ""
     return "\n\n".join(
         (
@@ -89,11 +121,11 @@ def suggested(head: Letterhead, signed: Content | None) -> str:
             _WHY_WE_WRITE,
             _WHO_WE_ARE.format(partnership=partnership),
             _DECIDED,
-            _DECISIONS[outcome],
-            *((_REASONS, signed.rationale) if signed else ()),
+            decided,
+            *((_REASONS, reasons) if outcome else ()),
             _NEXT,
-            _STEPS[outcome],
-            *((_PANEL + national,) if signed else ()),
+            _describe_next(outcome, times),
+            *((_PANEL + national,) if may_change else ()),
             _CONTACT,
             _RING.format(contact=contact, telephone=TELEPHONE),
             f"Yours sincerely,\n{contact}\nOn behalf of {partnership}",

@@ -8,6 +8,7 @@ from datetime import date
 from enum import StrEnum
 from typing import Protocol
 
+from services.intake.domain._history import DONE_ELSEWHERE, CaseStep, Done, was_done
 from services.intake.domain.clocks import (
     INFORMATION_REQUESTS,
     ClockCode,
@@ -17,7 +18,7 @@ from services.intake.domain.clocks import (
 )
 from services.intake.domain.decisions import DecisionState
 from services.intake.domain.documents import WorkStage
-from services.intake.domain.facts import FactKind
+from services.intake.domain.facts import FactKind, Timeline
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from shared.domain.calendar import in_words
 
@@ -83,6 +84,7 @@ class CaseNow:
     """How many files wait for the manager, because they may be about the wrong child."""
     to_choose: int = 0
     """How many documents that are sent on wait for an officer to choose a relative's passages."""
+    times: Timeline = field(default_factory=lambda: Timeline(()))
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -152,11 +154,44 @@ def tasks(now: CaseNow) -> tuple[Task, ...]:
         found.append(_local_review(now))
     if now.over:
         found = [replace(one, status=Status.OPTIONAL) if _is_due(one) else one for one in found]
+    found = [_apply_history(task, now.times) for task in found]
     if now.messages:  # a reader is owed an answer also when the case is over
         words = f"Answer {_count(now.unanswered, 'message')} from readers"
         found.append(Task("messages", Status.URGENT if now.unanswered else Status.DONE, words))
     found = [*_breaches(now), *found, *_list_information_requests(now)]
-    return (*found, _closing(now, found))
+    return (*found, _apply_history(_closing(now, found), now.times))
+
+
+_STEP_OF_TASK = {
+    "aware": CaseStep.BECAME_AWARE,
+    "threshold": CaseStep.NOTIFIED,
+    "notification": CaseStep.NOTIFIED,
+    "notify": CaseStep.NOTIFIED,
+    "tell": CaseStep.PARTNERS_TOLD,
+    "ask": CaseStep.AGENCIES_ASKED,
+    "review": CaseStep.RAPID_REVIEW_SENT,
+    "decision": CaseStep.DECIDED,
+    "sign": CaseStep.DECIDED,
+    "pack": CaseStep.RAPID_REVIEW_SENT,
+    "panel-answer": CaseStep.PANEL_ANSWERED,
+    "publish": CaseStep.REVIEW_FINISHED,
+    "close": CaseStep.CLOSED,
+}
+
+
+def _apply_history(task: Task, times: Timeline) -> Task:
+    """Return a task as it stands in a case whose earlier steps were done elsewhere."""
+    if task.status in {Status.URGENT, Status.WAITING}:
+        return task  # Something is under way here, such as a further decision.
+    step = _STEP_OF_TASK.get(task.name)
+    if step and was_done(step, times) is Done.ELSEWHERE:
+        unsigned = ". Lockgate holds no signature for it" if task.name == "sign" else ""
+        return replace(task, status=Status.DONE, words=DONE_ELSEWHERE + unsigned)
+    is_history = was_done(CaseStep.RAPID_REVIEW_SENT, times) is Done.ELSEWHERE
+    if is_history and task.status is Status.OPTIONAL:
+        # Nobody has said whether it was done then, so it is called neither done nor not done.
+        return replace(task, status=Status.IF_NEEDED)
+    return task
 
 
 def _breaches(now: CaseNow) -> Iterator[Task]:
@@ -315,7 +350,8 @@ _CHECKED = "The rapid review is with the redaction officer and the second reader
 
 def _review(now: CaseNow) -> Iterator[Task]:
     state, past, sent = now.decision, _settled(now), now.done(ClockCode.C5)
-    ripe = _notified(now) and now.requests > 0 and not now.waiting
+    has_asked = now.requests > 0 or was_done(CaseStep.AGENCIES_ASKED, now.times)
+    ripe = _notified(now) and has_asked and not now.waiting
     if now.safety_due:
         yield Task("safety", Status.INCOMPLETE, f"{_count(len(now.safety_due), 'action')} not done")
     else:

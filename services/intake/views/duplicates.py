@@ -6,13 +6,11 @@ from itertools import combinations
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.case_details import _split_name, load_case_details
 from services.intake.review.handlers.referrals import find_closed_as
 from services.intake.views.case_list import CaseList
 from shared.domain.policy import Action, Role, Target
 from shared.sealed_text import ignore_destroyed_key
-from shared.text.folding import fold_case
-from shared.text.words import split_words
 from shared.web.guard import may
 
 
@@ -42,8 +40,7 @@ def _list_keys(cases: CaseList, case: str) -> set[tuple[object, ...]]:
     with ignore_destroyed_key():
         details = load_case_details(case, uow=cases.uow, desk=cases.desk)
         for child in details.children:
-            # "O'Neill" and "ONeill" are one name, and an initial says too little.
-            words = split_words(fold_case(child.name).replace("'", ""))
-            names = sorted({word for word in words if len(word) > 1})
+            # An initial says too little.
+            names = sorted(word for word in _split_name(child.name) if len(word) > 1)
             keys.update(combinations(filter(None, (*names, child.born_on, details.incident_on)), 2))
     return keys

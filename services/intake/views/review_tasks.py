@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from services.intake.domain._history import DONE_ELSEWHERE, CaseStep, Done, was_done
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.clocks import ClockCode, ClockFact, FactKind
+from services.intake.domain.facts import Timeline
 from services.intake.domain.next_step import Status
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import (
@@ -15,7 +17,7 @@ from services.intake.handlers.case_records import (
     holding,
     within_reach,
 )
-from services.intake.handlers.deadlines import all_clocks_of
+from services.intake.handlers.deadlines import all_clocks_of, timeline
 from services.intake.handlers.national import is_national
 from services.intake.review.handlers.board import ShownClock
 from services.intake.review.handlers.commissioned import not_commissioned
@@ -34,6 +36,10 @@ SECTIONS = {
     "learning": "Learning",
 }
 _CLOCKS = frozenset(map(ClockCode, ("C8", "C9", "C10", "C11", "C12", "C16")))
+_STEP_OF_KIND = {
+    "panel-answer": CaseStep.PANEL_ANSWERED,
+    "publication": CaseStep.REVIEW_PUBLISHED,
+}
 _BEGUN = (FactKind.LCSPR_DECIDED, FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED)
 
 
@@ -78,7 +84,24 @@ def list_steps(at: Recording, target: Target) -> list[ReviewTask]:
     steps.sort(key=lambda one: (list(SECTIONS).index(one.section), one.order))
     if is_national(at.case, at.uow):  # it has no rapid review for the Panel to answer
         steps = [one for one in steps if one.section != "panel"]
-    return [_task(one, at, target) for one in steps]
+    times = timeline(at.case, at.uow)
+    return [_apply_history(step, _task(step, at, target), times) for step in steps]
+
+
+def _apply_history(step: Kind | Link, task: ReviewTask, times: Timeline) -> ReviewTask:
+    """Return a task as it stands in a case whose earlier steps were done elsewhere."""
+    if task.status in {None, Status.URGENT, Status.DONE}:
+        return task
+    own_step = _STEP_OF_KIND.get(step.name) if isinstance(step, Kind) else None
+    if own_step and was_done(own_step, times) is Done.ELSEWHERE:
+        return replace(task, status=Status.DONE, words=DONE_ELSEWHERE)
+    # The Panel may still answer, and the learning goes on, until the case is closed.
+    last_step = (
+        CaseStep.CLOSED if step.section in {"panel", "learning"} else CaseStep.REVIEW_FINISHED
+    )
+    if was_done(last_step, times) is Done.ELSEWHERE:
+        return replace(task, status=Status.IF_NEEDED, words="")
+    return task
 
 
 def _task(step: Kind | Link, at: Recording, target: Target) -> ReviewTask:

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
-from datetime import date
+from dataclasses import dataclass, replace
+from datetime import date, datetime
 from functools import partial
 from urllib.parse import urlencode
 
+from services.intake.domain import due_dates
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState, Threshold
 from services.intake.domain.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
@@ -17,7 +18,7 @@ from services.intake.domain.messages import Message
 from services.intake.domain.next_step import CaseNow, Status, tasks
 from services.intake.domain.requests import RequestState
 from services.intake.front import actor
-from services.intake.handlers.case_records import Recording, holding
+from services.intake.handlers.case_records import Recording, holding, values_of
 from services.intake.review.handlers import fact_checks, learning
 from services.intake.review.handlers.agency_questions import UNDECIDED
 from services.intake.review.handlers.board import ROWS, BoardRow, ShownClock, agency_requests
@@ -28,13 +29,16 @@ from services.intake.review.handlers.marks import has_doubts
 from services.intake.review.handlers.panel_cases import panel_cases
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.progress import AGENCY, owed_answers
+from services.intake.review.handlers.referrals import REFERRAL
 from services.intake.review.handlers.register_differences import find_differences
 from services.intake.review.handlers.report_drafts import latest_report
 from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
 from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
+from shared.domain.calendar import local_date
 from shared.domain.policy import Action, Role, Target
+from shared.sealed_text import ignore_destroyed_key
 from shared.web.guard import may, subject
 
 _AFTER_THE_REPORT = frozenset({"publication", "learning"})
@@ -140,6 +144,7 @@ def _find_late_packs(cases: CaseList, managed: tuple[str, ...]) -> set[str]:
 
 def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Role]) -> list[Duty]:
     found = list(_list_for_manager(row, now)) if Role.MANAGER in roles else []
+    found = [_add_deadline(duty, at) if duty.task == "aware" else duty for duty in found]
     if Role.MANAGER in roles and now.unanswered and not now.destroyed:
         questions = _list_questions_to_pass_on(at)
         has_others = len(questions) < now.unanswered
@@ -264,7 +269,29 @@ def _list_unmanaged(cases: CaseList) -> Iterator[CaseDuties]:
         if row.now and not row.now.over:
             words = "Read the referral" if (row.case.id,) in referred else "Nobody manages it"
             duty = Duty(words, f"/cases/{row.case.id}/take-on", Status.URGENT)
+            if row.nearest_clock is None:
+                duty = _add_deadline(duty, Recording(row.case.id, actor(), cases.uow, cases.desk))
             yield CaseDuties(row.case, [duty], row.nearest_clock)
+
+
+def _add_deadline(duty: Duty, at: Recording) -> Duty:
+    """Give a duty the last day for notifying the Panel, as far as the case's referral shows it.
+
+    The days run from when the local authority knew, whether or not anybody has recorded that.
+    """
+    with ignore_destroyed_key():
+        for record in holding(REFERRAL.name, at.case, at.uow):
+            (referral,) = values_of([record], at.desk)
+            if referral.get("aware_at"):
+                aware_at = datetime.fromisoformat(referral["aware_at"])
+                counted = "from when the referral says that the local authority was told."
+            else:
+                aware_at = record.recorded_at
+                counted = "from the referral. It is sooner if the local authority knew earlier."
+            due = due_dates.notification(local_date(aware_at), at.desk.calendar(at.uow))
+            caution = f"This is the deadline for notifying the Panel, counted {counted}"
+            return replace(duty, due_on=due.due_on, caution=caution)
+    return duty
 
 
 def _list_requests(cases: CaseList) -> Iterator[CaseDuties]:

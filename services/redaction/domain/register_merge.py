@@ -11,14 +11,23 @@ from services.redaction.domain.register import Entry, Register
 
 
 def merge_registers(kept: Register, offered: Register) -> Register:
-    """``kept`` with the offered people and addresses that it lacks, and that incident date."""
+    """``kept`` with the offered incident date, and the people, names and addresses it lacks."""
     entries = list(kept.entries)
     for new in offered.entries:
         for place, old in enumerate(kept.entries):
             if _is_same_person(old, new):
                 addresses = tuple(dict.fromkeys(old.addresses + new.addresses))
+                # A name that anybody has already stays theirs alone.
+                taken = {name.casefold() for entry in entries for name in entry.names}
+                names = old.names + tuple(
+                    name for name in new.names if name.casefold() not in taken
+                )
                 entries[place] = replace(
-                    old, dob=old.dob or new.dob, died=old.died or new.died, addresses=addresses
+                    old,
+                    names=names,
+                    dob=old.dob or new.dob,
+                    died=old.died or new.died,
+                    addresses=addresses,
                 )
                 break
         else:

@@ -61,6 +61,8 @@ UNMARKED = {
     "Another way into a field that the story marks": """
         decision/edit.national_reason,rapid_review,rationale,improvements-reason,themes-reason
         decision/edit.panel-concluded-reason,working-together-reason details.contact
+        duplicate-referral.duplicate,agency,child_name,child_address,children,parents,siblings
+        duplicate-referral.what,why,safety,agencies,agreed_by,contact
         existing-case.child_name,parents,reference,siblings
         cases/existing.child_name,parents,reference,siblings
         facts.how,reference,who invitations.audience people/family.email,mobile,name

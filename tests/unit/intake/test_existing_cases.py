@@ -8,37 +8,15 @@ from services.intake.domain.documents import Document
 from services.intake.domain.requests import AgencyRequest
 from services.intake.review.handlers.holds import find_hold
 from shared.domain.policy import Role
-from tests.builders.intake.case_start import REFERRAL, told
+from tests.builders.intake.brought_in import FINISHED, NOTIFIED, REVIEWING, bring_in, refer
+from tests.builders.intake.case_start import told
 from tests.builders.intake.room import LA, MANAGER
-
-NOTIFIED = {
-    "guidance": "WT2023",
-    "stage": "rapid-review",
-    "aware_on": "2024-11-04",
-    "notified_on": "2024-11-06",
-    "reference": "SIN-1",
-    "child_name": "Zoë Anne O'Hara",
-}
-REVIEWING = NOTIFIED | {
-    "stage": "local-review",
-    "sent_on": "2024-11-25",
-    "decided_on": "2024-11-22",
-}
-FINISHED = REVIEWING | {
-    "stage": "finished",
-    "published_on": "2025-05-01",
-    "closed_on": "2025-06-02",
-}
 
 
 @pytest.fixture
 def manager(site):
     """Signed in."""
     return site.browser(MANAGER, Role.MANAGER)
-
-
-def _bring_in(manager, values, key="one"):
-    return manager.api("POST", "/existing-cases", json=values, headers={"Idempotency-Key": key})
 
 
 def _list_late(manager, case):
@@ -61,9 +39,9 @@ def _send(manager, case, path, content, agency, stop=None):
 
 def test_a_finished_case_has_no_late_clock_no_signature_and_no_reader_at_the_panel(site, manager):
     """Sent twice, it is one case."""
-    case = _bring_in(manager, FINISHED).json["id"]
-    assert _bring_in(manager, FINISHED).json["id"] == case
-    assert _bring_in(manager, REVIEWING).status_code == 409
+    case = bring_in(manager, FINISHED).json["id"]
+    assert bring_in(manager, FINISHED).json["id"] == case
+    assert bring_in(manager, REVIEWING).status_code == 409
     assert (_list_late(manager, case), site.find(Signature)) == ({}, [])
     assert manager.get(f"/cases/{case}/record").text.count("as done elsewhere") == 6
     assert not [one for one in site.events() if one.body.get("owners") or one.body.get("people")]
@@ -75,7 +53,7 @@ def test_a_finished_case_has_no_late_clock_no_signature_and_no_reader_at_the_pan
 
 def test_what_is_not_done_keeps_its_deadline_also_after_a_correction(site, manager):
     """A step that was claimed by mistake can be taken back."""
-    case = _bring_in(manager, REVIEWING).json["id"]
+    case = bring_in(manager, REVIEWING).json["id"]
     assert _list_late(manager, case) == {"C10": "2025-05-22"}
     site.clock.move(minutes=1)
     corrected = {name: one for name, one in NOTIFIED.items() if name != "guidance"}
@@ -90,13 +68,13 @@ def test_what_is_not_done_keeps_its_deadline_also_after_a_correction(site, manag
 )
 def test_dates_that_do_not_fit_open_no_case(site, manager, wrong):
     """Finishing cannot hide a duty."""
-    assert _bring_in(manager, FINISHED | wrong).status_code == 422
+    assert bring_in(manager, FINISHED | wrong).status_code == 422
     assert site.find(Case) == []
 
 
 def test_nothing_is_published_until_a_partner_confirms_the_decision(site, manager):
     """The manager cannot."""
-    case = _bring_in(manager, REVIEWING).json["id"]
+    case = bring_in(manager, REVIEWING).json["id"]
     site.appoint_all(case)
     place, sent = f"/cases/{case}/earlier-decision", {"decision": "2024-11-22"}
     assert manager.api("POST", place, json=sent).status_code == 404
@@ -112,7 +90,7 @@ def test_nothing_is_published_until_a_partner_confirms_the_decision(site, manage
 
 def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site, manager):
     """The same file from another agency is kept; under another agency by mistake, not doubled."""
-    case, (one, other) = _bring_in(manager, FINISHED).json["id"], site.agencies[:2]
+    case, (one, other) = bring_in(manager, FINISHED).json["id"], site.agencies[:2]
     _send(manager, case, "a/first.txt", b"Seen.", one, stop=2)
     assert _send(manager, case, "a/first.txt", b"Seen.", one)["offset"] == 2
     upload = _send(manager, case, "a/first.txt", b"Seen.", other)
@@ -132,7 +110,7 @@ def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site
 
 def test_a_brought_in_twin_of_a_wrong_childs_file_is_held(site, manager):
     """The folder's account says so, and the file is not taken again for the first agency."""
-    case, (first, second) = _bring_in(manager, FINISHED).json["id"], site.agencies[:2]
+    case, (first, second) = bring_in(manager, FINISHED).json["id"], site.agencies[:2]
     wrong = _send(manager, case, "a/wrong.txt", b"Seen.", first)
     manager.api("POST", f"/documents/{wrong['document']}/withdraw", json={"reason": "wrong-child"})
     _send(manager, case, "a/again.txt", b"Seen.", first)
@@ -148,16 +126,11 @@ def test_a_brought_in_twin_of_a_wrong_childs_file_is_held(site, manager):
         assert manager.get(f"/cases/{case}/{page}").status_code == 200
 
 
-def _refer(site, **more):
-    made = site.officer().api("POST", "/referrals", json=REFERRAL | more).json
-    return site.find(Case, reference=made["reference"])[0].id
-
-
 def test_a_duplicate_is_pointed_out_and_hands_over_its_earlier_date(site, manager):
     """Only to a manager who may see both."""
-    first = _bring_in(manager, {**NOTIFIED, "stage": "not-notified", "notified_on": ""}).json["id"]
-    second = _refer(site, child_name="OHARA, Zoe", aware_at="2024-10-28T10:00:00+00:00")
-    sister = _refer(site, child_name="Mia O'Hara")
+    first = bring_in(manager, {**NOTIFIED, "stage": "not-notified", "notified_on": ""}).json["id"]
+    second = refer(site, child_name="OHARA, Zoe", aware_at="2024-10-28T10:00:00+00:00")
+    sister = refer(site, child_name="Mia O'Hara")
     site.add_person("per-other", roles=(Role.MANAGER.value,))
     other = site.browser("per-other", Role.MANAGER)
     assert [
@@ -174,7 +147,7 @@ def test_a_duplicate_is_pointed_out_and_hands_over_its_earlier_date(site, manage
 
 def test_a_case_passes_to_another_area_only_with_their_acceptance(site, manager):
     """A program still reads ``closed``."""
-    case = _refer(site)
+    case = refer(site)
     manager.send(f"/cases/{case}/take-on", {})
     place, sent = f"/cases/{case}/passed-on", {"area": "Northby", "accepted_by": "Their manager"}
     assert manager.api("POST", place, json=sent).status_code == 422
@@ -186,7 +159,7 @@ def test_a_case_passes_to_another_area_only_with_their_acceptance(site, manager)
 
 def test_the_old_lists_lead_to_one(site, manager):
     """A partner has no board."""
-    case = _bring_in(manager, NOTIFIED).json["id"]
+    case = bring_in(manager, NOTIFIED).json["id"]
     site.appoint_all(case)
     for old in (f"/cases/{case}/returns", f"/cases/{case}/all-documents"):
         assert manager.get(old).location == f"/redaction/cases/{case}/board"

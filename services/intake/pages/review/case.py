@@ -20,6 +20,8 @@ from services.intake.handlers.deadlines import REASON
 from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.recipients import find_untold
 from services.intake.pages.review.task_list import address_of, summarise_stage, task_lists
+from services.intake.review.handlers._brought_in_people import list_not_on_register
+from services.intake.review.handlers._duplicate_referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
 from services.intake.review.handlers.holds import find_unconfirmed_decision
@@ -98,6 +100,10 @@ def _render_tasks(cases: CaseList, case: str) -> str:
             "its_cases": linked(case, uow),
             "its_reviews": reviews_of(case, uow),
             "referred": uow.count(CaseRecord, case=case, record_kind="referral"),
+            "has_duplicate_referrals": uow.count(
+                CaseRecord, case=case, record_kind=DUPLICATE_REFERRAL.name
+            ),
+            "not_on_register": list_not_on_register(at) if at.manages else [],
             "untold": at.manages and find_untold(uow.find(AgencyRequest, case=case), uow),
             "unconfirmed": find_unconfirmed_decision(case, uow),
             "waiting": at.manages and waiting_for_confirmation(case, uow),
@@ -109,6 +115,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
         duplicates=find_duplicates(cases, case) if at.manages and is_early else [],
         **_load_heading(cases, row),
         **links,
+        is_closed=row.now is None or row.now.times.fact(FactKind.CASE_CLOSED),
         held=find_held_texts(at),
         lists=task_lists(found, case),
         summarise_stage=summarise_stage,

@@ -9,10 +9,12 @@ from flask import Blueprint, redirect, render_template, request
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.earlier_steps import STEPS
 from services.intake.front import Front, actor
+from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.folders import list_folder
 from services.intake.pages.review.case_records import sent_values
 from services.intake.people.records import Agency, AgencyKind
+from services.intake.review.handlers._brought_in_people import list_not_on_register
 from services.intake.review.handlers.existing_cases import (
     EARLIER_STEPS,
     EXISTING_FIELDS,
@@ -63,6 +65,9 @@ def add(pages: Blueprint, front: Front) -> None:
                 agencies=cases.uow.find(Agency, active=True, order_by="name"),
                 kinds=AgencyKind,
                 duplicates=find_duplicates(cases, case),
+                not_on_register=list_not_on_register(
+                    Recording(case, actor(), cases.uow, front.desk)
+                ),
                 back=f"/cases/{case}",
             )
 

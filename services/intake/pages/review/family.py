@@ -13,7 +13,7 @@ from services.intake.handlers.case_records import Recording
 from services.intake.pages.multipart import file_parts
 from services.intake.pages.review.drafts import fresh_form, render, save, writing
 from services.intake.review.handlers import family
-from services.intake.review.handlers.family import Telling
+from services.intake.review.handlers.family import Telling, _is_decided
 from services.intake.review.handlers.own_documents import last_good, present
 from services.intake.review.handlers.rapid_review import is_needed
 from services.intake.review.handlers.word_files import fingerprint_of
@@ -74,6 +74,7 @@ def _page(at: Recording) -> str:
         ],
         whole=family.reasons_of(at).get(""),
         signed=family.signed_decision(at),
+        decided=_is_decided(at),
         needed=is_needed(at),
         back=f"/cases/{at.case}",
     )

@@ -18,6 +18,7 @@ from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.deadlines import open_reference, timeline
 from services.intake.pages.review.case_records import fill_form, sent_as_typed, sent_values
 from services.intake.pages.review.facts import FORMS
+from services.intake.review.handlers._duplicate_referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.notification_pack import is_main_question, notification_pack
 from services.intake.review.handlers.referrals import REFERRAL
 from services.intake.review.handlers.register_differences import list_differences
@@ -116,6 +117,7 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         sections = notification_pack(case, uow, front.desk)
         facts = uow.find(ClockFact, case=case, order_by="recorded_at")
         referred = bool(holding(REFERRAL.name, case, uow))
+        has_duplicate_referrals = bool(holding(DUPLICATE_REFERRAL.name, case, uow))
         registered = uow.count(RegisterNote, id=case)
         if form is None and at.manages and not is_begun(at):
             form = _offer_answers(at)
@@ -136,6 +138,7 @@ def _render_page(front: Front, case: str, form: Form | None = None) -> str:
         not_met=times.fact(FactKind.THRESHOLD_NOT_MET),
         told=times.fact(FactKind.PARTNERS_TOLD),
         referred=referred,
+        has_duplicate_referrals=has_duplicate_referrals,
         asked=_ASKED if form else (),
         asks=FORMS[FactKind.SIN_SENT],
         offer=offer,

@@ -10,6 +10,7 @@ from typing import Any
 from flask import current_app
 from werkzeug.exceptions import HTTPException
 
+from services.intake.domain._history import DONE_ELSEWHERE
 from services.intake.domain.next_step import Status, Task
 from shared.domain.policy import Action, Target
 from shared.web.guard import mark_of, may
@@ -104,7 +105,8 @@ def summarise_stage(rows: Sequence[dict[str, Any]]) -> str:
 
 def _row(task: Task, case: str) -> dict[str, Any]:
     title = _ENTRIES[task.name].title
-    said = task.words if task.status in {Status.URGENT, Status.WAITING, Status.INCOMPLETE} else ""
+    is_under_way = task.status in {Status.URGENT, Status.WAITING, Status.INCOMPLETE}
+    said = task.words if is_under_way or task.words.startswith(DONE_ELSEWHERE) else ""
     return {
         "name": task.name,
         "title": title,

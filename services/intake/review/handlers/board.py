@@ -357,6 +357,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         panel=panel,
         decided_since=bool(signed and panel.answered_at and max(signed) > panel.answered_at),
         clocks=clocks,
+        times=times,
         requests=len(asked),
         waiting=sum(one.state is RequestState.OPEN for one in asked),
         overdue=len(late),

@@ -2,15 +2,20 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 
 from services.intake.domain.case_records import Values
 from services.intake.domain.earlier_steps import EXISTING_CASE
+from services.intake.handlers.case_records import holding, values_of
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
+from shared.text.folding import fold_case
+from shared.text.words import split_words
 
+_DUPLICATE_REFERRAL = "duplicate-referral"
 _FROM_REFERRAL = {
     "child": {"name": "child_name", "born_on": "child_born_on", "address": "child_address"},
     "incident": {"happened_on": "happened_on", "description": "what"},
@@ -58,14 +63,39 @@ def offer_from_referral(kind: str, referral: Values) -> dict[str, str]:
 def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
     """Each part as the notification has it or, until that part is saved, as the referral does.
 
-    What happened is also the referral's if the notification leaves it empty.
+    What happened is also the referral's if the notification leaves it empty. The children of
+    duplicate cases come after the case's own.
     """
-    referral = answers("referral", case, uow, desk) or answers(EXISTING_CASE, case, uow, desk)
-    incident, around = (
-        answers(kind, case, uow, desk) or offer_from_referral(kind, referral)
-        for kind in ("incident", "circumstances")
+    details = _read_details(
+        _load_first_answers(case, uow, desk),
+        incident=answers("incident", case, uow, desk),
+        around=answers("circumstances", case, uow, desk),
+        notified=list(children(case, uow, desk).values()),
     )
-    notified = list(children(case, uow, desk).values())
+    for referral in values_of(holding(_DUPLICATE_REFERRAL, case, uow), desk):
+        child = _read_child(offer_from_referral("child", referral))
+        if child.name and not any(_is_same_child(child, known) for known in details.children):
+            lines = filter(None, (details.children_text, describe_person(child)))
+            details = replace(
+                details, children=(*details.children, child), children_text="\n".join(lines)
+            )
+    return details
+
+
+def _load_first_answers(case: str, uow: UnitOfWork, desk: Desk) -> Values:
+    """Return the referral or, without one, what was entered on bringing the case in."""
+    return answers("referral", case, uow, desk) or answers(EXISTING_CASE, case, uow, desk)
+
+
+def _read_details(
+    referral: Values,
+    *,
+    incident: Values | None = None,
+    around: Values | None = None,
+    notified: Sequence[Values] = (),
+) -> CaseDetails:
+    incident = incident or offer_from_referral("incident", referral)
+    around = around or offer_from_referral("circumstances", referral)
     entered = notified or [offer_from_referral("child", referral)]
     people = tuple(_read_child(child) for child in entered if child)
     lines = [*map(describe_person, people), "" if notified else referral.get("children", "")]
@@ -79,6 +109,19 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         safety_action=around.get("action", ""),
         agencies=around.get("agencies", ""),
     )
+
+
+def _is_same_child(child: PersonDetails, other: PersonDetails) -> bool:
+    """Return whether one name is the other, or part of it, and no birth date tells them apart."""
+    if child.born_on and other.born_on and child.born_on != other.born_on:
+        return False
+    words, other_words = _split_name(child.name), _split_name(other.name)
+    return bool(words and other_words) and (words <= other_words or other_words <= words)
+
+
+def _split_name(name: str) -> set[str]:
+    """Return the words of a name. "O'Neill" and "ONeill" are one word."""
+    return set(split_words(fold_case(name).replace("'", "")))
 
 
 def _read_child(child: Values) -> PersonDetails:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
+from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.cases import (
     Case,
@@ -130,7 +131,8 @@ def record_notification(
     fact = record_fact(case, given, by=by, uow=uow, desk=desk)
     text_checks.submit_text(SIN_REFERENCE, case, case, checked, by=by, uow=uow, desk=desk)
     if before.fact(FactKind.SIN_SENT) is None or before.withdrawal():
-        tell_partners(case, fact.id, by=by, uow=uow, desk=desk)
+        if before.withdrawal() or was_done(CaseStep.PARTNERS_TOLD, before) is not Done.ELSEWHERE:
+            tell_partners(case, fact.id, by=by, uow=uow, desk=desk)
         tell_referrer(case, uow, "referral-notified")
     return fact
 

@@ -19,10 +19,10 @@ from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, Recording, add_record
 from services.intake.handlers.deadlines import add_fact, refresh, seal_reference
 from services.intake.handlers.desk import Desk
+from services.intake.review.handlers._brought_in_people import send_entered_people
 from services.intake.review.handlers.cases import open_case
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.handlers.referrals import QUESTIONS
-from services.intake.review.handlers.register_offer import build_register_offer, send_to_register
 from shared.domain.calendar import start_of_day
 from shared.domain.errors import Conflict
 from shared.domain.policy import Action
@@ -52,13 +52,17 @@ def _record_steps(record: CaseRecord, values: Values, at: Recording) -> None:
         text_checks.submit_text(
             SIN_REFERENCE, at.case, at.case, reference, by=at.by, uow=at.uow, desk=at.desk
         )
+    send_entered_people(record, at)
     refresh(at.case, "brought-in", uow=at.uow, desk=at.desk)
 
 
 def _refuse_once_begun(at: Recording) -> str:
     if all(one.is_from_elsewhere for one in at.uow.find(ClockFact, case=at.case)):
         return ""
-    return "Steps have been recorded in Lockgate. Change a date on the case's Record page."
+    return (
+        "Steps have been recorded in Lockgate since then. Change a deadline's date on the case's "
+        "Record page. Change people and the date of the incident in the register."
+    )
 
 
 EARLIER_STEPS = Kind(
@@ -69,7 +73,7 @@ EARLIER_STEPS = Kind(
     (*STEP_FIELDS, *(one for one in QUESTIONS if one.name in _OF_THE_FAMILY)),
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
-    done="Recorded. The clocks were counted again.",
+    done="Recorded. The deadlines have been worked out again.",
     outcome="stage",
     barred=_refuse_once_begun,
     check=lambda values, _: check_steps(values),
@@ -103,7 +107,6 @@ def bring_in_case(
     known, at = answers(EXISTING_CASE, case.id, uow, desk), Recording(case.id, by, uow, desk)
     if not known:
         add_record(EARLIER_STEPS, values, at)
-        send_to_register(dict(build_register_offer(at).options), at)
     elif known != values:
         said = f"This was sent before with other answers, as {case.reference}. Correct them there."
         raise Conflict("idempotency-key-reused", said)

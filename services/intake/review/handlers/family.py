@@ -6,6 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
 
+from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.case_records import CaseRecord, Values, WrongFields
 from services.intake.domain.decisions import (
     Decision,
@@ -23,6 +24,7 @@ from services.intake.domain.letters import (
     suggested,
 )
 from services.intake.handlers.case_records import Recording, holding, values_of
+from services.intake.handlers.deadlines import timeline
 from services.intake.people.handlers.directory import members_of, names_of
 from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.decisions import content_of
@@ -147,6 +149,11 @@ def signed_decision(at: Recording) -> Decision | None:
     return found[-1] if found else None
 
 
+def _is_decided(at: Recording) -> bool:
+    """Return whether the partners have decided, here or before the case was brought in."""
+    return bool(signed_decision(at) or was_done(CaseStep.DECIDED, timeline(at.case, at.uow)))
+
+
 def suggested_letter(relative: Relative, at: Recording) -> str:
     """The wording to begin from, with a manager of the case as the contact."""
     content = None
@@ -156,7 +163,8 @@ def suggested_letter(relative: Relative, at: Recording) -> str:
     managers = at.desk.staff.managers(at.case, at.uow)
     names = names_of(managers, uow=at.uow, vault=at.desk.vault)
     contact = names.get(at.by) or next(iter(names.values()), "")
-    return suggested(Letterhead(at.desk.partnership.name, relative.names, contact), content)
+    head = Letterhead(at.desk.partnership.name, relative.names, contact)
+    return suggested(head, content, timeline(at.case, at.uow))
 
 
 def passages_of(letter: str) -> list[Passage]:
@@ -184,9 +192,9 @@ def send_letter(membership: str, at: Recording, language: str = ENGLISH) -> None
         raise WrongFields({"settled": "Choose between the two wordings of this letter"})
     if gaps or not letter.text:
         raise WrongFields({"text": f"Fill in {' and '.join(gaps)}" if gaps else "Write the letter"})
-    if UNDECIDED in letter.text and signed_decision(at):
+    if UNDECIDED in letter.text and _is_decided(at):
         raise WrongFields(
-            {"text": "The decision is signed, but the letter says that there is none"}
+            {"text": "The partners have decided, but the letter says that they have not"}
         )
     send_text(_address(telling, language), passages_of(letter.text), at)
     _end_reasons(relative, at)

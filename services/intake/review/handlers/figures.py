@@ -12,6 +12,7 @@ from datetime import date, timedelta
 from operator import attrgetter
 
 from services.intake.domain import timings
+from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.decisions import Decision, DecisionState
 from services.intake.domain.facts import FACTS, ClockFact, FactKind, Timeline
@@ -113,9 +114,11 @@ def yearly(year: int | None, month: int, *, uow: UnitOfWork, desk: Desk) -> Figu
     until = min(today, add_months(since, DECEMBER) - timedelta(days=1))
     cases = uow.find(Case)
     gone = {one.id for one in cases if one.state is CaseState.DESTROYED}
-    opened = {one.id for one in cases if since <= local_date(one.opened_at) <= until}
+    opened = set[str]()
     counted, happened = list[Timing](), Counter[FactKind]()
-    for times, clocks in clocks_by_case(cases, uow, desk):
+    for case, (times, clocks) in zip(cases, clocks_by_case(cases, uow, desk), strict=True):
+        if since <= _find_first_day(case, times) <= until:
+            opened.add(case.id)
         happened.update(
             {one.kind for one in times.holding if since <= local_date(one.happened_at) <= until}
         )
@@ -133,6 +136,14 @@ def yearly(year: int | None, month: int, *, uow: UnitOfWork, desk: Desk) -> Figu
         _recommendations(uow, since, until, gone),
         _themes(one for one in learning.themes(uow) if one.case in opened),
     )
+
+
+def _find_first_day(case: Case, times: Timeline) -> date:
+    """Return the day on which a case began, which may be long before it was brought in."""
+    aware_on = times.on(_F.AWARE)
+    if aware_on and was_done(CaseStep.BECAME_AWARE, times) is Done.ELSEWHERE:
+        return aware_on
+    return local_date(case.opened_at)
 
 
 def clocks_by_case(

@@ -9,6 +9,7 @@ from datetime import date
 from typing import Any, TypeVar
 
 from services.intake.domain import panel_answers
+from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Threshold
 from services.intake.domain.decisions import Appointment, CaseSeat
@@ -112,7 +113,7 @@ class Progress:
         members = self.members.get(case, [])
         signing = {one.person for one in members if one.role == Role.SIGNATORY}
         appointed = [one for one in self.appointed.get(case, []) if one.person in signing]
-        sent = times.last({FactKind.PANEL_SENT})
+        was_sent_elsewhere = was_done(CaseStep.RAPID_REVIEW_SENT, times) is Done.ELSEWHERE
         done = {
             "threshold": (case,) in self.decided,
             "notification": all((case, kind) in self.recorded for kind in _NOTIFICATION),
@@ -121,8 +122,7 @@ class Progress:
             "team": all((case, role) in self.roles for role in _TEAM),
             "safety": (case, "safety-action") in self.recorded,
             "signed": times.fact(FactKind.SIGNED_OFF),
-            "acknowledged": times.fact(FactKind.PANEL_RECEIVED)
-            or (sent and sent.is_from_elsewhere),
+            "acknowledged": times.fact(FactKind.PANEL_RECEIVED) or was_sent_elsewhere,
             "reviewer": (case, Role.REVIEWER.value) in self.roles,
             "family": self._family_told(case),
             "close": times.fact(FactKind.CASE_CLOSED),

@@ -14,6 +14,7 @@ from services.intake.domain.case_records import MAX_LINE
 from services.intake.domain.register_people import KINSHIP
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.case_details import (
+    CaseDetails,
     PersonDetails,
     describe_person,
     load_case_details,
@@ -24,6 +25,7 @@ from shared.ports.vault import Actor, ObjectContext
 
 _INCIDENT = "incident"
 _LINE = re.compile(r"([^:,]{1,36})[:,] ?([^,;:()\d]+)(?:,(.*))?")
+_NAME_FIRST = re.compile(r"([^,;:()\d]+?) ?\(([^()]{1,36})\),? ?(.*)")
 _BORN = re.compile(r" ?(?:born |dob:? )?(\d\d?)[/.-](\d\d?)[/.-](\d{4})\b", re.IGNORECASE)
 _ADDRESS = re.compile(r"\w.*\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b")
 _SIBLING = re.compile(r"(?i)(?:half|step|foster)?[ -]?(?:brother|sister|sibling|child)(?: \w+)?")
@@ -32,7 +34,7 @@ _PARENT = re.compile(r"(?i)(?:mother|father|parent)(?: \w+)?")
 
 @dataclass(frozen=True, slots=True)
 class RegisterOffer:
-    """Each person's role and details by label. ``unread`` are the lines that gave no person."""
+    """Each person's role and details by label. ``unread`` is what gave no person or detail."""
 
     people: Mapping[str, tuple[str, PersonDetails]]
     incident_on: date | None
@@ -52,7 +54,10 @@ class RegisterOffer:
 
 def build_register_offer(at: Recording) -> RegisterOffer:
     """The named children, and each relative who was entered as the form's hint asks."""
-    details = load_case_details(at.case, uow=at.uow, desk=at.desk)
+    return _build_offer(load_case_details(at.case, uow=at.uow, desk=at.desk))
+
+
+def _build_offer(details: CaseDetails) -> RegisterOffer:
     named = [one for one in details.children if one.name]
     letters = chain(ascii_uppercase, map(str, count(1)))
     people = {f"Child {next(letters)}": ("child", one) for one in named}
@@ -60,7 +65,9 @@ def build_register_offer(at: Recording) -> RegisterOffer:
     unread = [line for line in details.children_text.splitlines() if line not in described]
     for line in details.family.splitlines():
         if found := _parse_relative(" ".join(line.split())):
-            label, role, person = found
+            label, role, person, rest = found
+            if rest:
+                unread.append(f"{rest} (about {person.name})")
             labels = chain([label], (f"{label.removesuffix(' 1')} {n}" for n in count(2)))
             people[next(one for one in labels if one not in people)] = role, person
         else:
@@ -68,8 +75,14 @@ def build_register_offer(at: Recording) -> RegisterOffer:
     return RegisterOffer(people, details.incident_on, tuple(filter(str.strip, unread)))
 
 
-def _parse_relative(line: str) -> tuple[str, str, PersonDetails] | None:
-    """Label, role and person of ``Mother: Jo Bloggs, 27/3/1995, 1 High Street, AB1 2CD``."""
+def _parse_relative(line: str) -> tuple[str, str, PersonDetails, str] | None:
+    """Return the label, the role, the person and the words that were not understood.
+
+    A line is like ``Mother: Jo Bloggs, 27/3/1995, 1 High Street, AB1 2CD``, or begins
+    ``Jo Bloggs (mother)``.
+    """
+    if len(line) <= MAX_LINE and (name_first := _NAME_FIRST.fullmatch(line)):
+        line = f"{name_first[2]}: {name_first[1]}, {name_first[3]}"
     found = _LINE.fullmatch(line) if len(line) <= MAX_LINE else None
     if not found:
         return None
@@ -85,19 +98,24 @@ def _parse_relative(line: str) -> tuple[str, str, PersonDetails] | None:
         return None
     address = _ADDRESS.search(rest, born.end() if born else 0)
     person = PersonDetails(" ".join(words), born_on, address[0] if address else "")
+    unread = rest[born.end() if born else 0 :].replace(person.address, "", 1).strip(" ,.;")
     if _SIBLING.fullmatch(kin):
-        return "Sibling 1", "sibling", person
+        return "Sibling 1", "sibling", person, unread
     label = re.sub(r" [a-z]$", lambda letter: letter[0].upper(), kin.capitalize())
-    return label, "parent" if _PARENT.fullmatch(kin) else "relative", person
+    return label, "parent" if _PARENT.fullmatch(kin) else "relative", person, unread
 
 
 def send_to_register(chosen: Collection[str], at: Recording) -> bool:
     """Seal the chosen options as a register, for redaction to merge; False if there are none."""
     offer = build_register_offer(at)
     entries = [_build_entry(key, *one) for key, one in offer.people.items() if key in chosen]
+    return _send_register(entries, offer.incident_on if _INCIDENT in chosen else None, at)
+
+
+def _send_register(entries: list[dict[str, Any]], incident_on: date | None, at: Recording) -> bool:
     register: dict[str, Any] = {"entries": entries}
-    if offer.incident_on and _INCIDENT in chosen:
-        register[_INCIDENT] = offer.incident_on.isoformat()
+    if incident_on:
+        register[_INCIDENT] = incident_on.isoformat()
     elif not entries:
         return False
     sealed = new_id("det")

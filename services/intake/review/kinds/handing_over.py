@@ -8,11 +8,22 @@ from functools import partial
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import is_over
+from services.intake.domain.clocks import ClockCode, ClockState, ClockView, is_over
 from services.intake.domain.facts import WITH_THE_PANEL, FactKind
+from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, Recording
-from services.intake.handlers.deadlines import NewFact, open_reference, record_fact, timeline
+from services.intake.handlers.deadlines import (
+    NewFact,
+    all_clocks_of,
+    open_reference,
+    record_fact,
+    timeline,
+)
+from services.intake.review.handlers._duplicate_referrals import (
+    DUPLICATE_REFERRAL,
+    hand_over_referral,
+)
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.handlers.referrals import (
     DUPLICATE,
@@ -25,11 +36,13 @@ from shared.domain.policy import Action, Role
 from shared.domain.typed_text import SIN_REFERENCE
 
 _F = FactKind
+_DUTIES = (ClockCode.C1, ClockCode.C3, ClockCode.C5)
+"""The deadlines of the law that closing ends. The smaller ones start and end with these."""
 _OF = Field(
     "of",
-    "Which case goes on?",
+    "Which case continues?",
     FieldType.CHOICE,
-    "Choose the case that goes on",
+    "Choose the case that continues",
     "You must manage both",
 )
 
@@ -46,24 +59,74 @@ def _refuse_closed(at: Recording) -> str:
 
 
 def _check_duties(values: Values, at: Recording) -> None:
-    """No deadline may vanish into a case that would not keep it."""
-    own, other = timeline(at.case, at.uow), timeline(values["of"], at.uow)
-    is_notified = own.fact(_F.SIN_SENT) and not own.withdrawal()
-    is_idle = is_over(other) or other.withdrawal() or other.fact(_F.DEATH_WITHOUT_REVIEW)
+    """Refuse while closing would end a deadline that the other case does not keep."""
+    other_case = values["of"]
+    own, other = timeline(at.case, at.uow), timeline(other_case, at.uow)
     if own.first((*WITH_THE_PANEL, _F.LCSPR_DECIDED)):
         wrong = "This case is past its rapid review. Close the other one as the duplicate"
-    elif find_closed_as(values["of"], at.uow) or other.fact(_F.NATIONAL_REVIEW):
+    elif find_closed_as(other_case, at.uow) or other.fact(_F.NATIONAL_REVIEW):
         wrong = "That case was handed over itself, or is a national review. Choose another"
-    elif is_notified and is_idle and not other.first(WITH_THE_PANEL):
-        wrong = "This case was notified, and that one has no rapid review under way. Keep this one"
+    elif lost := _list_duties(at.case, at) - _list_kept_duties(other_case, at):
+        wrong = (
+            f"Closing this case would end its deadline \u2018{min(lost).called}\u2019, and the "
+            "other case has no such deadline. Keep this case, and close the other one instead. "
+            "If this referral does not meet the threshold, record that first"
+        )
+    elif _list_awaited_agencies(at.case, at) - _list_asked_agencies(other_case, at):
+        wrong = (
+            "This case is waiting for an agency that the other case has not asked. Ask that "
+            "agency in the other case, or cancel the request here"
+        )
     else:
         return
     raise WrongFields({"of": wrong})
 
 
-def _hand_over_dates(record: CaseRecord, values: Values, at: Recording) -> None:
+def _list_duty_clocks(case: str, at: Recording) -> list[ClockView]:
+    clocks = all_clocks_of(at.uow.get(Case, case), at.uow, at.desk)
+    return [clock for clock in clocks if clock.code in _DUTIES]
+
+
+def _list_duties(case: str, at: Recording) -> set[ClockCode]:
+    """Return what a case still has to do.
+
+    A deadline that has not started counts: the days may be running before anybody records it.
+    """
+    if is_over(timeline(case, at.uow)):
+        return set()
+    clocks = _list_duty_clocks(case, at)
+    return {clock.code for clock in clocks if clock.state is not ClockState.STOPPED}
+
+
+def _list_kept_duties(case: str, at: Recording) -> set[ClockCode]:
+    """Return what a case has done, or still has to do."""
+    clocks = _list_duty_clocks(case, at)
+    done = {clock.code for clock in clocks if clock.stopped_on and not clock.needless}
+    return done | _list_duties(case, at)
+
+
+def _list_awaited_agencies(case: str, at: Recording) -> set[str]:
+    if is_over(timeline(case, at.uow)):
+        return set()
+    requests = at.uow.find(AgencyRequest, case=case, state=RequestState.OPEN)
+    return {request.agency for request in requests if not request.is_brought_in}
+
+
+def _list_asked_agencies(case: str, at: Recording) -> set[str]:
+    requests = at.uow.find(AgencyRequest, case=case)
+    answered = {request.agency for request in requests if request.state.is_answer}
+    return answered | _list_awaited_agencies(case, at)
+
+
+def _hand_over(record: CaseRecord, values: Values, at: Recording) -> None:
+    _hand_over_dates(values["of"], at)
+    hand_over_referral(at, replace(at, case=values["of"], changes=""))
+    _tell_referrer(record, values, at)
+
+
+def _hand_over_dates(case: str, at: Recording) -> None:
     """Awareness and the notification, where they are earlier and the pack has not gone."""
-    case, uow, desk = values["of"], at.uow, at.desk
+    uow, desk = at.uow, at.desk
     own, other = timeline(at.case, uow), timeline(case, uow)
     reason, dates = f"Handed over from {at.reference}, a duplicate", []
     if aware := own.fact(_F.AWARE):
@@ -82,7 +145,6 @@ def _hand_over_dates(record: CaseRecord, values: Values, at: Recording) -> None:
                 text_checks.submit_text(
                     SIN_REFERENCE, case, case, fact.evidence, by=at.by, uow=uow, desk=desk
                 )
-    _tell_referrer(record, values, at)
 
 
 def _tell_referrer(record: CaseRecord, _values: Values, at: Recording) -> None:
@@ -99,16 +161,18 @@ _closing = partial(
     barred=_refuse_closed,
 )
 KINDS = (
+    DUPLICATE_REFERRAL,
     _closing(
         DUPLICATE,
         "Close the case as a duplicate",
         "The other case takes this one's dates of awareness and notification if they are earlier, "
-        "so its deadlines may come sooner. The referral and any documents stay here. A new "
-        "incident needs a case of its own.",
+        "so its deadlines may come sooner. It also gets this case's referral and children. "
+        "Documents, and other people on this case's register, stay here. A new incident needs a "
+        "case of its own.",
         (_OF,),
         asks=_ask_case,
         check=_check_duties,
-        then=_hand_over_dates,
+        then=_hand_over,
     ),
     _closing(
         PASSED_ON,

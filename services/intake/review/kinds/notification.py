@@ -20,7 +20,7 @@ from services.intake.handlers.case_records import Kind, Recording, add_record, v
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
-from services.intake.review.handlers.case_details import offer_from_referral
+from services.intake.review.handlers.case_details import _load_first_answers, offer_from_referral
 from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.notification_pack import answers, children
 from services.intake.review.handlers.partners import empty_seats, tell_partners
@@ -65,7 +65,7 @@ def _offer_incident(at: Recording) -> Values:
 
 
 def _offer_referred(kind: str, at: Recording) -> Values:
-    return offer_from_referral(kind, answers("referral", at.case, at.uow, at.desk))
+    return offer_from_referral(kind, _load_first_answers(at.case, at.uow, at.desk))
 
 
 def _check_ages(field: str, at: Recording, **new: Values) -> None:

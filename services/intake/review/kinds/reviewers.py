@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 
+from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.case_records import (
     YES_NO,
     CaseRecord,
@@ -12,17 +14,19 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
+from services.intake.domain.dispatch import Dispatch, DispatchState
 from services.intake.domain.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.domain.requests import AgencyRequest
-from services.intake.handlers.case_records import Kind, Recording, holding
-from services.intake.handlers.fact_dates import record_dated_fact
+from services.intake.handlers.case_records import Kind, Recording, holding, list_versions, values_of
+from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.fact_dates import place_on_day, record_dated_fact
 from services.intake.handlers.national import is_national, linked, pool
 from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership, Person
 from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.dispatch import Body, dispatch
+from services.intake.review.handlers.dispatch import Body, call_off, dispatch
 from services.intake.review.handlers.owners import accounts_with, as_options, on_case
 from services.intake.review.handlers.reviewers import APPOINTED, REMOVED, appointed
 from shared.domain.policy import Action, Role
@@ -57,6 +61,12 @@ _INDEPENDENCE = (
     Field("checks", "Contract and vetting", FieldType.TEXT, hint="What you checked, and when."),
 )
 _DAY = Field("appointed_on", "When were they appointed?", FieldType.DAY, today=True)
+_TOLD_ON = Field(
+    "told_on",
+    "If the Panel, the Department for Education and Ofsted were already told, when was that?",
+    FieldType.DAY,
+    hint="With a date, Lockgate emails nobody. Leave it empty, and Lockgate emails them now.",
+)
 _OUTSIDE = Field(
     "outside_pool",
     "Why somebody from outside the pool?",
@@ -91,17 +101,25 @@ def _ever(cases: tuple[str, ...], at: Recording) -> set[str]:
     return {one.person for one in at.uow.find(CaseMembership, case=cases, role=Role.REVIEWER.value)}
 
 
+def _is_history(at: Recording) -> bool:
+    """Return whether the review was finished before the case was brought in."""
+    return was_done(CaseStep.REVIEW_FINISHED, timeline(at.case, at.uow)) is Done.ELSEWHERE
+
+
 def _asks(at: Recording) -> tuple[Field, ...]:
+    told_on = _TOLD_ON
+    if _is_history(at):
+        told_on = replace(told_on, hint="The review is finished, so Lockgate emails nobody.")
     own = at.uow.find(CaseMembership, person=at.by, role=Role.MANAGER.value, revoked_at=None)
     known = _ever((at.case, *(one.case for one in own)), at) | accounts_with(Role.REVIEWER, at.uow)
     if not is_national(at.case, at.uow):
-        return (replace(_WHO, options=as_options(known, at)), *_INDEPENDENCE, _DAY)
+        return (replace(_WHO, options=as_options(known, at)), *_INDEPENDENCE, _DAY, told_on)
     within = _in_pool(known, at)
     options = [
         (*one, "In the pool" if one[0] in within else "Not in the pool")
         for one in as_options(known, at)
     ]
-    return (replace(_WHO, options=options), *_INDEPENDENCE, _OUTSIDE, _DAY)
+    return (replace(_WHO, options=options), *_INDEPENDENCE, _OUTSIDE, _DAY, told_on)
 
 
 def _in_pool(people: set[str], at: Recording) -> set[str]:
@@ -139,10 +157,39 @@ def _appoint(record: CaseRecord, values: Values, at: Recording) -> None:
     corrects = bool(record.replaces) and record.about in on_case(at, Role.REVIEWER)
     record_dated_fact(FactKind.REVIEWER_APPOINTED, _DAY, record, values, at, corrects=corrects)
     at.desk.staff.grant(at.case, record.about, Role.REVIEWER, "", by=at.by, uow=at.uow)
-    if corrects:
-        return
-    _notify(record, at, FactKind.REVIEWER_NOTIFIED)
-    send_notice("appointed-as-reviewer", at.case, record.id, at.uow, people=[record.about])
+    versions = list_versions(record, at.uow) if corrects else [record]
+    if values[_TOLD_ON.name]:
+        _record_told_elsewhere(date.fromisoformat(values[_TOLD_ON.name]), versions, at)
+    elif not _is_history(at) and _is_notice_owed(versions, at):
+        _notify(record, at, FactKind.REVIEWER_NOTIFIED)
+        send_notice("appointed-as-reviewer", at.case, record.id, at.uow, people=[record.about])
+
+
+def _record_told_elsewhere(told_on: date, versions: list[CaseRecord], at: Recording) -> None:
+    """End the deadline for the notice on that day, and stop any notice that has not gone."""
+    times, ids = timeline(at.case, at.uow), [version.id for version in versions]
+    when = place_on_day(
+        FactKind.REVIEWER_APPOINTED, told_on, at.desk.clock.now(), times, _TOLD_ON.name
+    )
+    for fact in times.holding:
+        if fact.kind is FactKind.REVIEWER_APPOINTED and fact.evidence in ids:
+            if fact.day and told_on < fact.day:
+                raise WrongFields({_TOLD_ON.name: "The date cannot be before the appointment"})
+            when = max(when, fact.happened_at)
+    for version_id in ids:
+        call_off(version_id, at)
+    told = NewFact(FactKind.REVIEWER_NOTIFIED, when, evidence=ids[-1])
+    record_fact(at.case, told, by=at.by, uow=at.uow, desk=at.desk)
+
+
+def _is_notice_owed(versions: list[CaseRecord], at: Recording) -> bool:
+    """A new appointment owes one. So does a correction that takes back "they were told"."""
+    if len(versions) == 1:
+        return True
+    (before,) = values_of(versions[1:2], at.desk)
+    notices = at.uow.find(Dispatch, about=[version.id for version in versions])
+    was_sent = any(notice.state is not DispatchState.STOPPED for notice in notices)
+    return bool(before.get(_TOLD_ON.name)) and not was_sent
 
 
 def _notify(record: CaseRecord, at: Recording, fact: FactKind | None = None) -> None:
@@ -185,7 +232,8 @@ def _remove(record: CaseRecord, _: Values, at: Recording) -> None:
             directory.revoke(held.id, uow=at.uow, vault=desk.vault, clock=desk.clock, by=at.by)
     for one in holding(APPOINTED, at.case, at.uow, about=record.about):
         at.uow.save(replace(one, holds=False))
-        _notify(record, at)
+        if not _is_history(at):
+            _notify(record, at)
     send_notice("reviewer-was-removed", at.case, record.id, at.uow, roles=[Role.SIGNATORY])
 
 
@@ -194,8 +242,9 @@ KINDS = (
         APPOINTED,
         "Appoint a reviewer",
         "They can then read what is approved for the reviewer. Their name goes by email to the "
-        "Department for Education and Ofsted, and for a local review to the Panel.",
-        (_WHO, *_INDEPENDENCE, _OUTSIDE, _DAY),
+        "Department for Education and Ofsted, and for a local review to the Panel, unless they "
+        "were told already.",
+        (_WHO, *_INDEPENDENCE, _OUTSIDE, _DAY, _TOLD_ON),
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_WRITE,
         button="Appoint the reviewer",
