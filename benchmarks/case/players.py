@@ -58,7 +58,7 @@ _APPROVAL = _WAIT.format(
         unanswered: [...new Set(all('#questions [type=radio]').map((radio) => radio.name))]
             .filter((name) => !one(`[name="${name}"]:checked`))""",
 )
-_UNDECIDED = "Waits for decisions"
+_UNDECIDED = "Waiting for decisions"
 _DOUBTS = ("not sure about this one", "fits more than one person", "Is this ")
 
 
@@ -189,7 +189,7 @@ class Today(Reader):
     def approve_case(self) -> None:
         """See and answer what Next leads to, and approve for the recipients who are ticked."""
         self.open_board()
-        for here in self.visit_documents("Waits for approval"):
+        for here in self.visit_documents("Waiting for approval"):
             self._answer_document()
             self.press("Enter")
             screen = self.look(_APPROVAL)
@@ -241,7 +241,7 @@ class Release(Reader):
     def approve_case(self, recipients: Sequence[str]) -> None:
         """See every screen, answer every question, and approve for all recipients."""
         self.page.goto("/redaction/")
-        for _ in self.visit_documents("Waits for approval"):
+        for _ in self.visit_documents("Waiting for approval"):
             tick(self.page, recipients)
             self.page.locator("#workbench-pages").focus()
             for screen in self.take_steps(_APPROVAL):

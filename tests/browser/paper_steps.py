@@ -23,11 +23,11 @@ def check(officer: Visitor, passed: Iterable[str] = ()) -> None:
     """Pass these words and the days that may be coming, take every other offer, and send it on."""
     for words in passed:
         pass_line(officer, words)
-    coming = officer.page.locator("[data-line]", has_text="still to come or has no year")
+    coming = officer.page.locator("[data-line]", has_text="in the future or has no year")
     for choice in coming.locator("[value=pass]").all():
         choice.check()
     if officer.page.locator("[value=offers]").count():
-        officer.press("Save, and take every other offer")
+        officer.press("Save and accept the remaining suggestions")
     officer.press("Send to the second reader")
     officer.reads("was sent to the second reader")
 
@@ -35,7 +35,7 @@ def check(officer: Visitor, passed: Iterable[str] = ()) -> None:
 def agree(approver: Visitor, recipient: str) -> None:
     """Approve it for this recipient, and for those that its page has ticked."""
     approver.page.locator(f"[name=audience][value='{recipient}']").check()
-    approver.press("Show the page for them")
+    approver.press("Update this page for these recipients")
     for box in approver.page.locator("#rare-facts, [value=needed-for-learning]").all():
         box.check()
     approver.look("a paper to agree to")

@@ -49,7 +49,7 @@ def _open(person: Visitor, place: str | None) -> None:
 def wait_for_queue(officer: Visitor, count: int) -> None:
     """Until this many documents wait for decisions."""
     open_board(officer)
-    waiting = officer.page.get_by_text("Waits for decisions", exact=True)
+    waiting = officer.page.get_by_text("Waiting for decisions", exact=True)
     for _ in range(600):
         if waiting.count() >= count:
             break
@@ -64,7 +64,7 @@ def decide_first(officer: Visitor) -> str:
 
     The answer is where the document's page is.
     """
-    assert _open_next(officer, "Waits for decisions", "a document with proposals")
+    assert _open_next(officer, "Waiting for decisions", "a document with proposals")
     workbench_steps.settle(officer.page)
     officer.follow("Use forms instead")
     officer.page.locator("img.lockgate-page").scroll_into_view_if_needed()
@@ -111,7 +111,9 @@ def _finish(officer: Visitor, keep: Iterable[str] = ()) -> None:
 def decide_rest(officer: Visitor) -> None:
     """Every other document: take out what is proposed, and send it on."""
     number = 1
-    while _open_next(officer, "Waits for decisions", f"document in turn {(number := number + 1)}"):
+    while _open_next(
+        officer, "Waiting for decisions", f"document in turn {(number := number + 1)}"
+    ):
         _finish(officer)
     officer.look("queue decided")
 
@@ -125,7 +127,7 @@ def _open_called(person: Visitor, reference: str, state: str) -> None:
 
 def redact(officer: Visitor, reference: str, keep: Iterable[str] = ()) -> None:
     """Keep these words where they are proposed, take out all else, and send the document on."""
-    _open_called(officer, reference, "Waits for decisions")
+    _open_called(officer, reference, "Waiting for decisions")
     if paper_steps.is_open(officer):
         paper_steps.check(officer, keep)
     else:
@@ -134,7 +136,7 @@ def redact(officer: Visitor, reference: str, keep: Iterable[str] = ()) -> None:
 
 def approve(approver: Visitor, reference: str, recipient: str) -> None:
     """Approve a document for this recipient, and for those that its page has ticked."""
-    _open_called(approver, reference, "Waits for approval")
+    _open_called(approver, reference, "Waiting for approval")
     if paper_steps.is_open(approver):
         paper_steps.agree(approver, recipient)
         return
@@ -145,7 +147,7 @@ def approve(approver: Visitor, reference: str, recipient: str) -> None:
 
 def try_own_approval(officer: Visitor) -> None:
     """Whoever decided sees in words that somebody else must approve."""
-    assert _open_next(officer, "Waits for approval", "own work")
+    assert _open_next(officer, "Waiting for approval", "own work")
     officer.reads("somebody else must approve it")
     assert not officer.page.get_by_role("button", name="Approve", exact=True).count()
 
@@ -154,7 +156,7 @@ def approve_all(approver: Visitor, count: int) -> None:
     """Approve each document for the professionals; one leads to the next, the last to the queue."""
     open_board(approver)
     give_all(approver, RECIPIENTS)
-    links = approver.page.locator("main tr", has_text="Waits for approval").get_by_role("link")
+    links = approver.page.locator("main tr", has_text="Waiting for approval").get_by_role("link")
     assert links.count() == count
     _open(approver, links.first.get_attribute("href"))
     approver.look("a document to approve")
@@ -169,7 +171,7 @@ def approve_all(approver: Visitor, count: int) -> None:
         _answer_risks(approver)
         approver.reads(f"was approved. {len(PROFESSIONALS)}")
     approver.look("approved and being built")
-    assert not approver.page.get_by_text("Waits for approval", exact=True).count()
+    assert not approver.page.get_by_text("Waiting for approval", exact=True).count()
 
 
 def give_first_page(officer: Visitor, approver: Visitor, relative: str) -> None:

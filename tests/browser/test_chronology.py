@@ -142,7 +142,7 @@ def _review(story, people):
     reviewer.follow("H-01, row 4", "source")
     assert "[Child A] stayed on the ward" in reviewer.page.text_content("main")
     reviewer.page.go_back()
-    reviewer.follow("Mark or cite")
+    reviewer.follow("Add a note or cite")
     reviewer.page.get_by_label("A new episode").check()
     reviewer.fill(note="Who visited?")
     reviewer.press("Save")

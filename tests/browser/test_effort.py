@@ -100,7 +100,7 @@ def test_forty_reports_are_approved_for_five(served, keyboard, record_property):
         approval_steps.tick(page, RECIPIENTS, keyboard=keyboard)
         approval_steps.scroll_through(page)
         questions.append(approval_steps.answer_and_approve(page, keyboard=keyboard))
-    approver.reads(f"Released to 0 of {len(RECIPIENTS)}")
+    approver.reads(f"Shared with 0 of {len(RECIPIENTS)}")
     clicks, keys = counted(approver)
     record_property("effort", f"{clicks + keys} actions, {sum(questions)} questions")
     for document in documents:

@@ -64,7 +64,7 @@ def test_a_file_is_seen_redacted_in_three_presses(trial):
     new.reads("Their copy")
     source, copy = page.locator(".lockgate-beside > div").all_inner_texts()
     assert ("Tilly" in source, "Tilly" in copy, "[Child A" in copy) == (True, False, True)
-    picture = page.get_by_alt_text("Page 1 of the source")
+    picture = page.get_by_alt_text("Page 1 of the original")
     picture.scroll_into_view_if_needed()  # It is lazy.
     expect(picture).not_to_have_js_property("naturalWidth", 0, timeout=60_000)
     new.follow("Family: Parent", "beside")

@@ -52,7 +52,7 @@ def test_a_letter_is_changed_only_where_the_officer_chose(lockgate, browser):
     first_day.get_by_label("Use my own words").check()
     first_day.get_by_label("In place of").fill("last summer")
     paper_steps.pass_line(officer, "14 January 2099")
-    officer.press("Save, and take every other offer")
+    officer.press("Save and accept the remaining suggestions")
     officer.reads("still need an answer: 1")
     officer.reads("last summer, when she was 6 years old")
     officer.look("a paper with answers")

@@ -18,7 +18,8 @@ pytestmark = [pytest.mark.server, pytest.mark.slow]
 LETTER = (
     "Mrs Edith Crabtree came to the gate, and the team met on a wet morning to talk about what the "
     "school had seen during the autumn term.\n\nShe keeps pigeons behind the wash house and waited "
-    "there for an hour.\n\nNobody wrote down what she wanted, and the note of the meeting was never "
+    "there for an hour.\n\nNobody wrote down what she wanted, and the note of the meeting was "
+    "never "
     "sent to those who had asked to be given one."
 )
 NOTE = "Mrs Edith Crabtree rang about the lodger, and about the rent."
@@ -97,7 +98,7 @@ def _visit_what_came_back(officer, site):
     assert (start, "accepted") in [(one.start, one.state) for one in site.proposals("doc-2")]
     decide_all(page, keyboard=True)
     send_on(page, keyboard=True)
-    officer.reads("It was decided like a copy")
+    officer.reads("It was changed to match a decision")
     decide_all(page, keyboard=True)
     send_on(page, keyboard=True)
     officer.reads("3 documents wait for the second reader.")

@@ -50,7 +50,7 @@ def test_the_officer_chooses_with_keys_and_the_second_reader_needs_one_for_each_
     officer.reads("This passage has a warning")
     expect(page.locator("#progress")).to_contain_text("2 shown")
     _press(page, "1")
-    officer.reads("Follows something that is not chosen")
+    officer.reads("Follows a passage that is not shown")
     officer.look("a passage with a hint")
     page.locator("#record").focus()
     _press(page, "h")

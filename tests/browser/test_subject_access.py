@@ -104,7 +104,7 @@ def _approve(approver: Visitor, title: str) -> None:
 def _prepare(officer: Visitor, approver: Visitor) -> None:
     page = officer.page
     open_board(officer)
-    officer.reload_until(re.compile(r"(Waits for decisions[\s\S]*){3}"))
+    officer.reload_until(re.compile(r"(Waiting for decisions[\s\S]*){3}"))
     for title in ("E-01", "H-01"):
         _open_documents(officer)
         officer.follow(title)
@@ -129,9 +129,9 @@ def _prepare(officer: Visitor, approver: Visitor) -> None:
         passage_steps.confirm_and_approve(approver.page)
         approver.reads("was approved for Mother")
     _open_documents(approver)
-    approver.reload_until(re.compile(r"(An informant \(1\)\s*Ready to give[\s\S]*){2}"))
+    approver.reload_until(re.compile(r"(An informant \(1\)\s*Ready to share[\s\S]*){2}"))
     approver.press("Send the schedule")
-    approver.refuses("left_out", says="Have each of these approved")
+    approver.refuses("left_out", says="Get each of these documents approved")
     approver.page.get_by_label("P-01").check()
     approver.press("Send the schedule")
 
@@ -153,7 +153,7 @@ def _answer(manager: Visitor, officer: Visitor, approver: Visitor) -> None:
     manager.look("letter")
     manager.press("Send for redaction")
     open_board(officer)
-    officer.reload_until(re.compile(rf"{LETTER}[\s\S]*Waits for decisions"))
+    officer.reload_until(re.compile(rf"{LETTER}[\s\S]*Waiting for decisions"))
     officer.follow(LETTER)
     workbench_steps.work_through(officer)
     open_board(approver)

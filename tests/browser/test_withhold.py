@@ -67,7 +67,7 @@ def test_a_passage_is_lifted_for_a_requester_who_came_later(served):
     officer = served.visit(OFFICER, "/documents/doc-1/withhold")
     officer.look("withheld from somebody who came later")
     officer.page.get_by_role("button", name="Let Sibling 1 read it").first.click()
-    officer.page.get_by_text("Lifted for").first.wait_for()
+    officer.page.get_by_text("No longer withheld from").first.wait_for()
     assert officer.page.get_by_role("button", name="Let Sibling 1 read it").count() == 0
 
     check_pictures(site, "doc-1")

@@ -44,7 +44,7 @@ _HOW = (
     "Give the source of every row: the record that it comes from.",
     "Write Yes or No for whether the child was seen.",
     "Begin the source with # if the row is your own note and no event.",
-    "Use real names. Lockgate takes them out.",
+    "Use real names. Lockgate redacts them.",
 )
 
 

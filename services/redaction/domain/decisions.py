@@ -521,7 +521,7 @@ def require_submittable(
     if waiting:
         raise Conflict(
             "proposals-open",
-            "Decide every proposal before you submit the document.",
+            "Decide every suggestion before you send the document to the second reader.",
             open=waiting,
         )
     pages = len(unread_unchecked(items, checks))
@@ -536,7 +536,7 @@ def require_submittable(
     if regions:
         raise Conflict(
             "spots-open",
-            "Cover or leave every picture, code and unread line that was pointed out.",
+            "Decide whether to cover each picture, code and unreadable line that Lockgate found.",
             spots=regions,
         )
 

@@ -49,7 +49,7 @@ def normalise_title(untrusted_title: str) -> str:
     if len(title) > MAX_TITLE:
         raise Invalid("title-too-long", f"Shorten the title to {MAX_TITLE} characters or fewer")
     if not title.isprintable():
-        raise Invalid("title-characters", "Type the title again: it holds invisible characters")
+        raise Invalid("title-characters", "Type the title again: it contains invisible characters")
     return title
 
 

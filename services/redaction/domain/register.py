@@ -198,7 +198,7 @@ def check_labels(register: Register, before: Register) -> None:
     for number, entry in enumerate(register.entries):
         if entry.label in fresh:
             place = f"entries[{number}].label"
-            said = f"The label at {place} holds the name of somebody on the register. Change it."
+            said = f"The label at {place} includes the name of somebody on the register. Change it."
             raise Invalid("register-label-names", said, place=place)
 
 
@@ -282,7 +282,7 @@ def _label_hides_names(entry: Entry, place: str) -> None:
     if _split_words(" ".join(entry.names)) & _split_words(entry.label):
         raise Invalid(
             "register-label-names",
-            f"The label at {place}.label holds a name of the person it should hide.",
+            f"The label at {place}.label includes a name of the person it should hide.",
             place=f"{place}.label",
         )
 

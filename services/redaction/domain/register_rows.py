@@ -67,7 +67,7 @@ _ROLE_WORDS = {
 _LABEL = "Enter a label of letters, digits, spaces, apostrophes and hyphens, like Child A"
 TOO_LATE = "Enter a date of birth in the past, or the day an unborn child is due"
 _LONGEST_WAIT = timedelta(days=300)
-_TWICE = "Another entry has this label. Enter another"
+_TWICE = "Enter a different label. Another entry already has this one"
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,7 +153,7 @@ def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[R
             columns, lines = _columns(number, cells), lines[at + 1 :]
             break
     if not 0 < len(lines) <= most:
-        raise _unreadable(f"Give from 1 to {most} people at a time")
+        raise _unreadable(f"Enter between 1 and {most} people at a time")
     for number, cells in lines:
         for at, cell in enumerate(cells):
             if cell.strip() and not (at < len(columns) and columns[at]):
@@ -175,7 +175,7 @@ def _columns(row: int, headings: Sequence[str]) -> list[str]:
             known = ", ".join(COLUMNS.values())
             raise _unreadable(
                 f"Change the heading in row {row}, column {number}. Use each once: {known}. "
-                "Head a column Notes if nothing in it needs to be taken out of documents"
+                "Head a column Notes if nothing in it needs to be redacted in documents"
             )
         found.append(key)
     return found
@@ -242,7 +242,7 @@ def _apply(
     except Invalid as error:
         holds_name = error.code == "register-label-names"
         wrong["label"] = (
-            "The label holds the person's name. Enter another" if holds_name else _LABEL
+            "Enter a different label. This one includes the person's name" if holds_name else _LABEL
         )
     return entry, wrong
 

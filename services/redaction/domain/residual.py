@@ -489,6 +489,6 @@ def require_answered(risks: Iterable[str], answered: Iterable[str]) -> None:
     if missing:
         raise Conflict(
             "risks-unanswered",
-            "Say why what remains visible may stand before you approve, or send the document back.",
+            "Answer the remaining questions before you approve, or send the document back.",
             risks=len(missing),
         )

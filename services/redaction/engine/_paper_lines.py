@@ -72,7 +72,7 @@ class PaperFile:
         if need := self._find_must_change(mark):
             return need
         if mark.detector == BY_HAND:
-            return Need(LineKind.OTHER_NAME, "An officer marked it")
+            return Need(LineKind.OTHER_NAME, "An officer chose to redact it")
         words = self.text[mark.start : mark.end]
         if mark.category in DATES:
             return self._judge_date(mark, words)
@@ -91,28 +91,33 @@ class PaperFile:
     def _find_must_change(self, mark: Proposal) -> Need | None:
         words = self.text[mark.start : mark.end]
         if mark.category in DATES and (day := name_key_day(words, self.register)):
-            return Need(LineKind.MUST_CHANGE, f"It is the day of {day}", may_pass=False)
+            return Need(LineKind.MUST_CHANGE, f"It is the date of {day}", may_pass=False)
         if mark.id in self._registered and (gives_day(words) or mark.category not in DATES):
             if matches_register(mark) and in_doubt(mark):
                 return Need(LineKind.MUST_CHANGE, "It may be a name or a detail on the register")
             return Need(LineKind.MUST_CHANGE, "It is on the register", may_pass=False)
         if self.of_professionals.touches(mark.start, mark.end):
-            return Need(LineKind.MUST_CHANGE, "The case hides it. It may be a professional's")
+            return Need(
+                LineKind.MUST_CHANGE,
+                "It is hidden elsewhere in this case. It may be a professional's name or detail",
+            )
         if self.hidden.touches(mark.start, mark.end):
-            return Need(LineKind.MUST_CHANGE, "The case hides it", may_pass=False)
+            return Need(LineKind.MUST_CHANGE, "It is hidden elsewhere in this case", may_pass=False)
         return None
 
     def _judge_date(self, mark: Proposal, words: str) -> Need | None:
         if may_be_key_day(words, self.register):
-            return Need(LineKind.EXACT_DAY, "It may be the day of a birth, a death or the incident")
+            return Need(
+                LineKind.EXACT_DAY, "It may be the date of a birth, a death or the incident"
+            )
         if mark.category == Category.DATE:
             return Need(LineKind.EXACT_DAY) if gives_day(words) else None
         if not gives_day(words):
             is_birth = gives_month_of_birth(words, self.register)
             return Need(LineKind.IN_RECORDS, "It is the month of a birth") if is_birth else None
         if mark.label in QUESTIONS:
-            return Need(LineKind.EXACT_DAY, "It may be the day of a birth")
-        return Need(LineKind.MUST_CHANGE, "It gives the day of a birth", may_pass=False)
+            return Need(LineKind.EXACT_DAY, "It may be a date of birth")
+        return Need(LineKind.MUST_CHANGE, "It gives a date of birth", may_pass=False)
 
     def _is_registered_without_spaces(self, words: str) -> bool:
         return not self._joined_words.isdisjoint(normal(words).split())

@@ -98,8 +98,8 @@ def test_each_slip_is_one_line_under_its_heading_and_nothing_starts_as_changed(k
         "Edith Crabtree": "Found in the records",
         "Brindlewick Primary School": "Other names",
         "14 Alder Close": "Other names",
-        "12 September 2024": "Exact days",
-        "30 June 2029": "Exact days",
+        "12 September 2024": "Exact dates",
+        "30 June 2029": "Exact dates",
     }
     marks = known.ask_about(NAME, "officer", "GET")["proposals"]
     assert "accepted" not in {mark["state"] for mark in marks}
@@ -189,7 +189,7 @@ def test_what_she_types_is_checked_like_the_rest(known, typed):
     officer = PaperCheck(known, NAME).answer({"Brindlewick Primary School": typed}, do="offers")
 
     assert officer.status == 422
-    assert "2 have no answer yet" in PaperCheck(known, NAME).text
+    assert "2 still need an answer" in PaperCheck(known, NAME).text
 
 
 def test_a_typed_wording_that_the_register_comes_to_hold_closes_the_copy(known):
@@ -213,7 +213,7 @@ def test_a_new_draft_keeps_the_answers_of_its_unchanged_sentences_and_no_others(
     text = f"1.1 Eileen Munro lives next door.\n\n1.2 {passed}\n\n1.3 {typed}"
     known.upload("paper-second", text, replaces=NAME)
     officer = PaperCheck(known, "paper-second")
-    assert "2 lines need a person, and 1 has no answer yet" in officer.text
+    assert "This document has 2 warnings, and 1 still needs an answer" in officer.text
     officer.press("offers").press("submit")
     PaperCheck(known, "paper-second", "approver").approve("public")
 
@@ -229,7 +229,7 @@ def test_the_second_reader_agrees_once_and_only_for_those_whose_page_she_read(kn
     PaperCheck(known, NAME).answer({"Eileen Munro": "pass"}, do="submit")
     reader = PaperCheck(known, NAME, "approver").press("show", audience="PANEL")
     assert reader.press("approve", audience=["PANEL", "PUBLIC"]).status == 422
-    assert "youngest of four" in reader.text.partition("Rare facts")[2]
+    assert "youngest of four" in reader.text.partition("Unusual facts")[2]
     assert reader.press("approve").status == 422
     assert _read_copy(known, "panel") == ""
 
@@ -279,7 +279,9 @@ def test_a_report_name_that_turns_out_to_be_somebodys_is_a_line_and_no_offer(kno
     officer = PaperCheck(known, NAME)
 
     assert officer.lines == {"Tilly": "Must change", "Poppy": "Found in the records"}
-    assert "Take the offer: Child A" in " ".join(officer.find_line("Tilly").text_content().split())
+    assert "Use the suggestion: Child A" in " ".join(
+        officer.find_line("Tilly").text_content().split()
+    )
 
 
 @pytest.mark.parametrize(("age", "is_asked"), [("19 months old", False), ("11 days old", True)])
@@ -295,7 +297,7 @@ def test_a_month_before_a_number_is_a_day(known):
     """It might be a year, so its offer has neither."""
     known.upload(NAME, "She moves on February 15. She fell on October 28.")
     officer = PaperCheck(known, NAME)
-    assert officer.lines == {"October 28": "Must change", "February 15": "Exact days"}
+    assert officer.lines == {"October 28": "Must change", "February 15": "Exact dates"}
     assert "still need an answer: 1" in officer.press("offers").text
     known.share(NAME, "public")
 
@@ -333,7 +335,7 @@ def test_a_day_that_was_passed_in_an_earlier_draft_is_not_reworded_unseen_in_a_n
 
     officer = PaperCheck(known, "paper-second").press("offers")
     assert "still need an answer: 1" in officer.text
-    assert "Passed in some sentences" in officer.text
+    assert "Kept in some sentences" in officer.text
 
 
 def test_other_forms_of_the_cases_names_are_known_as_such(known):

@@ -88,7 +88,7 @@ def test_a_run_holds_only_what_was_on_the_screen(note):
 def test_what_follows_a_passage_that_is_left_out_has_a_hint(note):
     """Its speaker may have been in that one."""
     officer = Choosing(note, "note")
-    assert officer.press("leave-out").hints == ["Follows something that is not chosen"]
+    assert officer.press("leave-out").hints == ["Follows a passage that is not shown"]
     assert officer.press("show").status == 422
     assert officer.press("undo").words == MEETING
     assert officer.press("show").hints == []
@@ -240,11 +240,11 @@ def test_the_officer_starts_from_what_a_program_chose(note):
     ("words", "hint"),
     [
         ("Carys Pugh has been drinking.", "Mentions another private person"),
-        ("Tilly said that he shouts.", "May give a child's words"),
+        ("Tilly said that he shouts.", "May include what a child said"),
         ("I am leaving Owen Doyle on Friday.", "Somebody writes or speaks as \u201cI\u201d"),
         (
             "Owen Doyle will be arrested.",
-            "May tell of parentage, whereabouts, the police or who reported",
+            "May reveal parentage, where somebody is, a police matter or who reported a concern",
         ),
         ("Kit Pugh has leukaemia.", "Mentions a child who may not be theirs"),
     ],
@@ -279,7 +279,7 @@ def test_both_readers_are_pointed_to_a_retold_secret_and_one_press_confirms_the_
     earlier_look = Checking(note, "letter")
     Choosing(note, "note").go_to("next door").press("secret:informant")
 
-    assert any("like a secret" in hint for hint in Choosing(note, "letter").hints)
+    assert any("similar to a withheld passage" in hint for hint in Choosing(note, "letter").hints)
     assert earlier_look.press("confirm").status == 409
     reader = Checking(note, "letter")
     assert "This is like a withheld passage" in reader.text
@@ -294,7 +294,7 @@ def test_ticked_parts_become_a_secret_and_are_never_shown_by_mistake(note):
     assert officer.press("show-hinted", part=first).status == 422
 
     officer.press("secret:whereabouts", part=first)
-    assert "A part of it is withheld" in officer.hints
+    assert "Part of it is withheld" in officer.hints
     give(note, "note", "depot")
     assert "[Withheld] The rent is paid up to date." in note.read("note")
     assert "depot" not in note.read("note")

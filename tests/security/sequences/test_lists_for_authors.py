@@ -88,7 +88,7 @@ def test_the_officer_is_told_when_the_author_has_left_the_case(case):
     hand_in(case, "reviewer")
     reviewer = case.make_id("reviewer")
     case.announce("person.access-changed", person=reviewer, revision=2, active=False)
-    with pytest.raises(Invalid, match="Nobody who wrote this paper"):
+    with pytest.raises(Invalid, match="None of this document's authors"):
         send(case, "Tilly")
     assert find_list(case) is None
 

@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import date
 
 import lxml.html
 import pytest
 
 from services.redaction.domain import policy
+from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Edition
-from services.redaction.domain.spans import Category
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine import pipeline
-from shared.domain.audience import AudienceKind
+from shared.domain.audience import Audience, AudienceKind
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import Notes, case, exchange
 
@@ -110,6 +113,19 @@ def test_another_day_of_the_incident_leaves_her_copy_open(family):
     _change_register(family, incident="2021-09-21")
 
     assert family.read("note", "mother") == copy
+
+
+def test_the_examples_on_the_dates_page_are_what_copies_say(family):
+    """A manager chooses a setting by its example, so each must be true."""
+    register = Register(incident=date(2026, 3, 4))
+    text = "Seen on 18 February 2026."
+    visit = Span(8, 24, Category.DATE, "date", Reason.QUASI_ID, "date", 1.0)
+    page = _visit(family, f"/cases/{family.id}/register/dates")
+
+    for kind in (AudienceKind.PANEL, AudienceKind.FAMILY, AudienceKind.PUBLIC):
+        audience = Audience(kind, "Mother" if kind is AudienceKind.FAMILY else "")
+        [written] = policy.replacements(text, [visit], audience, register, Labeller())
+        assert written.text in page
 
 
 def test_choosing_months_on_the_page_warns_of_a_copy_that_shows_only_an_age(family):
@@ -245,4 +261,4 @@ def test_officers_are_told_who_reads_dates_and_ages(family, is_new):
     assert not {"date", "age"} & reads_exactly("paper-report", "readers")
     for page in ("register", "register/dates"):
         said = _visit(family, f"/cases/{family.id}/{page}")
-        assert ("as they are in agencies' records" in said.lower()) is is_new
+        assert ("exact dates and ages in agencies' records" in said.lower()) is is_new

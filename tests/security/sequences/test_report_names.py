@@ -104,7 +104,7 @@ def test_the_form_takes_both_and_no_other_form_loses_them(case):
 @pytest.mark.parametrize(
     ("typed", "said"),
     [
-        ({"report_name": "Owen"}, "holds a real name from this case"),
+        ({"report_name": "Owen"}, "includes a real name from this case"),
         (DEATH_BOXES | {"died-year": "2099"}, "must be today or in the past"),
         (DEATH_BOXES | {"dob-day": "1", "dob-month": "1", "dob-year": "2025"}, "cannot be before"),
     ],

@@ -347,7 +347,10 @@ def test_the_tables_pages_do_not_say_undone_when_something_stays(case, page, act
 
     said = read_page(case, "officer", answer.location)
     assert f"/{page}?" in answer.location
-    assert "Not all of it was undone. It stays taken out in what was sent on since: H-01" in said
+    assert (
+        "Not all of it was undone. It stays redacted in documents that have since gone to the "
+        "second reader: H-01" in said
+    )
     assert "Undone." not in said
 
 
@@ -378,7 +381,10 @@ def test_the_forms_undo_in_the_whole_case_names_what_was_sent_on(case, decision)
     answer = case.exchange.send_form(officer, page, f"{page}/decide", decision=decision, **form)
 
     said = case.exchange.follow(officer, answer).text
-    assert "Not all of it was undone. It stays decided in what was sent on: H-01" in said
+    assert (
+        "Not all of it was undone. The decision still applies in documents that have gone to the "
+        "second reader: H-01" in said
+    )
     assert set(case.find_marks("second", "Edith Crabtree").values()) == {"open"}
 
 

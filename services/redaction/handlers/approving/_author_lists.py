@@ -64,12 +64,15 @@ def send_to_author(
     items = current_items(review, uow)
     is_open = review.state in UNDER_REVIEW and bool(items) and items[0].state == "read"
     if not (is_open and is_paper(review, uow)):
-        raise Invalid("author-list-closed", "This is not the latest draft of one of our papers.")
+        raise Invalid(
+            "author-list-closed", "This is not the latest draft of one of our own documents."
+        )
     people = _list_readers(review, uow)
     if not people:
         raise Invalid(
             "author-list-nobody",
-            "Nobody who wrote this paper can open the list now. Reword the paper here, or ask the "
+            "None of this document's authors can open the list now. Reword the document here, or "
+            "ask the "
             "manager for a new draft.",
         )
 
@@ -114,7 +117,7 @@ def _quote_sentences(reading: Reading, places: Sequence[tuple[int, int]]) -> lis
     if not places:
         raise Invalid("author-list-empty", "There are no words to send to the author.")
     if not all(0 <= start < end <= len(reading.text) for start, end in places):
-        raise Invalid("author-list-place", "The paper has changed. Open this page again.")
+        raise Invalid("author-list-place", "The document has changed. Open this page again.")
 
     extracts: list[_Extract] = []
     for start, end in merge_ranges(places):

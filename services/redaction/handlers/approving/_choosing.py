@@ -185,7 +185,8 @@ class Changes:
         if undecided and record.for_request:
             raise Invalid(
                 "passages-undecided",
-                f"Decide every passage for a requester. Still to decide: {len(undecided)}",
+                "For a subject access request, you must decide every passage. Still to decide: "
+                f"{len(undecided)}",
             )
         choices = replace_choices(record.choices, leave_out_undecided(undecided, LEFT_OUT))
         submitted = replace(

@@ -41,7 +41,7 @@ def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
     in_question = sorted({edition.audience for edition in editions if edition.id in questioned})
     if in_question:
         sentences.append(
-            f"New question for {name_audiences(in_question)}. What they have stays open until "
-            "people have answered it. A second reader finds it under Read it and approve."
+            f"New question for {name_audiences(in_question)}. They can still open their copies "
+            "until it is answered. A second reader finds it under Read it and approve."
         )
     return sentences

@@ -96,7 +96,9 @@ def choose_recipients(
         for whom in sort_audiences(audiences)
     }
     if not all(pairs.values()):
-        raise Invalid("audience-unknown", "Choose recipients who can be given these documents")
+        raise Invalid(
+            "audience-unknown", "Choose recipients that these documents can be shared with"
+        )
     for review in reviews:
         whom = {one for one, its in pairs.items() if review.id in its}
         recipients.save_choice(_amend(recipients.find_choice(review.id), whom, give=give))

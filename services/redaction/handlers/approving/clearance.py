@@ -463,7 +463,7 @@ def _seal_note(typed: str, case: str, vault: Vault) -> tuple[str, bytes]:
 def _check_reason(risk: Risk, reason: Answer) -> Answer:
     """Return the reason to store. Raises Invalid ``risk-answer`` if it does not fit the risk."""
     if risk.kind is RiskKind.MUST_CHANGE:
-        raise Invalid("risk-answer", "This day must be reworded. Send the document back.")
+        raise Invalid("risk-answer", "This date must be reworded. Send the document back.")
     if risk.page:
         if reason is not Answer.CONFIRMED:
             raise Invalid("risk-answer", _CONFIRM)
@@ -506,7 +506,9 @@ def as_looked_at(clearance: Clearance, uow: UnitOfWork) -> Review:
     if review.state is not ReviewState.SUBMITTED:
         raise Conflict("review-not-submitted", "This document is not waiting for approval.")
     if review.revision != clearance.revision:
-        raise Conflict("review-changed", "The document has changed meanwhile. Look at it again.")
+        raise Conflict(
+            "review-changed", "The document has changed since you opened it. Look at it again."
+        )
     return review
 
 
@@ -549,7 +551,8 @@ def _require_no_clashes(clearance: Clearance) -> None:
     if clearance.clashes:
         raise Conflict(
             "near-copy-differs",
-            "What is taken out of one copy of a text can be read in another. Decide both alike.",
+            "Words that are redacted in one copy of a text can be read in another. Make the same "
+            "decision in both.",
             places=len(clearance.clashes),
         )
 

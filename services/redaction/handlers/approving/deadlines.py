@@ -12,7 +12,7 @@ from shared.ports.unit_of_work import UnitOfWork
 SUBJECT_ACCESS, FOI = "C13", "C14"
 DUTIES = {
     "C5": "Rapid review to the Panel",
-    "C10": "Local review published",
+    "C10": "Publication of the local review",
     SUBJECT_ACCESS: "Subject access request",
     FOI: "Freedom of information request",
 }

@@ -125,7 +125,9 @@ def open_checker(
     with units() as uow:
         known = uow.find(CaseRegister, id=case)
     if not known:
-        raise Unavailable("register-missing", "Nothing has been heard of this case yet.")
+        raise Unavailable(
+            "register-missing", "This case is still being opened. Try again in a minute."
+        )
     register = open_register(known[0], vault, actor).register
     if quotes_record:
         register = apply_to_records(register, known[0])

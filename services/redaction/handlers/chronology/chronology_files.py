@@ -179,7 +179,7 @@ def confirm(
         if roles and (wrong := check_columns(roles)):
             raise Invalid("columns-invalid", f"{wrong}.")
     if not all(0 <= at < len(lines) for at in taken_in or ()):
-        raise Invalid("columns-invalid", "Take in only lines that are listed for this file.")
+        raise Invalid("columns-invalid", "Add only lines that are listed for this file.")
     every = {one.id: (one, its) for one, its in [(item, review), *others]}
     files = [
         _file(one, its, "", workshop, told, taken_in=taken_in if one.id == item.id else None)

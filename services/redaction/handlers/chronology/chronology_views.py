@@ -135,7 +135,7 @@ def viewer_of(
             released = releases(case, who.person, str(audience))
             exports = bool(released and released.downloads)
             return Viewer(case, who.person, audience, released=released, exports=exports)
-    raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+    raise Refused("not-found", "You do not have access to anything here.", hidden=True)
 
 
 @collector_paused()
@@ -290,7 +290,7 @@ def exported(
     if not report.clean:
         raise Conflict(
             "verifier-found",
-            "The last check found something in this file that could identify somebody, so it was "
+            "The final check found something in this file that could identify somebody, so it was "
             "not made. Try another type of file, or tell the partnership's business manager.",
         )
     return content

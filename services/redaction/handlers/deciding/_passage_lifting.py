@@ -177,7 +177,7 @@ def _find_liftable(case: str, secret_id: str, uow: UnitOfWork, vault: Vault) -> 
 
 def _require_request(case: str, secret_id: str, uow: UnitOfWork, vault: Vault) -> None:
     if not _find_liftable(case, secret_id, uow, vault).asked_by:
-        raise Conflict("passage-changed", "Nobody is asking to stop withholding this passage.")
+        raise Conflict("passage-changed", "Nobody has asked to stop withholding this passage.")
 
 
 def _log(kind: str, case: str, secret_id: str, person: str, vault: Vault) -> None:

@@ -50,7 +50,7 @@ class WordingChecker:
         """Return the words to store for a mark. Raises Invalid ``wording``."""
         words = " ".join(typed.split())
         if not any(map(str.isalnum, words)):
-            raise Invalid("wording", "Type the words that are to stand in its place")
+            raise Invalid("wording", "Enter the words to use instead")
         if len(words) > LONGEST_WORDING or not words.isprintable() or {"[", "]"} & set(words):
             raise Invalid(
                 "wording", f"Use up to {LONGEST_WORDING} characters, and no square brackets"
@@ -59,16 +59,18 @@ class WordingChecker:
             readers = list_possible_readers(self.review, uow)
         for reader in readers:
             if held := explain_refusal(words, reader, self.rules):
-                raise Invalid("wording", f"Use other words. These hold {held}")
+                raise Invalid("wording", f"Use other words. These include {held}")
 
         kinds = self._list_lines(words, item, text, mark)
         if kinds & {LineKind.MUST_CHANGE, LineKind.IN_RECORDS}:
-            raise Invalid("wording", "Use other words. These hold something from the case")
+            raise Invalid(
+                "wording", "Use other words. These include a name or detail from the case"
+            )
         is_key_day = mark.category in DATES and name_key_day(
             text[mark.start : mark.end], self.rules.register
         )
         if is_key_day and LineKind.EXACT_DAY in kinds:
-            raise Invalid("wording", "Use words that give no day")
+            raise Invalid("wording", "Use words that do not give an exact date")
         return Typed(words, has_detail=bool(kinds))
 
     def _list_lines(self, words: str, item: Item, text: str, mark: Proposal) -> set[LineKind]:

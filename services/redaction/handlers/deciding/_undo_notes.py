@@ -39,22 +39,27 @@ _MESSAGES = {
         "since. Check them on their pages."
     ),
     NoteCode.DECIDED_FOR_CASE: (
-        "It stays decided in {documents}, because it follows a decision for the whole case. "
+        "The decision still applies in {documents}, because it follows a decision for the whole "
+        "case. "
         "Change that in People, places and numbers."
     ),
     NoteCode.STAYS_HIDDEN: (
-        "It stays taken out in what was sent on since: {documents}. The second reader is shown "
+        "It stays redacted in documents that have since gone to the second reader: {documents}. "
+        "The second reader is shown "
         "this. To change it there, ask them to send it back."
     ),
     NoteCode.STAYS_DECIDED: (
-        "It stays decided in what was sent on: {documents}. To change it there, ask the second "
+        "The decision still applies in documents that have gone to the second reader: "
+        "{documents}. To change it there, ask the second "
         "reader to send it back."
     ),
     NoteCode.STAYS_WITHHELD: (
         "The passage of {documents} stays withheld in the rest of the case until the second "
         "reader agrees to show it."
     ),
-    NoteCode.REOPENED: "Open again, for an officer to check and send on: {documents}.",
+    NoteCode.REOPENED: (
+        "An officer must check these again and send them to the second reader: {documents}."
+    ),
     NoteCode.SECOND_READER: (
         "The second reader is shown the change in {documents}. Nobody reads more until they "
         "approve it."

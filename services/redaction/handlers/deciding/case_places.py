@@ -37,7 +37,7 @@ from shared.ports.vault import Actor, Vault
 Json = dict[str, Any]
 MOST_PLACES = 500
 _AROUND, _LONGEST = 60, 300
-_DOUBTS = {Match.SIMILAR: "Like a withheld passage", Match.MENTION: "Named with an informant"}
+_DOUBTS = {Match.SIMILAR: "Similar to a withheld passage", Match.MENTION: "Named with an informant"}
 
 
 def find_hits(case: str, uow: UnitOfWork, **where: Any) -> list[SecretHit]:
@@ -78,7 +78,7 @@ def describe_reach(
     held_it = uow.tally(Edition, ("id",), case=case, withdrawn_for=tuple(secrets))
     closed = [edition for (edition,) in held_it] or closed
     if named := name_copies(list_copies(case, closed, uow)):
-        said.append(f"These copies held it and are withdrawn: {named}.")
+        said.append(f"These copies included it and are withdrawn: {named}.")
     return " ".join(said)
 
 
@@ -141,7 +141,11 @@ def show_likenesses(
     by_place = {(one["item"], one["start"]): one for one in places["places"]}
     return [
         by_place[one[:2]]
-        | {"state": "Like a withheld picture" if one.page else "May retell a withheld passage"}
+        | {
+            "state": "Similar to a withheld picture"
+            if one.page
+            else "May retell a withheld passage"
+        }
         | ({"words": f"A picture on page {one.page}", "after": "", "end": 0} if one.page else {})
         for one in found
         if one[:2] in by_place
@@ -198,7 +202,7 @@ def _list_places(
             "before": text[max(0, start - _AROUND) : start],
             "words": text[start : min(end, start + _LONGEST)],
             "after": "" if long else text[end : end + _AROUND],
-            "state": "Taken out" if taken else state, "taken_out": taken,
+            "state": "Redacted" if taken else state, "taken_out": taken,
             "open": file.document in open_now,
         })  # fmt: skip
     return {"places": listed, "more": len(found) > MOST_PLACES}

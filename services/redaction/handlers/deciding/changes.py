@@ -127,7 +127,10 @@ class _Work:
         usable = {one.id for one in self.items()}
         found = [one for one in self.uow.find(Proposal, id=tuple(ids)) if one.item in usable]
         if not found:
-            raise Invalid("proposal-missing", "These marks are not in this document any more.")
+            raise Invalid(
+                "proposal-missing",
+                "These suggestions or redactions are no longer in this document.",
+            )
         self.conflicts += sorted(set(ids) - {one.id for one in found})
         return found
 
@@ -183,8 +186,8 @@ def _refuse_kept_key_days(work: _Work, change: Change, uow: UnitOfWork) -> None:
     if uow.count(Proposal, id=named, state=ProposalState.OPEN):
         raise Invalid(
             "must-change",
-            "The day of a birth, a death or the incident cannot be kept in the partnership's own "
-            "paper. Reword it.",
+            "The date of a birth, a death or the incident cannot be kept in the partnership's "
+            "own document. Reword it.",
         )
 
 
@@ -341,7 +344,8 @@ def _label(work: _Work, change: Change) -> int:
     marks, everywhere = work.marks(change["marks"]), change.get("everywhere")
     if any(one.detector == BY_SENDER for one in marks):
         raise Invalid(
-            "label-fixed", "What the sender hid has no other label. Take it out or keep it."
+            "label-fixed",
+            "You cannot change the label of words that the sender hid. Redact them or keep them.",
         )
     if label == labels.REMOVED:
         everywhere = False
@@ -379,7 +383,10 @@ def _describe(work: _Work, change: Change) -> int:
     changed = 0
     for mark in proposals.in_open_reviews({p.id: p for p in marks}.values(), record.id, uow):
         if not is_given(mark.detector, mark.entry) or mark.category != Category.OTHER:
-            raise Invalid("kind-known", "These words have a kind already. Change their label.")
+            raise Invalid(
+                "kind-known",
+                "Lockgate already knows what kind of detail this is. Change its label instead.",
+            )
         if work.theirs(mark) and mark.state is ProposalState.REJECTED:
             work.conflicts.append(mark.id)
         else:
@@ -425,7 +432,7 @@ def _select(work: _Work, change: Change) -> int:
     if change["everywhere"] and len(words) > proposals.MAX_WORDS:
         raise Invalid(
             "words-length",
-            f"Select at most {proposals.MAX_WORDS} characters to take them out everywhere.",
+            f"Select at most {proposals.MAX_WORDS} characters to redact everywhere.",
         )
     record = uow.get(CaseRegister, work.review.case)
     salt = by.vault.open_value(record.id, SALT, record.sealed_salt)
@@ -481,7 +488,7 @@ def _region(work: _Work, change: Change) -> Region:
     """The box that a change names, cut to its page; the whole page if it names none."""
     file, number = work.file(change["item"]), change["page"]
     if number > len(file.reading.pages):
-        raise Invalid("region-page", "This page is text. Select the words to take them out.")
+        raise Invalid("region-page", "This page is text. Select the words that you want to redact.")
     page = file.reading.pages[number - 1]
     return Region(
         id=change.get("id", change["key"]),
@@ -520,7 +527,7 @@ def _replace_mark(work: _Work, box: Region, key: str) -> Region:
     if not here or not is_handwritten(mark, file.reading):
         raise Invalid(
             "mark-not-handwritten",
-            "A box can take the place only of a mark on handwriting on the same page.",
+            "A box can replace only a suggestion or redaction on handwriting on the same page.",
         )
     if work.theirs(mark) and mark.state is ProposalState.REJECTED:
         raise Conflict("box-changed", "A colleague has kept these words. Look at them again.")
@@ -532,7 +539,10 @@ def _replace_mark(work: _Work, box: Region, key: str) -> Region:
 def _find_box(work: _Work, change: Change) -> Region:
     for box in work.uow.find(Region, id=change["box"], document=work.review.id):
         return box
-    raise Conflict("box-changed", "This box was moved or removed meanwhile. Look at it again.")
+    raise Conflict(
+        "box-changed",
+        "This box has been moved or removed since you opened the page. Look at it again.",
+    )
 
 
 def _label_box(work: _Work, change: Change) -> int:

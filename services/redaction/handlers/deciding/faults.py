@@ -40,7 +40,7 @@ _LONGEST = 200  # characters that are quoted
 _WORD = re.compile(r"\w+(?:[-'\u2019.@/:]\w+)*")
 _VERIFIER = "verifier-found"
 STOPPED_BECAUSE = {
-    _VERIFIER: "the check found something that identifies somebody",
+    _VERIFIER: "the final check found something that identifies somebody",
     "changes-not-chosen": "dates or ages in it would change although nobody chose that",
     "lines-not-checked": "a scanned page has writing that was not read, covered or confirmed",
     "decisions-changed": "the decisions were changed after approval",
@@ -48,39 +48,43 @@ STOPPED_BECAUSE = {
 }
 REOPENED_BECAUSE = {
     Why.SECOND_READER: "The second reader sent it back.",
-    Why.NAMESAKE: "Another person in the case has a name that is in it.",
-    Why.REGISTER: "The register changed after it was sent on.",
+    Why.NAMESAKE: "A name in this document also belongs to another person in the case.",
+    Why.REGISTER: "The register changed after this document went to the second reader.",
     Why.REPEATED_PAGE: "It repeats a page of another document, and that page has changed.",
-    Why.NEAR_COPY: "It was decided like a copy of the same text in another document.",
-    Why.CASE: "A decision for the whole case changed it after it was sent on.",
-    Why.UNDO: "An Undo changed it after it was sent on.",
-    Why.UNDO_WAITS: "A decision for the whole case was undone after it was sent on.",
+    Why.NEAR_COPY: "It was changed to match a decision about the same text in another document.",
+    Why.CASE: "A decision for the whole case changed it after it went to the second reader.",
+    Why.UNDO: "Somebody undid a decision in it after it went to the second reader.",
+    Why.UNDO_WAITS: (
+        "A decision for the whole case was undone after this document went to the second reader."
+    ),
     Why.RELEASED: "A file in it was held, and the manager has released it.",
 }
 _ADVICE = {
     Why.SECOND_READER: "Change what they ask for.",
-    Why.NAMESAKE: "Say who is meant in each marked place.",
-    Why.REGISTER: "Decide what is newly marked.",
+    Why.NAMESAKE: "Say who is meant in each highlighted place.",
+    Why.REGISTER: "Decide the new suggestions.",
     Why.REPEATED_PAGE: "Read this page, and hide what is hidden there.",
     Why.NEAR_COPY: "Check that this is right here too.",
     Why.CASE: "Check that this is right here too.",
     Why.UNDO: "Check this place, and decide it if it is undecided.",
     Why.UNDO_WAITS: "Check this place, and decide it if it is undecided.",
-    Why.RELEASED: "Decide what is marked in that file.",
+    Why.RELEASED: "Decide the suggestions in that file.",
 }
 _WORDS_FOUND = (
-    "The check could read these words in a recipient's copy, and they match the register.",
-    "Take them out, or withhold the passage.",
+    "The final check could read these words in a recipient's copy, and they match the register.",
+    "Redact them, or withhold the passage.",
 )
-_SOMETHING_FOUND = "The check could read something from the register in a recipient's copy."
+_SOMETHING_FOUND = "The final check could read something from the register in a recipient's copy."
 _LOOK_ON_PAGE = (
     "Look for a name or a number in a picture, in handwriting or spelt oddly, and cover it."
 )
-_SEND_AGAIN = "Send it on again. If it is stopped again, you will be shown the words."
+_SEND_AGAIN = (
+    "Send it to the second reader again. If it is stopped again, you will be shown the words."
+)
 _COVER_MORE = "Cover the place with a larger box."
 _REPORT_IT = "Report it."
 _OWN_WORDS = (
-    "The original's text does not have them together. Take out a part of them, or change the "
+    "These words do not appear together in the original. Redact some of them, or change the "
     "title or label that has them."
 )
 _DRAWN_WRONGLY = (
@@ -88,16 +92,16 @@ _DRAWN_WRONGLY = (
     "Report it. A box over the place may let the copy through.",
 )
 _NOT_CHECKED = (
-    "The check could not read a part of a recipient's copy. That is a fault in Lockgate.",
-    "Send it on again. If it is stopped again, report it.",
+    "The final check could not read part of a recipient's copy. That is a fault in Lockgate.",
+    "Send it to the second reader again. If it is stopped again, report it.",
 )
 _WITHHELD_FOUND = (
-    "The check could read words of a withheld passage in a recipient's copy.",
+    "The final check could read words of a withheld passage in a recipient's copy.",
     "Withhold or cover the place that repeats it.",
 )
 _SECRET_FOUND = (
-    "The check could read words that are withheld or taken out in another document.",
-    "Take them out, withhold them or cover them.",
+    "The final check could read words that are withheld or redacted in another document.",
+    "Redact them, withhold them or cover them.",
 )
 _WORDS_LOST = (
     "A recipient's copy lacks words of the original. That is a fault in Lockgate.",
@@ -110,7 +114,7 @@ _WORDS_DIFFER = (
 _BY_REASON = {
     "value": _WORDS_FOUND,
     "fragment": (
-        "The check could read a part of a name or number from the register beside a cover.",
+        "The final check could read part of a name or number from the register beside a cover.",
         _COVER_MORE,
     ),
     "withheld": _WITHHELD_FOUND,
@@ -143,7 +147,9 @@ _TO_MEND = {
     "lines-not-checked": "Cover it, or confirm the page.",
     "page-not-read": "Check the pages that could not be read, and confirm them.",
     **dict.fromkeys(("text-without-place", "region-invalid", "ink-lost"), _COVER_MORE),
-    **dict.fromkeys(("register-changed", "decisions-changed"), "Send it on again."),
+    **dict.fromkeys(
+        ("register-changed", "decisions-changed"), "Send it to the second reader again."
+    ),
 }
 
 

@@ -72,7 +72,7 @@ def require_seen(document: str, uow: UnitOfWork) -> None:
     if left:
         raise Conflict(
             "pages-unseen",
-            "Look at every page before you send the document on. "
+            "Look at every page of the document before you send it to the second reader. "
             f"{len(left)} {'page has' if len(left) == 1 else 'pages have'} not been shown yet.",
             pages=len(left),
         )

@@ -52,7 +52,7 @@ def find_named(review: Review, ids: Sequence[str], uow: UnitOfWork) -> list[Prop
     usable = {item.id for item in current_items(review, uow)}
     found = [one for one in uow.find(Proposal, id=tuple(ids)) if one.item in usable]
     if len(found) != len(set(ids)):
-        raise Invalid("proposal-missing", "One of these proposals is not in this document.")
+        raise Invalid("proposal-missing", "One of these suggestions is not in this document.")
     return found
 
 
@@ -128,7 +128,7 @@ def add_words(
     """
     open_review(document, uow)
     if not words.strip() or len(words.strip()) > MAX_WORDS:
-        raise Invalid("words-length", f"Give between 1 and {MAX_WORDS} characters to take out.")
+        raise Invalid("words-length", f"Enter between 1 and {MAX_WORDS} characters to redact.")
     made = 0
     for item, reading in readings:
         spans = [
@@ -138,7 +138,9 @@ def add_words(
         for proposal in proposed(item, reading.text, spans, salt):
             made += add_accepted(proposal, person, uow, clock)
     if not made:
-        raise Invalid("words-missing", "These words are not in the document, or already taken out.")
+        raise Invalid(
+            "words-missing", "These words are not in the document, or are already redacted."
+        )
     return made
 
 
@@ -197,7 +199,7 @@ def decide_spots(
     review = open_review(document, uow)
     here = {spot.id: spot for spot in current_spots(review, uow)}
     if not set(spots) <= here.keys():
-        raise Invalid("spot-missing", "There is no such region in this document.")
+        raise Invalid("spot-missing", "There is no such picture or area in this document.")
     wanted = [here[key] for key in dict.fromkeys(spots) if here[key].state is not state]
     for spot in wanted:
         set_spot(spot, state, person, clock.now(), uow)
@@ -214,7 +216,7 @@ def check_page(
     open_review(document, uow)
     found = uow.get(Item, item)
     if found.document != document or page not in found.pages_to_check:
-        raise Invalid("page-not-listed", "This page does not wait for a person's look.")
+        raise Invalid("page-not-listed", "This page does not need to be confirmed.")
     key = check_id(item, page)
     if not uow.find(PageCheck, id=key):
         uow.add(PageCheck(key, item, document, page, person, clock.now()))

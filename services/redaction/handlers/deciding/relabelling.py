@@ -77,7 +77,9 @@ def _joining(one: Stranger, into: Stranger) -> Relabelling:
 
     def apply(labeller: Labeller) -> None:
         if person_labels.in_use(labeller, into.label) != into.label:
-            raise Conflict("labels-changed", "Somebody changed these labels meanwhile. Look again.")
+            raise Conflict(
+                "labels-changed", "Somebody has just changed these labels. Check them again."
+            )
         person_labels.join(labeller, one.label, into.label)
 
     return Relabelling(one, "labels-joined", apply)

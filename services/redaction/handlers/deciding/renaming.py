@@ -66,9 +66,13 @@ class Renaming:
                     before.keep(f"{label}|{name}", shown[mark.id])
         old = {shown[one.id] for one in marks}
         if was and old.isdisjoint({was, label}):
-            raise Conflict("labels-changed", "Somebody changed this label meanwhile. Look again.")
+            raise Conflict(
+                "labels-changed", "Somebody has just changed this label. Check it again."
+            )
         if person_labels.in_use(before, label) not in {label, *old}:
-            raise Invalid("label-given-up", "This label stood for somebody else. Choose another.")
+            raise Invalid(
+                "label-given-up", "This label was used for somebody else. Choose another."
+            )
         after = Labeller(before.assigned)
         for one in sorted(old - {label}):
             person_labels.join(after, one, label)

@@ -115,4 +115,4 @@ def stranger_of(found: Sequence[Stranger], wanted: str) -> Stranger:
     for one in found:
         if one.id == wanted:
             return one
-    raise Invalid("stranger-missing", "Nobody like this is waiting to be registered.")
+    raise Invalid("stranger-missing", "This person is not waiting to be added to the register.")

@@ -63,7 +63,10 @@ OFFICERS = (
 )
 SECOND_READERS = ("agree", "agree-take-outs", "disagree", "undo")
 """The operations of each. Nobody can undo another's change."""
-_CHANGED = "A colleague has just decided this otherwise. Their decision stands. Look at it again."
+_CHANGED = (
+    "A colleague has just made a different decision about this. Their decision stands. Look at "
+    "it again."
+)
 
 
 @dataclass(slots=True)
@@ -82,7 +85,10 @@ class _Work:
         for row in self.case.rows:
             if row.id == key:
                 return row
-        raise Conflict("row-changed", "This row was merged or given another label meanwhile.")
+        raise Conflict(
+            "row-changed",
+            "This row has been merged or given another label since you opened the page.",
+        )
 
     def open_row(self, change: Change, wanted: RowState) -> Row:
         row = self.find_row(change["row"])
@@ -194,7 +200,7 @@ def _identify(work: _Work, change: Change) -> None:
         raise Invalid("candidate-unknown", "Choose who this is")
     names = [one for one in row.terms if one.category in PEOPLE]
     if not (terms := [one for one in names if one.id in change["names"] or not names[1:]]):
-        raise Invalid("person-forms", "Choose the forms that are theirs")
+        raise Invalid("person-forms", "Choose the spellings that belong to this person")
     out = [one for term in terms for one in term.marks if one.state is not ProposalState.REJECTED]
     marks = [labels.rename_candidates(p, work.register, labeller) for _, p in find_marks(out, uow)]
     identify_marks(
@@ -220,7 +226,7 @@ def _keep(work: _Work, change: Change) -> None:
         raise Invalid(
             "row-registered",
             "This matches the register, so it cannot be kept in the whole case. "
-            "Keep single places on their pages, or change the register.",
+            "Keep individual mentions in each document, or change the register.",
         )
     terms = [one for one in row.terms if one.id in change["forms"] and one.written]
     if not terms and (change["forms"] or row.key.owner is Owner.KIND):
@@ -235,7 +241,9 @@ def _label(work: _Work, change: Change) -> None:
     """Take a row out under a label and a role. An entry's label is the register's to change."""
     row, label, role = work.open_row(change, RowState.TAKEN_OUT), change["label"], change["role"]
     if not row.label:
-        raise Invalid("row-unlabelled", "Only a person, a place or a body has a label and a role.")
+        raise Invalid(
+            "row-unlabelled", "Only a person, a place or an organisation has a label and a role."
+        )
     if row.version != change["version"] and any(
         one.sealed_role and one.decided_by != work.by.person for one in row.made
     ):
@@ -243,7 +251,7 @@ def _label(work: _Work, change: Change) -> None:
     _refuse_names(work, f"{label * (label != row.label)}\n{role}")
     if label not in {"", row.label}:
         if row.key.owner is Owner.ENTRY:
-            raise Invalid("label-fixed", "This label is the register's. Change it there.")
+            raise Invalid("label-fixed", "This label comes from the register. Change it there.")
         used = {*work.case.terms.labeller.assigned.values(), *(r.label for r in work.case.rows)}
         used |= {one.label for one in work.register.entries} | {labels.REMOVED}
         if label.casefold() in {one.casefold() for one in used}:
@@ -262,7 +270,7 @@ def _refuse_names(work: _Work, typed: str) -> None:
                 if said & person_labels.list_name_words(term.form):
                     raise Invalid(
                         "label-identifies",
-                        f"This holds the name of {row.label}, and recipients would read it. "
+                        f"This includes the name of {row.label}, and recipients would read it. "
                         "Say what they do, for example the family's social worker.",
                     )
 
@@ -273,7 +281,7 @@ def _merge(work: _Work, change: Change) -> None:
     if not alike or {row.key.owner, into.key.owner} != {Owner.LABEL} or row.label == into.label:
         raise Invalid("labels-into", "Choose who or what this is the same as")
     if into.state is RowState.KEPT:
-        raise Invalid("labels-into", f"{into.label} is kept. Keep this too, or take that out.")
+        raise Invalid("labels-into", f"{into.label} is kept. Keep this too, or redact both.")
     work.change_labels(lambda known: person_labels.join(known, row.label, into.label), change)
     work.take_out(row, b"")
 
@@ -303,16 +311,18 @@ def _split(work: _Work, change: Change) -> None:
 def _find_words(work: _Work, change: Change) -> list[word_list.ListedWord]:
     """Those of the words named that are still on the list."""
     if not change["words"]:
-        raise Invalid("words-length", "Choose a word of the list.")
+        raise Invalid("words-length", "Choose a word from the list.")
     listed = word_list.list_words(work.case.record.id, work.deciding.uow)
     return [one for one in listed if one.id in change["words"]]
 
 
 def _take_out_word(work: _Work, change: Change) -> None:
     if change["words"][1:]:
-        raise Invalid("words-length", "Take out one word at a time.")
+        raise Invalid("words-length", "Redact one word at a time.")
     if not (found := _find_words(work, change)):
-        raise Conflict("row-changed", "This word was taken out or proposed meanwhile.")
+        raise Conflict(
+            "row-changed", "This word has been redacted or suggested since you opened the page."
+        )
     [word] = found
     written = work.by.open(word.item).reading.text[word.start : word.end]
     word_list.take_out_word(word, written, work.case, work.deciding, work.by.vault)

@@ -15,4 +15,6 @@ def refuse_secret_labels(
 ) -> None:
     """Raise Invalid ``code`` if one does: anybody may come to read a label."""
     if any(map(open_rules(case, units, vault).is_telling, labels)):
-        raise Invalid(code, "A label holds words that are taken out or withheld. Choose others.")
+        raise Invalid(
+            code, "A label includes words that are redacted or withheld. Use different words."
+        )

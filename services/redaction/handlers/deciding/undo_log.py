@@ -225,8 +225,8 @@ def undo(entries: Iterable[Image], uow: UnitOfWork) -> tuple[int, list[str]]:
         if kind is TermDecision and _is_confirmed(row, entry):
             raise Conflict(
                 "row-confirmed",
-                "The second reader has confirmed this, so it takes both of you to lift it. "
-                "Choose Keep in the table of the case.",
+                "The second reader has confirmed this, so you must both agree to change it. "
+                "Choose Keep in People, places and numbers.",
             )
         back = None if before is None else _restored(kind, row, before)
         document = getattr(row or back, "document", "")

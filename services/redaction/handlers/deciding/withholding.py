@@ -208,7 +208,8 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
     if audience not in list_added_later(found[0], list_relatives(review.case, uow) or ()):
         raise Conflict(
             "passage-named",
-            "This can be lifted only for a relative who was not named when it was withheld.",
+            "You can do this only for a relative who was not chosen by name when the passage was "
+            "withheld.",
         )
     secret = found[0].secret or found[0].id
     same = [one for one in uow.find(Passage, case=review.case) if secret in {one.id, one.secret}]

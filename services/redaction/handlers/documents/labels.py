@@ -44,7 +44,7 @@ def check_label(label: str, register: Register) -> None:
     if any(span.detector == REGISTERED.name for span in found):
         raise Invalid(
             "label-identifies",
-            "This label holds a name or detail from the register, and recipients would read it. "
+            "This label includes a name or detail from the register, and recipients would read it. "
             "Use a role, for example Neighbour 1.",
         )
 

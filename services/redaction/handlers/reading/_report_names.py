@@ -41,7 +41,10 @@ def check_report_names(register: Register, before: Register, uow: UnitOfWork, va
     for number, entry in enumerate(register.entries):
         if entry.report_name in real_names:
             place = f"entries[{number}].report_name"
-            said = f"{place} holds a real name from this case, or words that it hides. Change it."
+            said = (
+                f"{place} includes a real name from this case, or words that are hidden in it. "
+                "Change it."
+            )
             raise Invalid("register-report-name-real", said, place=place)
 
 

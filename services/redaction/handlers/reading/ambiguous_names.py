@@ -50,7 +50,9 @@ def identify_marks(
     changed, conflicts = 0, []
     for mark in marks:
         if not mark.candidates or entry not in {"", *mark.candidates}:
-            raise Invalid("candidate-unknown", "Choose one of the people whom this name fits.")
+            raise Invalid(
+                "candidate-unknown", "Choose one of the people that this name could mean."
+            )
         label = entry or write_uncertain(mark.candidates)
         if entry and not register.entry(entry) and entry not in strangers:
             raise Conflict("register-changed", "The register has changed. Look again in a moment.")

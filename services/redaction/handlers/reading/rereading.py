@@ -139,7 +139,9 @@ def read_again(
         failed = failed or left
     if failed:
         raise Unavailable(
-            _PASSING, "A recogniser failed. The files that it did not look at are held back."
+            _PASSING,
+            "One of Lockgate's checks for personal details failed. The files that it did not "
+            "look at are held back.",
         )
 
 

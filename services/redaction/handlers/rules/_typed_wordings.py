@@ -45,11 +45,11 @@ def list_readable_wordings(
 def explain_refusal(words: str, audience: Audience, rules: CaseRules) -> str:
     """Return what some words hold that an audience must not read, or nothing."""
     if day := name_key_day(words, rules.register):
-        return f"the day of {day}"
+        return f"the date of {day}"
     if select_hidden({words}, rules.register, audience):
         return "a name or a detail that is on the register"
     if any(is_certain for _, _, is_certain in rules.find_words(words, audience)):
-        return "words that the case hides"
+        return "words that are hidden elsewhere in this case"
     if any(place.certain for _, place in rules.find_passages(words, audience)):
         return "words of a withheld passage"
     return ""

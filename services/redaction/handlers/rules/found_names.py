@@ -269,7 +269,7 @@ def list_late_names(
     for key, question in late_names:
         if key in taken_out_in:
             title = titles.get(taken_out_in[key], "the whole case")
-            source = f"Taken out in {title}"
+            source = f"Redacted in {title}"
         else:
             title = titles.get(names.find_origin(question.item, key), _ELSEWHERE)
             source = f"Found as a name in {title}"

@@ -43,8 +43,13 @@ _KINDS = {
     Match.SIMILAR: RiskKind.LIKE_WITHHELD,
     Match.MENTION: RiskKind.INFORMANT,
 }
-_WHOLE_FILE = "This file is the same as one that is withheld there, or lies inside the passage"
-_LIFTED = ". An officer wants to end that: approving a copy that shows it ends it in the whole case"
+_WHOLE_FILE = (
+    "This file is the same as one that is withheld there, or is part of the withheld passage"
+)
+_LIFTED = (
+    ". An officer wants to stop hiding it. If you approve a copy that shows it, it stops being "
+    "hidden in the whole case"
+)
 _LETTER = re.compile(r"[^\W_]")
 _HOUSEHOLD = frozenset({"child", "sibling", "parent"})
 """Named on every page, so all their mentions in a file are one question."""
@@ -250,7 +255,7 @@ def load_file_secrets(
 def describe_source(secret: Secret, documents: dict[str, str]) -> str:
     """Where a secret comes from, such as "Withheld from Father A in H-01 Health return"."""
     if secret.kind is SecretKind.WORDS:
-        return "Taken out everywhere else"
+        return "Redacted everywhere else"
     where = documents.get(secret.document, "a linked case")
     return f"Withheld from {name_audiences(secret.audiences)} in {where}"
 

@@ -56,7 +56,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @pages.post("/cases/<case>/withheld/agree")
     @guarded(Action.REDACTION_APPROVE, get_case_target)
     def agree_to_lift_passage(case: str) -> ResponseReturnValue:
-        done = "It is no longer withheld. A copy shows it once that copy is approved again."
+        done = "It is no longer withheld. Each copy will show it once that copy is approved again."
         return _change(desk, case, partial(_passage_lifting.agree_to_lift, clock=desk.clock), done)
 
     @pages.post("/cases/<case>/withheld/refuse")
@@ -143,7 +143,10 @@ def _explain_no_words(passage: CasePassage) -> str:
     if passage.origin.takes_file:
         return "A whole file of the document"
     if passage.is_destroyed:
-        return "Destroyed with the source documents. Lockgate can still recognise a repeat."
+        return (
+            "Destroyed with the original documents. Lockgate can still recognise the words if "
+            "they are repeated."
+        )
     return ""
 
 

@@ -132,7 +132,9 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     check = desk.check_passages(record, looked)
     hashes = check.hash_page(_find_page(record, request.form.get("at", "")))
     if not set(hashes) <= set(request.form.get("shown", "").split()):
-        raise Conflict("passages-changed", "This page has changed meanwhile. Read it again")
+        raise Conflict(
+            "passages-changed", "This page has changed since you opened it. Read it again"
+        )
     with desk.units() as uow:
         checking.confirm(record, hashes, uow)
         uow.commit()
@@ -152,9 +154,12 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if unconfirmed:
         return redirect(_link(record, check.list_pages()[unconfirmed[0] - 1][0].id), 303)
     if not record.for_request and not choosing.has_anything_shown(record):
-        raise Conflict("nothing-chosen", "Nothing is left to show. Undo, or send it back")
+        raise Conflict(
+            "nothing-chosen",
+            "Every passage is now left out. Undo your last change, or send the document back",
+        )
     if looked.clashes or len(settled) < len(still_open):
-        flash("Every page is confirmed. Answer what is left, then approve.", "success")
+        flash("Every page is confirmed. Answer the remaining questions, then approve.", "success")
         address = url_for("redaction.release_page", document=document, audience=str(relative))
         return redirect(address, 303)
     desk.approve(document, [relative])

@@ -112,7 +112,7 @@ def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
         case "show-run":
             run = choosing.list_run(record, current, request.form.get("seen", "").split())
             if not run:
-                raise Invalid("run-empty", "This passage needs a decision of its own")
+                raise Invalid("run-empty", "Decide this passage separately")
             new, last = choosing.show_run(run), run[-1]
         case "show-parts":
             unticked = [part for part in parts if part not in ticked]
@@ -173,7 +173,7 @@ def _mark_secret(
 ) -> None:
     """Withhold a passage, or its ticked parts, from every relative: they talk to each other."""
     if reason not in choosing.SECRET_REASONS:
-        raise Invalid("withhold-reason", "Choose what kind of secret it is")
+        raise Invalid("withhold-reason", "Choose why it is withheld")
     file = current.file
     if ticked:
         unticked = Covered(part for part in file.list_parts(current.number) if part not in ticked)
@@ -185,14 +185,14 @@ def _mark_secret(
     if not places:
         raise Invalid(
             "passage-range",
-            "Only words, or a whole file, can be a secret. Leave this picture out instead",
+            "You can withhold only words or a whole file. Leave this picture out instead",
         )
     chosen = [Chosen([EVERY_RELATIVE], reason, file.item.id, *place) for place in places]
     # As at approval, so that the document need not be opened for decisions again.
     told = withhold_all(desk, record.review.id, chosen, at_approval=True)
     what = "What you ticked" if ticked else "It"
     reach = told.removeprefix("It is withheld.")
-    flash(f"{what} is a secret, kept from every relative.{reach}", "success")
+    flash(f"{what} is withheld from every relative.{reach}", "success")
 
 
 def _take_back(
@@ -216,7 +216,11 @@ def _take_back(
         uow.commit()
     if action == "stop-secret" or secrets:
         catch_up_passages(review.case, desk.units, desk.vault)
-        flash("It is no secret now. A copy that it closed needs approving again.", "success")
+        flash(
+            "The passage is no longer withheld. Any copy that was closed because of it must be "
+            "approved again.",
+            "success",
+        )
         record = _open(desk, review.id)
     changed = [
         position
@@ -252,11 +256,11 @@ def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
         uow.commit()
     called = documents_named(desk, review.case)[review.id]
     if not record.for_request and not choosing.has_anything_shown(record):
-        told = f"{label} gets nothing of {called}."
+        told = f"No part of {called} will be shared with {label}."
     elif review.state is ReviewState.SUBMITTED:
         told = f"The passages of {called} for {label} were sent to the second reader."
     else:
-        told = f"The passages for {label} go to the second reader when you send this document on."
+        told = f"The passages for {label} go to the second reader when you send them this document."
     flash(told, "success")
     if review.state is not ReviewState.SUBMITTED:
         return redirect(url_for("redaction.document_page", document=review.id), 303)
@@ -267,7 +271,7 @@ def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
         is_hers = work.waits_for(person, Role.REDACTION_OFFICER) and not work.waits_for_officer
         if is_hers and str(record.audience) in work.to_choose:
             place = {"document": work.review.id, "audience": str(record.audience)}
-            return redirect(url_for("redaction.choose_passages", **place), 303)  # type: ignore[arg-type]
+            return redirect(url_for(("redaction.choose_passages"), **place), 303)  # type: ignore[arg-type]
     return redirect(url_for("redaction.board_page", case=review.case), 303)
 
 

@@ -8,7 +8,8 @@ from shared.domain.refusals import refusal_message
 _FOR_TWINS = {
     TWIN_REASONS[FileAccess.CLOSED]: "It is about the wrong child, and is closed to everybody.",
     TWIN_REASONS[FileAccess.HELD]: (
-        "The same file was taken back as being about the wrong child, by itself or inside another. "
+        "An identical file, sent on its own or inside another file, was taken back because it is "
+        "about the wrong child. "
         "The case's manager will close or release it."
     ),
 }

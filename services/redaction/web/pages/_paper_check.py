@@ -56,12 +56,15 @@ _HEADINGS = {
     LineKind.MUST_CHANGE: "Must change",
     LineKind.IN_RECORDS: "Found in the records",
     LineKind.OTHER_NAME: "Other names",
-    LineKind.EXACT_DAY: "Exact days",
+    LineKind.EXACT_DAY: "Exact dates",
 }
 _AGREED_AS_LINES = KEPT | {RARE_FACTS, RiskKind.MUST_CHANGE}
 """The kinds of question that the page shows in its own way, and that need no reason."""
 _PUBLIC = Audience(AudienceKind.PUBLIC)
-_CHANGED = "This paper was changed meanwhile, so nothing was saved. This is how it is now"
+_CHANGED = (
+    "Nothing was saved, because this document changed after you opened the page. Check it and "
+    "answer again"
+)
 
 
 def blueprint(desk: Desk, detect: Detect) -> Blueprint:
@@ -161,10 +164,10 @@ def _open(desk: Desk, document: str) -> _Paper:
     with desk.units() as uow:
         review = uow.get(Review, document)
         if not is_paper(review, uow):
-            raise Invalid("paper-missing", "This is not one of the partnership's own papers.")
+            raise Invalid("paper-missing", "This is not one of the partnership's own documents.")
         if review.state not in UNDER_REVIEW:
             raise Conflict(
-                "review-not-open", "This paper was replaced, withdrawn or is being read."
+                "review-not-open", "This document was replaced, withdrawn or is being read."
             )
         chosen = list_chosen(review, uow)
         written_for = list_written_for(titles_of([document], uow)[document])
@@ -238,7 +241,11 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
         return _submit(now, waiting)
     if action == "author":
         return _send_list(now)
-    told = f"Lines that still need an answer: {len(waiting)}." if waiting else "Every line has one."
+    told = (
+        f"Warnings that still need an answer: {len(waiting)}."
+        if waiting
+        else "Every warning has an answer."
+    )
     flash(f"Your answers are saved. {told}", "success")
     return redirect(url_for("paper_check.show", document=document), 303)
 
@@ -255,7 +262,7 @@ def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answ
             checker = WordingChecker(paper.review, rules, detect, desk.units, desk.vault)
             _read_wordings(file, line, checker, answers)
         elif answer == PASS and not line.need.may_pass and line.answer != PASS:
-            answers.errors[name] = f"Reword \u201c{line.words}\u201d. It cannot be passed"
+            answers.errors[name] = f"Reword \u201c{line.words}\u201d. It cannot be kept as written"
         elif answer in {OFFER, PASS}:
             state = ProposalState.ACCEPTED if answer == OFFER else ProposalState.REJECTED
             answers.states[state] += line.marks
@@ -299,7 +306,10 @@ def _send_list(paper: _Paper) -> ResponseReturnValue:
             review, places, person=identity().actor, uow=uow, vault=desk.vault, clock=desk.clock
         )
         uow.commit()
-    flash("Your answers are saved, and the author was sent the lines without one.", "success")
+    flash(
+        "Your answers are saved, and the author was sent the list of words that have no answer.",
+        "success",
+    )
     return redirect(url_for("paper_check.show", document=review.id), 303)
 
 
@@ -307,7 +317,10 @@ def _submit(paper: _Paper, waiting: Sequence[Line]) -> ResponseReturnValue:
     desk, review = paper.desk, paper.review
     if waiting:
         raise _WrongFields(
-            {f"line-{line.id}": f"Answer for \u201c{line.words}\u201d" for line in waiting}
+            {
+                f"line-{line.id}": f"Choose what to do with \u201c{line.words}\u201d"
+                for line in waiting
+            }
         )
     by_item = defaultdict(list)
     for item, page in paper.list_pages():
@@ -315,7 +328,7 @@ def _submit(paper: _Paper, waiting: Sequence[Line]) -> ResponseReturnValue:
     for item_id, pages in by_item.items():
         desk.apply_change(review.id, "seen", item=item_id, pages=pages)
     desk.submit(review.id)
-    flash("The paper was sent to the second reader.", "success")
+    flash("The document was sent to the second reader.", "success")
     return redirect(url_for("redaction.board_page", case=review.case), 303)
 
 
@@ -333,13 +346,15 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
     if not ticked:
         raise _WrongFields({"audience": "Choose at least one recipient"})
     if not set(map(str, ticked)) <= set(request.form.getlist("shown-for")):
-        raise _WrongFields({"audience": "Read the page for the recipients whom you added"})
+        raise _WrongFields(
+            {"audience": "You added recipients. Read this page again before you approve"}
+        )
 
     looked = desk.look(document, ticked)
     if _list_open(looked, RiskKind.MUST_CHANGE):
-        raise _WrongFields({"note": "A day must still be reworded. Send the paper back"})
+        raise _WrongFields({"note": "A date must still be reworded. Send the document back"})
     if _list_open(looked, RARE_FACTS) and not request.form.get("rare-facts"):
-        raise _WrongFields({"rare-facts": "Confirm that you have read the rare facts"})
+        raise _WrongFields({"rare-facts": "Confirm that you have read the unusual facts"})
     with desk.units() as uow:
         seen = second_reading.digest_of(second_reading.decisions_of(paper.review, uow))
     desk.see_pages(document, seen, [(item.id, page) for item, page in paper.list_pages()])

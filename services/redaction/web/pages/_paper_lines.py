@@ -156,7 +156,11 @@ class CheckedFile:
             need = self._file.find_need(mark)
             if need is None and mark.state is not ProposalState.REJECTED:
                 kind = LineKind.EXACT_DAY if mark.category in DATES else LineKind.OTHER_NAME
-                need = Need(kind, "It was marked in the workbench, or by an earlier version")
+                need = Need(
+                    kind,
+                    "It was redacted in the workbench, or suggested by an earlier version of "
+                    "Lockgate",
+                )
             if need:
                 needs[mark] = need
         return needs

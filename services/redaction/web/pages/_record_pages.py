@@ -32,15 +32,19 @@ from shared.domain.errors import Conflict, Invalid
 HINTS = {
     Hint.OTHER_PERSON: "Mentions another private person",
     Hint.OTHER_CHILD: "Mentions a child who may not be theirs",
-    Hint.CHILDS_WORDS: "May give a child's words",
+    Hint.CHILDS_WORDS: "May include what a child said",
     Hint.FIRST_PERSON: "Somebody writes or speaks as “I”",
     Hint.PICTURE: "Has a picture or handwriting",
-    Hint.GUARDED: "May tell of parentage, whereabouts, the police or who reported",
+    Hint.GUARDED: (
+        "May reveal parentage, where somebody is, a police matter or who reported a concern"
+    ),
     Hint.HEADING: "The heading above it has a warning",
-    Hint.PARTLY_WITHHELD: "A part of it is withheld",
-    Hint.LIKE_SECRET: "Is like a secret, or names somebody from an informant's passage",
+    Hint.PARTLY_WITHHELD: "Part of it is withheld",
+    Hint.LIKE_SECRET: (
+        "Is similar to a withheld passage, or names somebody from an informant's passage"
+    ),
     Hint.REPEAT: "Repeats what was left out of another record",
-    Hint.AFTER_LEFT_OUT: "Follows something that is not chosen",
+    Hint.AFTER_LEFT_OUT: "Follows a passage that is not shown",
     Hint.WITHOUT_HEADING: "Lacks a heading or its table's first row, so it may be misread",
 }
 _STATES = {
@@ -76,7 +80,8 @@ def require_unchanged(record: RelativesRecord) -> None:
     if request.form.get("version") != hash_choices(record):
         raise Conflict(
             "passages-changed",
-            "The passages were changed meanwhile, so that was not saved. This is how they are now",
+            "Your choice was not saved, because the passages changed after you opened this page. "
+            "Check them and choose again",
         )
 
 

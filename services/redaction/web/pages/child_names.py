@@ -48,7 +48,10 @@ def _save(desk: Desk, case: str) -> None:
         return
     version = request.form.get("version", -1, type=int)
     withdrawing.save_register(desk, case, dump_register(after), version)
-    flash("Saved. Copies that were shared already show a name once approved again.", "success")
+    flash(
+        "Saved. Copies that were already shared will show the name once they are approved again.",
+        "success",
+    )
 
 
 def _page(desk: Desk, case: str, error: str = "") -> str:

@@ -43,8 +43,8 @@ LEFT_OUT = {
     "being-made": "its rows are being checked. Try again in a minute",
     "withheld": "something in it is withheld from the partners, so it cannot be read with names",
     "decisions-changed": "its redaction has changed, and must be approved again",
-    "verifier-found": "the last check found something in its rows that could identify somebody",
-    "destroyed": "it was destroyed when the time for keeping it ended",
+    "verifier-found": "the final check found something in its rows that could identify somebody",
+    "destroyed": "it was destroyed at the end of its retention period",
 }
 
 Page = tuple[str, int]

@@ -25,6 +25,22 @@ from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, identity, may, subject
 from shared.web.titles import titles_of
 
+_MEANINGS = {
+    Column.DATE: "The date of the event, or the start of a period. Events are sorted by it.",
+    Column.TIME: "The time of day. It sorts events that have the same date.",
+    Column.END_DATE: "The last day of a period, such as a stay in hospital.",
+    Column.END_TIME: "The time at which the event ended.",
+    Column.SEQUENCE: "The agency's row number. It sorts events with the same date and time.",
+    Column.AGENCY: "The agency or service that recorded the event.",
+    Column.SOURCE: "The record that the row comes from, such as case notes or a call log.",
+    Column.EVENT: "What happened. This is the main text of the row.",
+    Column.SEEN: "Yes or no. Lockgate uses it to find periods in which nobody saw the child.",
+    Column.NOTES: (
+        "Anything else, such as comments or outcomes. It is shown under the event. "
+        "This is the only choice that you can use for more than one column."
+    ),
+}
+
 
 def may_confirm(case: str) -> bool:
     """Whether who asks confirms columns in this case."""
@@ -102,7 +118,15 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
                 flash("The columns are confirmed for this agency.", "success")
                 return redirect(url_for("chronology.files", case=item.case), 303)
         form = Form(typed=typed, errors=errors)
-        page = render("columns", document, files=found, form=form, errors=errors, ticked=ticked)
+        page = render(
+            "columns",
+            document,
+            files=found,
+            form=form,
+            errors=errors,
+            ticked=ticked,
+            meanings={CALLED[role]: _MEANINGS[role] for role in Column},
+        )
         return page, 422 if errors else 200
 
 
@@ -128,7 +152,7 @@ def _told(
             told.setdefault(table.mapping, [])
         elif typed[name] != "yes" or not set(given) <= set(Column):
             errors[name] = (
-                f"Table {number}: say whether it is a chronology, and what each column holds"
+                f"Table {number}: say whether it is a chronology, and what each column contains"
             )
         elif wrong := check_columns(roles := list(map(Column, given))):
             errors[name] = f"Table {number}: {wrong[0].lower()}{wrong[1:]}"

@@ -39,9 +39,9 @@ _SHOWN_FOR = str(AudienceKind.REVIEWER)
 _QUOTED_PAGES = 200  # a longer file would keep the workbench waiting
 _REASONS = {
     REGISTERED: "it is on the register. You can use a label, such as Child A",
-    WITHHELD: "it is taken out or withheld in this case",
-    PROFESSIONAL: "it is taken out in this case",
-    LIKE_WITHHELD: "it is like a withheld passage",
+    WITHHELD: "it is redacted or withheld in this case",
+    PROFESSIONAL: "it is redacted in this case",
+    LIKE_WITHHELD: "it is similar to a withheld passage",
     Category.DATE: "the date is too exact for one of the recipients ({})",
 }
 
@@ -132,7 +132,7 @@ def _check_titles(
 
 def _explain_mark(mark: Mark, title: str, audience: str) -> str:
     if mark.start == mark.end:
-        return "Use other words: the title holds a name or number from the register"
+        return "Use other words: the title includes a name or number from the register"
     reason = _REASONS.get(mark.category, "it could identify somebody")
     return f"Change “{title[mark.start : mark.end]}”: {reason.format(audience_named(audience))}"
 

@@ -68,7 +68,7 @@ def _describe_paper(desk: Desk, document: str) -> dict[str, Any]:
     with desk.units() as uow:
         review = uow.get(Review, document)
         if not is_paper(review, uow):
-            raise Invalid("paper-missing", "This is not one of the partnership's own papers.")
+            raise Invalid("paper-missing", "This is not one of the partnership's own documents.")
         title = titles_of([document], uow)[document]
     offered = dict(recipients_of(desk, review))
     wanted = (request.args.get("audience"), *list_written_for(title), "PUBLIC", *offered)

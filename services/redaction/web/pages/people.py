@@ -23,9 +23,11 @@ from shared.web.guard import get_case_target, guarded, identity, may
 
 _REGISTERED = "entry:"
 _DONE = {
-    "join": "They have one label now.",
-    "part": "They have a label each now.",
-    "dismiss": "Marked as not a person. Undecided mentions stay once the second reader agrees.",
+    "join": "They now have the same label.",
+    "part": "They now have separate labels.",
+    "dismiss": (
+        "Saved as not a person. Undecided mentions will be kept once the second reader agrees."
+    ),
     "restore": "Listed as a person again.",
 }
 _FIELD = {"join": "into", "part": "parted"}
@@ -75,7 +77,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             form = _add(desk, case, form)
         if not form.ok:
             return _page(desk, case, form), 422
-        return _done(case, "Added to the register. Every document is being read against it again.")
+        return _done(case, "Added to the register. Lockgate is checking every document against it.")
 
     @pages.post("/cases/<case>/labels")
     @guarded(Action.REDACTION_DECIDE, get_case_target)

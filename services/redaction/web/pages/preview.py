@@ -113,7 +113,7 @@ def list_dropped(desk: Desk, item: Item, audience: Audience) -> list[str]:
         return []
     left_out = list_left_out(reading, wanted.withheld, wanted.paper)
     if desk.publisher.name and not wanted.paper.publisher.name:
-        left_out.append("the partnership's name and logo, because words of the name are taken out")
+        left_out.append("the partnership's name and logo, because words in the name are redacted")
     return left_out
 
 

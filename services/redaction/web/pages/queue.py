@@ -34,8 +34,8 @@ from shared.web.guard import guarded, identity, may
 
 STATES = {
     "waiting": ("Being read", "govuk-tag--grey"),
-    "proposed": ("Waits for decisions", "govuk-tag--blue"),
-    "submitted": ("Waits for approval", "govuk-tag--purple"),
+    "proposed": ("Waiting for decisions", "govuk-tag--blue"),
+    "submitted": ("Waiting for approval", "govuk-tag--purple"),
     "quarantined": ("Held back", "govuk-tag--red"),
     "withdrawn": ("Withdrawn", "govuk-tag--grey"),
     "superseded": ("Replaced", "govuk-tag--grey"),
@@ -50,7 +50,7 @@ STAGES = {
     Stage.READING: "Being read",
     Stage.BUILDING: "Copies being made",
     Stage.FINISHED: "Finished",
-    Stage.FOR_NOBODY: "For nobody",
+    Stage.FOR_NOBODY: "No recipients",
     Stage.CLOSED: "Withdrawn or replaced",
 }
 
@@ -130,7 +130,7 @@ def describe_state(work: Work) -> tuple[str, str]:  # noqa: PLR0911
     if work.has_open_question:
         return STAGES[Stage.QUESTION], "govuk-tag--orange"
     colour = {Stage.FINISHED: "green", Stage.BUILDING: "grey"}.get(work.stage, "purple")
-    return f"Released to {len(copies.released)} of {len(copies.wanted)}", f"govuk-tag--{colour}"
+    return f"Shared with {len(copies.released)} of {len(copies.wanted)}", f"govuk-tag--{colour}"
 
 
 def state_of(desk: Desk, review: Review) -> tuple[str, str]:
@@ -148,7 +148,7 @@ def describe_colleague(desk: Desk, review: Review) -> str:
     if not work.waits_for(work.given_to, find_role(review.case)):
         return ""
     colleague = "second reader" if work.waits_for_approver else "officer"
-    return f"This document was given to another {colleague}. Ask them before you work on it."
+    return f"This document is assigned to another {colleague}. Ask them before you work on it."
 
 
 def next_document(desk: Desk, review: Review, *, approving: bool = False) -> str | None:

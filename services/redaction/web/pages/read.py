@@ -24,9 +24,9 @@ VIEWS = {
     View.PANEL: "As the Panel will get it",
 }
 NOT_SHOWN = {
-    "images-left-out": "The file holds pictures that are not shown here.",
+    "images-left-out": "The file has pictures that are not shown here.",
     "sheet-cut-out": "The sheet was cut out of a photograph, and only the sheet is shown here.",
-    "tracked-changes": "The file holds tracked changes.",
+    "tracked-changes": "The file has tracked changes.",
     "formulas-without-values": "Some formulas have no stored result, so their cells are empty.",
 }
 """The readers' warnings that matter to somebody who only reads."""

@@ -21,7 +21,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
     def read_again(document: str) -> Redirect | str:
         if request.method == "POST":
             desk.read_again(document)
-            flash("The document is being read again. It comes back to your queue.", "success")
+            flash("The document is being read again. It will come back to your queue.", "success")
             return redirect(url_for("redaction.index"), 303)
         sight = desk.sight(document)
         return render_template(

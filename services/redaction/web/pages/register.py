@@ -58,35 +58,46 @@ RECIPIENTS = (
     (AudienceKind.PUBLIC, "Public"),
 )
 STYLE_NAMES = {
-    DateStyle.EXACT: "as they are",
+    DateStyle.EXACT: "exact dates",
     DateStyle.DAY: "days from the incident",
     DateStyle.MONTH: "month and year",
-    DateStyle.SEASON: "season",
+    DateStyle.SEASON: "season only",
 }
-_AS_WRITTEN = "as they are in agencies' records, with exact ages; month and year in our own papers"
+_EXAMPLES = {
+    DateStyle.DAY: ", such as [Day 0 - 14] for 14 days before it",
+    DateStyle.MONTH: ", such as [date: February 2026]",
+    DateStyle.SEASON: ", such as winter",
+}
+_AS_WRITTEN = "exact dates and ages in agencies' records; month and year in our own documents"
 STYLES = (
-    ("", "As the policy says"),
+    ("", "Use the default"),
     (str(DateStyle.DAY), "Days from the incident"),
     (str(DateStyle.MONTH), "Month and year"),
-    (str(DateStyle.SEASON), "Season"),
+    (str(DateStyle.SEASON), "Season only"),
 )
 TELLING = {
     Telling.INITIALS: "This label shows an initial of the name it stands for.",
-    Telling.PART_OF_A_NAME: "This label holds part of the name it stands for.",
-    Telling.BIRTH_ORDER: "The numbering follows the dates of birth.",
+    Telling.PART_OF_A_NAME: "This label includes part of the name it stands for.",
+    Telling.BIRTH_ORDER: "The numbering shows who is older.",
 }
 _LISTS = ("names", "addresses", "phones", "emails", "handles")
 _FAMILY = frozenset({"child", "sibling", "parent", "carer", "relative"})
 _WRONG = {
-    "register-label-names": "The label holds a name, or words that are taken out. Enter another",
-    "register-label-twice": "Another entry has this label. Enter another",
+    "register-label-names": (
+        "Enter a different label. This one includes a name, or words that are redacted"
+    ),
+    "register-label-twice": "Enter a different label. Another entry already has this one",
     "label": "Enter a label of letters, digits, spaces, apostrophes and hyphens, like Child A",
-    "identifiers": "Enter what it is, a colon and the number on each line, for example "
+    "identifiers": "Enter the type of number, a colon and the number on each line, for example "
     "NHS number: 999 000 0018",
     "keep_for": "Choose who may read these details",
-    "register-report-name-real": "The name in the report holds a real name from this case, or "
-    "words that are taken out. Enter another",
-    "register-report-name-twice": "Another entry has this name in the report. Enter another",
+    "register-report-name-real": (
+        "Enter a different name for the report. This one includes a real name from this case, or "
+        "words that are redacted"
+    ),
+    "register-report-name-twice": (
+        "Enter a different name for the report. Another entry already has this one"
+    ),
     "report_name": "Enter a name in the report of up to 40 letters, digits and spaces",
 }
 """What to say about an entry, by the code of the error or the field that is wrong."""
@@ -94,7 +105,9 @@ _WRONG = {
 
 def _style() -> fields.String:
     styles = ["", *(str(one) for one in DateStyle)]
-    return fields.String(load_default="", validate=validate.OneOf(styles, error="Choose a style"))
+    return fields.String(
+        load_default="", validate=validate.OneOf(styles, error="Choose how dates should appear")
+    )
 
 
 class EntrySchema(Schema):
@@ -217,7 +230,7 @@ def _describe_saving(desk: Desk, before: CaseRegister) -> str:
     with desk.units() as uow:
         is_new_version = uow.get(CaseRegister, before.id).version != before.version
     if is_new_version:
-        return "The register was saved. Every document is being read against it again."
+        return "The register was saved. Lockgate is checking every document against it."
     return "The name in the report was saved. No copy has changed."
 
 
@@ -319,7 +332,7 @@ def _dating(pages: Blueprint, desk: Desk) -> None:
             form = _save(desk, case, _with_dates(register, form.values), form, field="incident")
         if not form.ok:
             return _dates_form(record, form), 422
-        flash("The register was saved. Every document is being read against it again.", "success")
+        flash("The register was saved. Lockgate is checking every document against it.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
 
 
@@ -356,7 +369,7 @@ def _dates_shown(register: Register, record: CaseRegister) -> list[tuple[str, st
         if kind is AudienceKind.FAMILY and style is DateStyle.EXACT:
             shown.append((name, _AS_WRITTEN))
         else:
-            shown.append((name, STYLE_NAMES[style]))
+            shown.append((name, STYLE_NAMES[style] + _EXAMPLES.get(style, "")))
     return shown
 
 

@@ -70,7 +70,7 @@ def save_rows(
     if register == before:
         flash("Nothing was changed.")
     else:
-        flash("The register was saved. Every document is being read against it again.", "success")
+        flash("The register was saved. Lockgate is checking every document against it.", "success")
     return redirect(url_for("redaction.register_page", case=case), 303)
 
 

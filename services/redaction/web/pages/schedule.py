@@ -43,7 +43,10 @@ def add(pages: Blueprint, desk: Desk) -> None:
         ]
         if request.method == "POST":
             if {one.review.id for one in left_out} - set(request.form.getlist("left_out")):
-                errors["left_out"] = "Have each of these approved for them, or tick it"
+                errors["left_out"] = (
+                    "Get each of these documents approved for the requester, or tick it to leave "
+                    "it out"
+                )
             elif len(given) < len(ticked):
                 errors[""] = "A copy that you ticked was withdrawn. Check the list again"
             else:

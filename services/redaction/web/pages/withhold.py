@@ -314,7 +314,9 @@ def _found(
     if not places:
         return [], {"first": "These words are not in the document. Copy them from its text"}
     if len(places) > (1 if last else MOST_PLACES):
-        return [], {"first": f"These words stand in {len(places)} places. Enter more of them"}
+        return [], {
+            "first": f"These words appear in {len(places)} places. Enter more of the passage"
+        }
     if not last:
         return places, {}
     item, start, end = places[0]

@@ -124,8 +124,8 @@ def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site
     assert (row(site, "a")["stage"], row(site, "a")["waiting"]) == ("second-reader", [MOTHER])
     officer, approver = site.browser(OFFICER), site.browser(APPROVER)
     assert "Choose passages for Mother" in said(officer.get(BOARD))
-    assert "1 document waits for you. 0 of 1 finished" in said(officer.get("/"))
-    assert "waits for you" not in said(approver.get("/"))
+    assert "1 document is waiting for you. 0 of 1 finished" in said(officer.get("/"))
+    assert "waiting for you" not in said(approver.get("/"))
     site.answer("a", MOTHER)
     assert len(site.approve("a", MOTHER)) == 1
     site.work()
@@ -135,8 +135,8 @@ def test_a_recipient_who_is_added_reopens_the_document_for_them_alone(site: Site
         ["REVIEWER"],
         told + 1,
     )
-    assert "Released to 2 of 3 To approve for" in said(approver.get(BOARD))
-    assert "1 document waits for you. 0 of 1 finished" in said(approver.get("/"))
+    assert "Shared with 2 of 3 To approve for" in said(approver.get(BOARD))
+    assert "1 document is waiting for you. 0 of 1 finished" in said(approver.get("/"))
     assert site.review("a").state is ReviewState.SUBMITTED
     assert panels in site.editions("a", EditionState.PROVED)
     [entry] = site.vault.logged("recipient-chosen")
@@ -202,9 +202,9 @@ def test_given_work_comes_first_and_a_colleagues_is_skipped_and_warns(site: Site
         return re.findall(r'/documents/(\w+)">Next document', officer.get(BOARD))[0]
 
     assert (find_next(), listed(officer.get(BOARD))) == ("d", list("dcab"))
-    assert "given to another" not in officer.get("/documents/d")
-    assert "given to another officer" in officer.get("/documents/a")
-    assert "given to another" not in site.browser(APPROVER).get("/documents/a")
+    assert "assigned to another" not in officer.get("/documents/d")
+    assert "assigned to another officer" in officer.get("/documents/a")
+    assert "assigned to another" not in site.browser(APPROVER).get("/documents/a")
     assert (row(site, "a")["officer"], row(site, "a")["last_opened_by"]) == (COLLEAGUE, OFFICER)
     site.hear("work.asked", person=OFFICER)
     assert site.sent("work.counted") == [{"person": OFFICER, "documents": 2}]

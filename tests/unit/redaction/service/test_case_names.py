@@ -135,7 +135,7 @@ def test_a_document_is_not_sent_on_before_the_names_have_reached_it(site):
     upload(site, a=MISSED)
     site.accept("b", FOUND.encode())
     page = site.browser(OFFICER).post("/documents/a", "/documents/a/submit", 409)
-    assert "Decide every proposal" in page
+    assert "Decide every suggestion" in page
     assert list_spread(site, "a") == {NAME: "open"}
 
 

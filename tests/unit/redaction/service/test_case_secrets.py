@@ -124,7 +124,7 @@ def test_a_new_passage_withdraws_and_names_the_copies_that_hold_it(site):
     site.through("doc-2", FATHER, MOTHER)
     done = choose(site, "doc-1", "withhold", SECRET, audiences=[FATHER], reason="disclosure")
     assert done["reach"]["said"] == (
-        "2 places in 2 documents. These copies held it and are withdrawn: Document 2 (Father)."
+        "2 places in 2 documents. These copies included it and are withdrawn: Document 2 (Father)."
     )
     assert [one.audience for one in site.editions("doc-2", EditionState.PROVED)] == [MOTHER]
     (repeat,) = Bench(site, "doc-2").view["withheld"]
@@ -142,7 +142,7 @@ def test_everywhere_reaches_words_that_no_detector_proposed(make_database, clock
     site.accept("doc-2", b"Late again because of the harbottle rota.")
     site.through("doc-2", "REVIEWER")
     done = choose(site, "doc-1", "select", "Harbottle", category="organisation", everywhere=True)
-    assert done["reach"]["said"].startswith("3 places in 2 documents. These copies held it")
+    assert done["reach"]["said"].startswith("3 places in 2 documents. These copies included it")
     site.approve("doc-2", "REVIEWER")
     site.accept("doc-3", b"The har-\nbottle wages were paid.")
     later = Bench(site, "doc-3")
@@ -260,7 +260,7 @@ def test_the_workbench_shows_a_repeat_in_the_same_document(site):
     site.do(approvals.send_back, "doc-2")
     words = "It rained on the whole estate"
     done = choose(site, "doc-2", "withhold", words, audiences=[FATHER], reason="disclosure")
-    assert done["reach"]["said"].startswith("2 places in 1 document. These copies held it")
+    assert done["reach"]["said"].startswith("2 places in 1 document. These copies included it")
     assert [one["implied"] for one in Bench(site, "doc-2").view["withheld"]] == [False, True]
     site.through("doc-2", FATHER)
     assert "[Withheld] Later. [Withheld] " in words_of(copy_for(site, "doc-2", FATHER))

@@ -104,7 +104,7 @@ def test_a_change_of_the_register_says_so(bench):
     site.add_name("Neighbour 1", "Larch")
     site.work()
     [fault] = bench.view["faults"]
-    assert fault["why"] == "The register changed after it was sent on."
+    assert fault["why"] == "The register changed after this document went to the second reader."
 
 
 def test_words_hidden_in_one_copy_are_hidden_in_the_other_at_every_place(bench):

@@ -154,7 +154,7 @@ def test_two_labels_are_joined_and_one_is_parted(shared: Site):
     page = officer.post(ENTRY, LABELS, 200, **join, into=found["Priya Raman"]["id"])
     assert "will withdraw 2 redacted copies" in page
     assert proved(shared) == before
-    assert "one label now" in confirm(officer, LABELS, page)
+    assert "now have the same label" in confirm(officer, LABELS, page)
     assert proved(shared) == {key: one for key, one in before.items() if key[0] == "doc-1"}
     part = {"stranger": found["Sam Okafor"]["id"], "change": "part", "names": ["Ms Okafor"]}
     ask(shared, OFFICER, "POST", LABELS, 422, {**part, "names": found["Sam Okafor"]["names"]})
@@ -197,7 +197,7 @@ def test_what_is_not_a_person_is_dismissed(site: Site):
     site.accept("doc-2", text + b" It shut.")
     officer, thing = site.browser(OFFICER), people(site)["Vorquell"]
     form = {"stranger": thing["id"], "version": 1, "ask": "yes"}
-    assert "Marked as not a person" in officer.post(ENTRY, LABELS, change="dismiss", **form)
+    assert "Saved as not a person" in officer.post(ENTRY, LABELS, change="dismiss", **form)
     assert people(site)["Vorquell"]["dismissed"]
     assert ProposalState.REJECTED not in site.states("doc-2")
     CaseTable(site).second.do("agree", "Vorquell", reason="identifies-nobody")
@@ -324,7 +324,9 @@ def test_a_relative_reads_their_childs_name_once_it_is_chosen(shared: Site):
 def test_the_proof_allows_that_name_to_that_relative_and_nothing_else():
     """The real verifier passes her edition, and stops it for the father or with a number in it."""
     child = {"label": "Child A", "kind": "person", "role": "child", "names": ["Amelia Thornber"],
-             "identifiers": [{"type": "nhs", "value": "999 000 0018"}], "name_for": ["FAMILY:Mother"]}  # fmt: skip
+             "identifiers": [{"type": "nhs", "value": "999 000 0018"}], "name_for": [(
+"FAMILY:Mother"
+)]}  # fmt: skip
     sibling = {
         "label": "Sibling 1",
         "kind": "person",

@@ -38,12 +38,12 @@ def test_the_board_says_what_each_document_waits_for(site: Site):
     site.withdraw("doc-4")
     site.withdraw("doc-unheard")
     page = site.browser(OFFICER).get(f"/cases/{CASE}/board")
-    for words in ("Waits for decisions", "Held back", "Released to 1 of 1", "Withdrawn",
+    for words in ("Waiting for decisions", "Held back", "Shared with 1 of 1", "Withdrawn",
                   "withdrawn before it was read"):  # fmt: skip
         assert words in page
     assert 'href="/documents/doc-1"' in page
     assert 'href="/documents/doc-4"' not in page
-    assert "no case to work on" in site.browser("per-nobody").get("/")
+    assert "no cases to work on" in site.browser("per-nobody").get("/")
     assert '/documents/doc-1"' not in site.browser(MANAGER).get(f"/cases/{CASE}/board")
 
 
@@ -58,7 +58,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     officer.post(path, f"{path}/decide", decision="accepted:value", proposal=first.id)
     officer.post(path, f"{path}/decide", decision="open:one", proposal=first.id)
     officer.post(path, f"{path}/decide", decision="accepted:label", label=first.label)
-    assert "Decide every proposal" in officer.post(path, f"{path}/submit", 409)
+    assert "Decide every suggestion" in officer.post(path, f"{path}/submit", 409)
     words = {"category": "place", "label": "Place 1", "reason": "QUASI-ID"}
     wrong = officer.post(path, f"{path}/words", 422, words="nowhere to be found", **words)
     assert "not in the document" in wrong
@@ -196,7 +196,7 @@ def test_a_blocked_edition_says_why_in_plain_words(site: Site):
     site.through("doc-1")
     page = site.browser(OFFICER).get("/documents/doc-1")
     assert "Stopped for Independent reviewer" in page
-    assert "the check found something that identifies somebody. Nothing was shared" in page
+    assert "the final check found something that identifies somebody. Nothing was shared" in page
     [fault] = site.browser(OFFICER).client.get("/api/v1/documents/doc-1/workbench").json["faults"]
     assert "something from the register" in fault["why"]
     site.submit("doc-1")
@@ -266,7 +266,7 @@ def test_an_entry_is_removed_after_a_question_of_its_own(site: Site):
     assert "Remove this entry</a>" in page
     asked = officer.get(remove)
     assert "Remove Father B?" in asked
-    assert "Father B will no longer be looked for in any document" in asked
+    assert "stop looking for the names and details of Father B in every document" in asked
     assert "label=Father+B" in officer.get(f"/cases/{CASE}/register").replace("%20", "+")
     officer.post(remove, remove)
     officer.get(remove, 404)

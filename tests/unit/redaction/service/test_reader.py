@@ -160,7 +160,7 @@ def test_while_a_document_is_being_read_the_page_says_how_far(site: Site):
     site.hear("reading.chosen", names=True, number=1)
     site.hear("document.named", document="doc-1", reference="P-01", purpose="police", audience="")
     manager, pages = site.browser(MANAGER), []
-    assert "waits for its turn" in manager.get(READ)
+    assert "is in the queue" in manager.get(READ)
     read = site.read
 
     def slowly(source, *, on_progress, on_attachment):

@@ -49,7 +49,7 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     approver = site.browser(APPROVER)
     text = approver.post(PATH, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "What remains visible in Document 1" in text
-    assert "Say why what remains visible may stand" in text
+    assert "Answer the remaining questions" in text
     assert "youngest of four" in text
     assert "[Child A] is" in text, "what is taken out is not shown around it"
     assert "Amelia" not in text
@@ -109,7 +109,7 @@ def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(sit
     assert "“Carol”" in approver.get(f"{PATH}/approval"), "which word it is about"
     assert "Document 1, page 2" in page, "the copy came first and has the first number"
     text = approver.post(PATH, f"{PATH}/approve", audience=["REVIEWER"])
-    assert "Decide both alike" in text
+    assert "Make the same decision in both" in text
     [carol] = [one for one in site.proposals("doc-2") if one.label == "Person"]
     site.decide_all("doc-2")
     site.browser(OFFICER).post(
@@ -130,7 +130,7 @@ def test_regions_without_words_are_covered_or_left_with_one_click(site: Site):
     page = officer.get(PATH)
     assert "A signature" in page
     assert "1 on page 2" in page
-    assert "Cover or leave every picture" in officer.post(PATH, f"{PATH}/submit", 409)
+    assert "Decide whether to cover each picture" in officer.post(PATH, f"{PATH}/submit", 409)
     with site.units() as uow:
         first, _ = uow.find(SpotRecord, order_by="id")
     page = officer.post(PATH, f"{PATH}/spots", spot=first.id, decision="left")
@@ -252,7 +252,7 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert 'value="Carol" checked' in officer.get(hers)
     assert "Add as one new" not in site.browser(APPROVER).get(hers)
     form = {"stranger": stranger, "version": 1, "label": "Carol", "role": "relative"}
-    assert "holds a name" in officer.post(hers, people, 422, **form, names="Carol")
+    assert "includes a name" in officer.post(hers, people, 422, **form, names="Carol")
     form["label"] = "Aunt"
     assert "Choose at least one name" in officer.post(hers, people, 422, **form)
     assert "Added to the register" in officer.post(hers, people, **form, names="Carol")
@@ -268,7 +268,9 @@ def test_the_incident_and_coarser_dates_are_given_on_a_page(site: Site):
     wrong = officer.post(dates, dates, 422, version=1, **{**boxes, "incident-day": "31",
                                                          "incident-month": "4"})  # fmt: skip
     assert "Enter a real date" in wrong
-    assert "Choose a style" in officer.post(dates, dates, 422, version=1, **boxes, panel="never")
+    assert "Choose how dates should appear" in officer.post(
+        dates, dates, 422, version=1, **boxes, panel="never"
+    )
     page = officer.post(dates, dates, version=1, **boxes, reviewer="month")
     assert "4 March 2026" in page
     assert page.count("Month and year") == 1, "reviewer as asked"
@@ -276,13 +278,13 @@ def test_the_incident_and_coarser_dates_are_given_on_a_page(site: Site):
     assert 'value="2026"' in officer.get(dates)
     site.browser(APPROVER).get(dates, 404)
     cleared = dict.fromkeys(boxes, "")
-    assert "Not given" in officer.post(dates, dates, version=2, **cleared)
+    assert "Not entered" in officer.post(dates, dates, version=2, **cleared)
 
 
 def test_labels_that_tell_are_pointed_out_on_the_register(site: Site):
     """Amelia is Child A by chance: the officer looks again, and may leave it."""
     page = site.browser(OFFICER).get(f"/cases/{CASE}/register")
-    assert "A label says something of whom it stands for" in page
+    assert "A label could help to identify somebody" in page
     assert "shows an initial" in page
 
 
@@ -303,10 +305,14 @@ def test_a_place_in_the_family_that_no_entry_matches_is_pointed_out(site: Site):
     ("typed", "field", "words"),
     [
         ({"label": "12"}, "label", "Enter a label of letters"),
-        ({"label": "Mother"}, "label", "Another entry has this label"),
-        ({"names": "Big Aunt Polly", "label": "Polly"}, "label", "holds a name"),
+        ({"label": "Mother"}, "label", "Another entry already has this one"),
+        ({"names": "Big Aunt Polly", "label": "Polly"}, "label", "includes a name"),
         ({"names": "x" * 401}, "names", "Shorten each line"),
-        ({"identifiers": "999 000 0018"}, "identifiers", "what it is, a colon and the number"),
+        (
+            {"identifiers": "999 000 0018"},
+            "identifiers",
+            "the type of number, a colon and the number",
+        ),
         ({"keep_for": "Mother"}, "keep_for", "Choose who may read these details"),
     ],
 )

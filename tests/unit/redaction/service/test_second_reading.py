@@ -55,15 +55,15 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     """Queue and document say the same at each step; a recipient who is dropped is not waited for."""
     submitted(site, "doc-1", PLAIN)
     approver = site.browser(APPROVER)
-    assert "Waits for approval" in queue(approver)[0]
+    assert "Waiting for approval" in queue(approver)[0]
     site.answer("doc-1", *BOTH)
     send(approver, PATH, "approve", audience=BOTH)
-    assert "Released to 0 of 2" in queue(approver)[0]
+    assert "Shared with 0 of 2" in queue(approver)[0]
     site.work()
     waiting, finished = queue(approver)
     assert "Document 1" not in waiting
-    assert "Released to 2 of 2" in finished
-    assert "Released to 2 of 2" in approver.get(PATH)
+    assert "Shared with 2 of 2" in finished
+    assert "Shared with 2 of 2" in approver.get(PATH)
     [mothers] = [one for one in site.editions("doc-1") if one.audience == "FAMILY:Mother"]
     site.do(withdrawals.withdraw_edition, mothers, "register-changed")
     assert "Needs approval again" in queue(approver)[0]
@@ -72,7 +72,7 @@ def test_released_work_leaves_the_queue_and_withdrawn_copies_bring_it_back(site:
     send(approver, PATH, "approve", audience="REVIEWER")
     assert "Needs approval again" in queue(approver)[0]
     approver.post(BOARD, BOARD, do="remove", document="doc-1", audience="FAMILY:Mother")
-    assert "Released to 1 of 1" in queue(approver)[1]
+    assert "Shared with 1 of 1" in queue(approver)[1]
 
 
 def test_a_document_that_is_sent_on_again_needs_approval_though_its_copies_stand(site: Site):
@@ -86,7 +86,7 @@ def test_a_document_that_is_sent_on_again_needs_approval_though_its_copies_stand
     assert "Needs approval again" in queue(approver)[0]
     assert "Still has an earlier copy" in approver.get(PAGE)
     assert "Nothing new" in send(approver, PATH, "approve", audience="REVIEWER")
-    assert "Released to 1 of 1" in queue(approver)[1]
+    assert "Shared with 1 of 1" in queue(approver)[1]
 
 
 def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(site: Site):
@@ -101,7 +101,7 @@ def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(sit
     for page in ("/", BOARD):
         assert "Rapid review to the Panel: due 4 March 2026 In 2 days" in said(officer.get(page))
     assert "H-03 Health return DOCX" in waiting
-    assert f"1 Waits for decisions {decided} of 3 decided, 0 of 1 page seen Nobody" in waiting
+    assert f"1 Waiting for decisions {decided} of 3 decided, 0 of 1 page seen Nobody" in waiting
     assert 'data-name="agy-1"' in officer.get(BOARD)
     officer.get(PATH)
     assert "seen Nobody Last opened by: You" in queue(officer)[0]

@@ -123,4 +123,4 @@ def test_a_typed_file_that_an_earlier_release_stopped_is_not_said_to_have_pictur
         uow.save(replace(edition, sealed_stops=None))
         uow.commit()
     [fault] = list_faults(site)
-    assert fault["advice"].startswith("Send it on again")
+    assert fault["advice"].startswith("Send it to the second reader again")

@@ -142,7 +142,7 @@ def test_a_document_that_was_sent_on_asks_and_a_released_one_is_flagged(table):
     assert Bench(site, "open").ask("POST", "/submission", 409)
     with pytest.raises(Conflict, match="risks-unanswered"):
         site.approve("sent")
-    assert [one.risk.source for one in site.look("sent").risks] == ["Taken out in Document 3"]
+    assert [one.risk.source for one in site.look("sent").risks] == ["Redacted in Document 3"]
     site.hear("names.changed", document="source")
     assert "Names found later" in site.browser(OFFICER).get("/documents/released")
     site.do(approvals.send_back, "sent")

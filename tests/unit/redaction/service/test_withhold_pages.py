@@ -32,7 +32,7 @@ def test_an_officer_withholds_by_first_and_last_words_and_gives_it_back(site):
     for told in ("not in there<", "are not in the document", "Choose whom", "Choose why"):
         assert told in page
     form = {"what": "words", "audience": FATHER, "reason": "disclosure"}
-    assert "stand in 2 places" in officer.post(PAGE, PAGE, 422, first="that", last="x", **form)
+    assert "appear in 2 places" in officer.post(PAGE, PAGE, 422, first="that", last="x", **form)
     assert "do not follow" in officer.post(PAGE, PAGE, 422, first="Oscar", last="school", **form)
     for _ in range(2):
         page = officer.post(PAGE, PAGE, first="oscar thornber", last="he shouted", **form)
