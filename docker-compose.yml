@@ -330,7 +330,7 @@ services:
     <<: *lockgate
     command: [serve, intake]
     environment: *intake
-    networks: [front-intake, data-intake, vault-intake, antivirus]
+    networks: [front-intake, data-intake, vault-intake, notices, antivirus]
     volumes: [{type: volume, source: intake-keys, target: /data/keys, read_only: true, volume: {nocopy: true}}]
     depends_on: {<<: [*servers-up, *storage-up]}
   intake-worker:
@@ -382,7 +382,7 @@ services:
     <<: *lockgate
     command: [serve, notification]
     environment: *notification
-    networks: [front-notification, data-notification, vault-notification, mail, panel]
+    networks: [front-notification, data-notification, vault-notification, notices, mail, panel]
     volumes: [{type: volume, source: notification-keys, target: /data/keys, read_only: true, volume: {nocopy: true}}]
     depends_on: {<<: [*servers-up, *storage-up]}
   notification-worker:
@@ -532,6 +532,7 @@ networks:
   vault-intake: {internal: true}
   vault-redaction: {internal: true}
   vault-notification: {internal: true}
+  notices: {internal: true}
   objects: {internal: true}
   key-server: {internal: true}
   antivirus: {internal: true}

@@ -49,6 +49,7 @@ FLOWS: tuple[tuple[str, str, int], ...] = (
         for place in PLACES
     ),
     *((f"storage-{place}", "intake-api", WEB) for place in PLACES),
+    ("notification-api", "intake-api", WEB),
     *(
         (f"{name}-{place}", server, OUTSIDE[server])
         for name in SERVICES

@@ -44,6 +44,7 @@ from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
+from services.intake.review.handlers import _shown_mailings
 from services.intake.review.handlers.sections_file import load_sections
 from services.redaction.domain.papers import Publisher
 from services.redaction.engine.detection import make_detections
@@ -76,6 +77,7 @@ from shared.domain.errors import Invalid
 from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
+from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
@@ -212,7 +214,13 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             partial(queue_names.find_names, units["intake"], vault),
         ),
         storage_service,
-        build_notification(ground, units["notification"], vault, panel),
+        build_notification(
+            ground,
+            units["notification"],
+            vault,
+            panel,
+            partial(_shown_mailings.read_mailings, units["intake"], vault),
+        ),
     )
     return Site(ground, together, vault, people_desk(ground, units["intake"], vault))
 
@@ -384,7 +392,11 @@ def document_key(settings: Settings, identity: Identity) -> DocumentKey:
 
 
 def build_notification(
-    ground: Ground, units: SqlUnits, vault: Vault, panel: notification.Panel
+    ground: Ground,
+    units: SqlUnits,
+    vault: Vault,
+    panel: notification.Panel,
+    read_mailings: ReadMailings = refuse_mailings,
 ) -> Service:
     """Notification, which writes to people and delivers to the Panel."""
     return notification.build(
@@ -397,6 +409,7 @@ def build_notification(
         panel=panel,
         mailboxes=compose.open_mailboxes(ground.settings, ground.clock),
         signing_key=ground.identity.private[PACKS_KEY],
+        read_mailings=read_mailings,
         web=ground.web(notification.MOUNT),
         verify=ground.identity.verify,
     )

@@ -1,7 +1,7 @@
 """One service by itself: its pages and API (``lockgate serve``), or its workers (``work``).
 
 The same builders as on one machine; only what is between the services differs: a broker, the vault
-over HTTP, and two questions over HTTP. The service's keys folder holds what ``lockgate issue`` made
+over HTTP, and questions over HTTP. The service's keys folder holds what ``lockgate issue`` made
 for it. Any number of processes of one service may run at once: the relay and each timer are one
 process's turn at a time, events of a case come one after another, the rest is settled by the
 database.
@@ -132,7 +132,11 @@ def _redaction(ground: Ground, units: SqlUnits) -> Service:
 def _notification(ground: Ground, units: SqlUnits) -> Service:
     vault = vault_of(ground, notification.NAME)
     panel = composition.read_panel(ground.settings)
-    return composition.build_notification(ground, units, vault, panel)
+    if not ground.settings.front_desk_url:
+        # Mail must go on without this setting. Correspondence then says that notices are missing.
+        return composition.build_notification(ground, units, vault, panel)
+    mailings = partial(questions_http.mailings, _client(ground, notification.NAME, intake.NAME))
+    return composition.build_notification(ground, units, vault, panel, mailings)
 
 
 _BUILDERS: dict[str, Callable[[Ground, SqlUnits], Service]] = {

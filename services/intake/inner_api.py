@@ -1,19 +1,25 @@
-"""What intake answers the other services where they run apart: what a person is called."""
+"""What intake answers the other services where they run apart: names, and a case's notices."""
 
 from __future__ import annotations
+
+from dataclasses import asdict
+from typing import Any
 
 from flask import Blueprint, Response, request
 
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
-from shared.contracts.inner_wire import NAMES
+from services.intake.review.handlers._shown_mailings import read_mailings
+from shared.contracts.inner_wire import MAILINGS, NAMES
+from shared.domain.errors import Refused
 from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.ports._mailings import ShownMailing
+from shared.web.guard import guarded, subject
 from shared.web.inner import answering, json_answer
 
 
 def blueprint(desk: Desk) -> Blueprint:
-    """The one route; only a service is answered, by its own token."""
+    """The routes; only a service is answered, by its own token."""
     api = Blueprint("inner_api", __name__)
 
     @api.get(NAMES)
@@ -24,4 +30,24 @@ def blueprint(desk: Desk) -> Blueprint:
         with desk.uow_factory() as uow:
             return json_answer({"name": directory.name_of(person, uow=uow, vault=desk.vault)})
 
+    @api.get(MAILINGS)
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def mailings() -> Response:
+        # Notification sends these notices, so it learns no words here that it does not have.
+        if subject().service != "notification":
+            raise Refused("not-allowed", "Only notification may ask for a case's notices.")
+        case, person = request.args.get("case", ""), request.args.get("person", "")
+        found = read_mailings(desk.uow_factory, desk.vault, case, person)
+        return json_answer({"mailings": [_to_json(mailing) for mailing in found]})
+
     return api
+
+
+def _to_json(mailing: ShownMailing) -> dict[str, Any]:
+    addressees = [
+        asdict(addressee) | {"sent_at": addressee.sent_at and addressee.sent_at.isoformat()}
+        for addressee in mailing.addressees
+    ]
+    created_at = mailing.created_at.isoformat()
+    return asdict(mailing) | {"created_at": created_at, "addressees": addressees}

@@ -37,6 +37,7 @@ from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.crypto.recipients import Recipient
 from shared.domain.access_tokens import Verify
 from shared.domain.errors import Invalid
+from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.mail import MailSender
@@ -81,6 +82,7 @@ def build(
     web: WebSettings,
     verify: Verify,
     mailboxes: Mailboxes | None = None,
+    read_mailings: ReadMailings = refuse_mailings,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs packs and collection receipts."""
     desk = Desk(
@@ -91,6 +93,7 @@ def build(
         sign_receipt=lambda fields: sign_receipt(signing_key, fields),
         queues=QUEUES,
         rehearsal=web.rehearsal,
+        read_mailings=read_mailings,
     )
     packs = PackDesk(desk, signing_key, panel.name, panel.mailbox.address if panel.mailbox else "")
     application = create_app(

@@ -1,12 +1,20 @@
-"""The questions between services, over HTTP: who opened a document, what is released, a name."""
+"""The questions between services, over HTTP: openings, releases, names and notices."""
 
 from __future__ import annotations
 
+from datetime import datetime
+from typing import Any
+
 from shared.adapters.service_http import ServiceClient
-from shared.contracts.inner_wire import NAMES, RELEASED, VIEWINGS
+from shared.contracts.inner_wire import MAILINGS, NAMES, RELEASED, VIEWINGS
+from shared.domain.bodies import Body
 from shared.domain.errors import Unavailable
 from shared.observe.log import logger
+from shared.ports._mailings import Addressee, ShownMailing
 from shared.ports.releases import Released
+
+_PAGE_PATIENCE = (3.0, 10.0)
+"""Seconds to connect and to answer, for a question whose page can be shown without it."""
 
 
 def viewings(client: ServiceClient, case: str, document: str) -> tuple[tuple[str, str, str], ...]:
@@ -33,6 +41,39 @@ def released(client: ServiceClient, case: str, person: str, audience: str) -> Re
         )
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise client.unreadable() from error
+
+
+def mailings(client: ServiceClient, case: str, person: str) -> list[ShownMailing]:
+    """Return a case's notices to national bodies, read by this person; raises Unavailable."""
+    asked = {"case": case, "person": person}
+    answer = client.json("GET", MAILINGS, params=asked, timeout=_PAGE_PATIENCE)
+    try:
+        return [_read_mailing(mailing) for mailing in answer["mailings"]]
+    except (KeyError, TypeError, ValueError) as error:
+        raise client.unreadable() from error
+
+
+def _read_mailing(untrusted: dict[str, Any]) -> ShownMailing:
+    return ShownMailing(
+        title=str(untrusted["title"]),
+        created_at=datetime.fromisoformat(untrusted["created_at"]),
+        subject=str(untrusted["subject"]),
+        text=str(untrusted["text"]),
+        file_count=int(untrusted["file_count"]),
+        hashes=tuple(str(digest) for digest in untrusted["hashes"]),
+        addressees=tuple(_read_addressee(addressee) for addressee in untrusted["addressees"]),
+    )
+
+
+def _read_addressee(untrusted: dict[str, Any]) -> Addressee:
+    sent_at = untrusted["sent_at"]
+    return Addressee(
+        delivery=str(untrusted["delivery"]),
+        body=Body(untrusted["body"]),
+        state=str(untrusted["state"]),
+        reason=str(untrusted["reason"]),
+        sent_at=datetime.fromisoformat(sent_at) if sent_at else None,
+    )
 
 
 def name(client: ServiceClient, person: str) -> str:

@@ -80,12 +80,12 @@ class ServiceClient:
 
         All operations may be repeated; a body that can be gone through only once cannot be.
         """
+        how.setdefault("timeout", _TIMEOUT)
         try:
             return self._session().request(
                 method,
                 self._url + path,
                 headers=self._headers(),
-                timeout=_TIMEOUT,
                 allow_redirects=False,
                 stream=True,
                 **how,

@@ -146,10 +146,10 @@ _INPUTS = {
     SEAT_BODY: """
         intake/NewSeatSchema body
         intake/SeatNameSchema body
-        intake/seats body body-""",
+        intake/_partners body body-""",
     SIGNATORY_POST: """
         intake/AppointSchema post
-        intake/signatories post
+        intake/_partners post
         intake/team post""",
     FAMILY_TELEPHONE: "",  # these four are asked as the fields of a record are
     FOR_PARTNERS: "",

@@ -21,17 +21,24 @@ class Form:
     """A form as it was sent. ``values`` are checked and present only when ``errors`` is empty.
 
     ``typed`` is what to show again; passwords and codes are left out of it. ``errors`` maps a
-    field's name to the one message a person sees.
+    field's name to the one message a person sees. ``id_prefix`` goes before the id of each field,
+    where another form on the page has fields of the same names.
     """
 
     values: Mapping[str, Any] = field(default_factory=dict)
     typed: Mapping[str, Any] = field(default_factory=dict)
     errors: Mapping[str, str] = field(default_factory=dict)
+    id_prefix: str = ""
 
     @property
     def ok(self) -> bool:
         """Whether every field was acceptable."""
         return not self.errors
+
+    @property
+    def errors_by_id(self) -> dict[str, str]:
+        """The errors for the page's summary, which links to each field by its id."""
+        return {self.id_prefix + name if name else "": text for name, text in self.errors.items()}
 
 
 def read_form(schema: Schema, sent: MultiDict[str, str] | None = None) -> Form:

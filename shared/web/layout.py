@@ -74,7 +74,7 @@ NAVIGATION: tuple[Item, ...] = (
         "Agencies", "/agencies", frozenset({_R.ADMINISTRATOR, _R.MANAGER}), Action.AGENCIES_MANAGE
     ),
     Item("API tokens", "/api-tokens", frozenset({_R.ADMINISTRATOR, _R.AGENCY_OFFICER})),
-    Item("Deliveries", "/deliveries/", frozenset({_R.MANAGER, _R.ADMINISTRATOR})),
+    Item("Correspondence", "/deliveries/", frozenset({_R.MANAGER, _R.ADMINISTRATOR})),
     Item("Dead letters", "/deliveries/dead-letters", frozenset({_R.ADMINISTRATOR})),
     Item("Packs", "/deliveries/packs", frozenset({_R.PANEL})),
     Item("Rapid reviews", "/panel/cases", frozenset({_R.PANEL})),
@@ -95,7 +95,7 @@ NAVIGATION: tuple[Item, ...] = (
 )
 
 
-_OCCASIONAL = frozenset({"Dashboard", "Releases", "Retention", "Deliveries", "API tokens"})
+_OCCASIONAL = frozenset({"Dashboard", "Releases", "Retention", "Correspondence", "API tokens"})
 """These stand under "More" wherever the row is too short for all."""
 
 

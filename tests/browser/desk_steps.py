@@ -75,13 +75,13 @@ def add_colleague(manager: Visitor, key: str, role: str, name: str = "", label: 
     manager.page.select_option("#role", label=role)
     if label:
         manager.page.select_option("#audience", label)
-    manager.press("Give role")
-    manager.reads("We are emailing them a link" if name else "The role was given")
+    manager.press("Add to the case")
+    manager.reads("We are emailing them a link" if name else "The role was added")
 
 
 def add_people(manager: Visitor) -> None:
     """Put those on the case who redact and who read."""
-    manager.press("Give role")
+    manager.press("Add to the case")
     manager.refuses("person", says="Choose a person")
     for key, role, relative in ON_THE_CASE:
         add_colleague(manager, key, role, label=relative)
@@ -91,10 +91,10 @@ def add_people(manager: Visitor) -> None:
 def appoint_partners(manager: Visitor) -> None:
     """Put the three partners on the case, and say for whom each signs."""
     manager.press("Appoint")
-    manager.refuses("person", says="Choose a person")
+    manager.refuses("signatory-person", says="Choose a person")
     for key, seat in SEATS:
-        manager.fill(email=f"{key}@example.org")
-        manager.page.get_by_label(seat, exact=True).check()
+        manager.page.fill("#signatory-email", f"{key}@example.org")
+        manager.page.get_by_role("radio", name=seat, exact=True).check()
         manager.press("Appoint")
         manager.reads("The signatory was appointed")
     manager.look("signatories")

@@ -52,7 +52,7 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
     manager.look("case with the clock stopped")
     manager.navigate("Cases")
     manager.look("board at the end")
-    manager.navigate("Deliveries")
+    manager.navigate("Correspondence")
     manager.navigate("Releases")
     manager.follow("Manage", "a release")
     manager.press("Recall now")
@@ -62,7 +62,7 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
 def collect_pack(secretariat: Visitor) -> bytes:
     """The secretariat sees the pack that arrived, and can fetch it again."""
     secretariat.navigate("Packs")
-    secretariat.reads("Rehearsal: kept on this machine")
+    secretariat.reads("Practice only: nothing was sent")
     return secretariat.download("Download the package")
 
 

@@ -55,7 +55,7 @@ def do_task(person: Visitor, title: str) -> None:
 
 
 def open_tab(person: Visitor, name: str) -> None:
-    """Go to the case's Documents, Clocks or Record."""
+    """Go to the case's Documents, Deadlines or Record."""
     tabs = person.page.get_by_role("navigation", name="This case")
     if not tabs.count():
         back_to_case(person)
@@ -66,7 +66,7 @@ def open_tab(person: Visitor, name: str) -> None:
 
 def clocks_are(manager: Visitor, **states: str) -> None:
     """On the case's page of clocks each of these clocks ``waits``, ``runs`` or is ``done``."""
-    open_tab(manager, "Clocks")
+    open_tab(manager, "Deadlines")
     shown = {}
     for key in manager.page.locator("#clocks ~ dl dt").all_inner_texts():
         title, tag = key.splitlines()

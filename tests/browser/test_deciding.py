@@ -54,16 +54,18 @@ def test_a_decision_is_drafted_marked_passed_and_signed(lockgate, browser):
 
 
 def _seat(manager: Visitor, case: str) -> None:
-    manager.page.goto(f"{case}/signatories")
-    manager.follow("Add a seat")
-    manager.page.get_by_role("radio", name="Police").check()
-    manager.press("Add the seat")
+    manager.page.goto(f"{case}/people")
+    partners = manager.page.get_by_text("Name the organisations, or add another partner")
+    partners.click()
+    manager.page.check("input[name=partner][value=police]")
+    manager.press("Add the partner")
     manager.refuses("body", says="Enter the name of the organisation")
     manager.fill(body="Westshire Police")
-    manager.press("Add the seat")
+    manager.press("Add the partner")
     manager.look("signatories")
-    manager.follow("Add a seat", "seats")
-    manager.press("Remove seat")
+    partners.click()
+    manager.look("partners")
+    manager.press("Remove partner")
 
 
 def _draft(manager: Visitor, case: str) -> None:

@@ -142,7 +142,7 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     manager.reads("Returns: 8 of 8 are in")
     manager.reads("education/note ")
     manager.back()
-    manager.follow("Clocks")
+    manager.follow("Deadlines")
     assert not page.locator(".govuk-tag").get_by_text("late").count()
     assert not list(lockgate.settings.data_dir.rglob("*.eml"))
 

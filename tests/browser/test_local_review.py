@@ -143,7 +143,7 @@ def _publish(review: Review) -> None:
     wait_for("the public's copy", lambda: review.on_record("publishing")["sha256"])
     review.task("manager", "Publish the review").reads("Send copies of this version")
     review.task("manager", "Send copies before publication")
-    answer(manager, "Confirm", way=("outside",), sent_on=days(-21))
+    answer(manager, "Confirm the copies", way=("outside",), sent_on=days(-21))
     review.task("manager", "Publish the review")
     manager.press("Preview")
     manager.look("preview of the publication")

@@ -150,7 +150,7 @@ def _decide(people: Cast, reference: str) -> None:
     reading_steps.see_clock_stopped(manager, reference)
     assert reading_steps.collect_pack(people("panel"))
     reading_steps.read_log(people("auditor"), reference)
-    for place in ("Dead letters", "Deliveries", "Agencies"):
+    for place in ("Dead letters", "Correspondence", "Agencies"):
         people("administrator").navigate(place)
 
 

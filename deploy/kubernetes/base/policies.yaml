@@ -350,6 +350,13 @@ spec:
     - protocol: TCP
       port: 8080
   - to:
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: intake-api
+    ports:
+    - protocol: TCP
+      port: 8080
+  - to:
     - namespaceSelector:
         matchLabels:
           lockgate.example/part: database
@@ -743,6 +750,9 @@ spec:
     - podSelector:
         matchLabels:
           app.kubernetes.io/component: storage-worker
+    - podSelector:
+        matchLabels:
+          app.kubernetes.io/component: notification-api
     ports:
     - protocol: TCP
       port: 8080

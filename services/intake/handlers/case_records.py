@@ -165,6 +165,8 @@ class Kind:
     """The page of the case through which the form is reached. In a browser it cannot be skipped."""
     sends_paper: bool = False
     """Whether it lets one of the partnership's own papers leave."""
+    part_of: str = ""
+    """The page of the case that holds its records and form. Its own address leads there."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:

@@ -21,8 +21,8 @@ _PAGES = {
     typed_text.REQUEST_LETTER.name: "/requests/{about}",
     typed_text.REQUEST_CONTACT.name: "/requests/{about}",
     typed_text.SIN_REFERENCE.name: "/cases/{case}/facts/sin-sent",
-    typed_text.SEAT_BODY.name: "/cases/{case}/seats",
-    typed_text.SIGNATORY_POST.name: "/cases/{case}/signatories",
+    typed_text.SEAT_BODY.name: "/cases/{case}/people#partners",
+    typed_text.SIGNATORY_POST.name: "/cases/{case}/people#partners",
     typed_text.FAMILY_TELEPHONE.name: "/cases/{case}/family-contact",
 }
 

@@ -88,6 +88,11 @@ def list_steps(at: Recording, target: Target) -> list[ReviewTask]:
     return [_apply_history(step, _task(step, at, target), times) for step in steps]
 
 
+def describe_step(step: Kind, at: Recording, target: Target) -> ReviewTask:
+    """Return one step as ``list_steps`` would, without the work of all the others."""
+    return _apply_history(step, _task(step, at, target), timeline(at.case, at.uow))
+
+
 def _apply_history(step: Kind | Link, task: ReviewTask, times: Timeline) -> ReviewTask:
     """Return a task as it stands in a case whose earlier steps were done elsewhere."""
     if task.status in {None, Status.URGENT, Status.DONE}:

@@ -208,4 +208,4 @@ def _missing() -> Invalid:
 
 
 def _held() -> Conflict:
-    return Conflict("pack-held", "The partnership has stopped this pack. It is not given out.")
+    return Conflict("pack-held", "The partnership has stopped this pack. You cannot download it.")

@@ -22,6 +22,7 @@ from services.notification.handlers.references import open_reference
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import NOWHERE, Action, Target
+from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports.bus import Bus, DeadLetter
 from shared.ports.clock import Clock
 from shared.ports.source import Source
@@ -44,6 +45,7 @@ class Desk:
     sign_receipt: Callable[[dict[str, str]], bytes]
     queues: tuple[str, ...]
     rehearsal: bool = False
+    read_mailings: ReadMailings = refuse_mailings
 
     def delivery_target(self, delivery: str) -> Target:
         """Whose delivery it is; raises Invalid ``delivery-missing``."""
@@ -67,10 +69,17 @@ class Desk:
             raise Invalid("dead-letter-missing", "There is no such message.")
         return Target(case="directory")
 
-    def deliveries(self) -> list[Delivery]:
-        """The deliveries the present person may see: those that need a person, then the newest."""
+    def deliveries(self, case: str = "") -> list[Delivery]:
+        """The deliveries the present person may see: those that need a person, then the newest.
+
+        With ``case``, only those of that case are returned.
+        """
         mine: dict[str, Any] = {}
-        if not may(Action.DELIVERY_SEE, NOWHERE):
+        if case:
+            if not may(Action.DELIVERY_SEE, Target(case=case)):
+                return []
+            mine = {"case": case}
+        elif not may(Action.DELIVERY_SEE, NOWHERE):
             mine = {"case": self._cases()}
         with self.units() as uow:
             parked = uow.find(

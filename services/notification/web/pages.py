@@ -1,47 +1,33 @@
-"""The notification service's pages: deliveries, packs for the Panel, dead letters."""
+"""The notification service's pages: correspondence, packs for the Panel, dead letters."""
 
 from __future__ import annotations
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.notification.domain.templates import reason_of, subject_of
-from services.notification.web import notice_files, pack_pages
+from services.notification.web import _correspondence, notice_files, pack_pages
 from services.notification.web.case_pack import PackDesk
 from services.notification.web.desk import Desk
-from shared.domain.policy import Action, Target
-from shared.web.guard import guarded, may
+from shared.domain.policy import Action
+from shared.web.guard import guarded
 
 
 def blueprint(desk: Desk, packs: PackDesk | None = None) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("deliveries", __name__, template_folder="../templates")
 
-    @pages.get("/")
-    @guarded(Action.OWN_ACCOUNT)
-    def index() -> str:
-        deliveries = desk.deliveries()
-        return render_template(
-            "deliveries/index.html",
-            deliveries=deliveries,
-            references=desk.references(deliveries),
-            recipients=desk.recipients(deliveries),
-            corrects=may(Action.PEOPLE_MANAGE),
-            sees_pack=lambda case: may(Action.DECISION_SEE, Target(case=case)),
-            rehearsed=desk.rehearsed(deliveries),
-            waiting=desk.waiting_packs(),
-            subject_of=subject_of,
-            reason_of=reason_of,
-        )
+    _correspondence.add(pages, desk)
 
     @pages.post("/<delivery>/retry")
     @guarded(Action.DELIVERY_RETRY, lambda args: desk.delivery_target(args["delivery"]))
     def retry(delivery: str) -> Redirect:
         desk.retry(delivery)
-        flash("The delivery will be tried again now.", "success")
+        flash("Lockgate is trying again now.", "success")
+        case = desk.delivery_target(delivery).case
         if request.form.get("from") == "pack":
-            case = desk.delivery_target(delivery).case
             return redirect(url_for("deliveries.case_pack", case=case), 303)
+        if request.form.get("from") == "case":
+            return redirect(url_for("deliveries.case_correspondence", case=case), 303)
         return redirect(url_for("deliveries.index"), 303)
 
     if packs:
@@ -69,7 +55,7 @@ def _pack_pages(pages: Blueprint, desk: Desk, mailbox: str) -> None:
     @guarded(Action.PACK_COLLECT, lambda args: desk.pack_target(args["pack"]))
     def collected(pack: str) -> Redirect:
         desk.collect(pack)
-        flash("Thank you. The receipt is on the record.", "success")
+        flash("Thank you. We have recorded that you have the pack.", "success")
         return redirect(url_for("deliveries.packs"), 303)
 
 

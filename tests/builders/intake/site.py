@@ -140,9 +140,14 @@ class Browser:
         self.client.set_cookie("lockgate-access", self._fresh())
         return self.client.get(path)
 
+    def follow(self, path: str) -> Any:
+        """A page, or the page of which it is a part."""
+        answer = self.get(path)
+        return self.get(answer.location) if answer.status_code == 303 else answer
+
     def form_token(self, path: str) -> str:
         """The token of the form (or of the page) at an address."""
-        text = self.get(path).text
+        text = self.follow(path).text
         found = _TOKEN.search(text) or _META.search(text)
         assert found, text
         return found[1]

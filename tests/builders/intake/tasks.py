@@ -33,5 +33,7 @@ def list_duties(browser):
     """The tasks on the page where somebody lands; each link within intake must open for them."""
     page = browser.get(browser.get("/").location)
     for link in lxml.html.fromstring(page.text).xpath("//td//a/@href"):
-        assert link.startswith("/redaction/") or browser.get(link).status_code == 200, link
+        end = browser.get(link).location or link
+        elsewhere = end.startswith(("/redaction/", "/deliveries/cases/"))
+        assert elsewhere or browser.get(end).status_code == 200, link
     return select(page, "//td//a")

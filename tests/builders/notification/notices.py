@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from functools import partial
+
+from services.intake.review.handlers._shown_mailings import read_mailings
 from shared.contracts.envelope import Event, from_bytes
 from shared.domain.bodies import Body
 from shared.domain.ids import new_id
@@ -24,6 +27,7 @@ class Posting:
         self.review, self._heard = review, set()
         self.room = room = make_room(make_database, FakeClock(review.clock.now()))
         room.vault = review.vault
+        more.setdefault("read_mailings", partial(read_mailings, review.units, review.vault))
         self.post = MailSite(room, mail(room.clock), None, mailboxes=mailboxes, **more)
         room.consumers = dict(self.post.service.consumers)
         room.hear("person.access-changed", person=MANAGER, revision=1, active=True)
@@ -71,6 +75,12 @@ class Posting:
             object=edition, certificate="none", sha256=sealed.sha256, file_type="pdf",
         )  # fmt: skip
         return edition
+
+    def read_correspondence(self) -> str:
+        """Return the case's page Correspondence, as the manager gets it."""
+        answer = self.post.client(MANAGER).get(f"/cases/{self.review.case}")
+        assert answer.status_code == 200
+        return answer.text
 
     def states(self) -> list[tuple[str, str]]:
         """For each notice, its body and where it stands, as the API tells the manager."""

@@ -4,6 +4,9 @@ UNOPENED = {
     "It only redirects": """
         / /api-tokens /board /cases/find /session/leave /session/refresh
         /cases/<case>/returns /cases/<case>/all-documents
+        /cases/<case>/correspondence /cases/<case>/seats /cases/<case>/signatories
+        /cases/<case>/publication-plan /cases/<case>/reasons-sent
+        /cases/<case>/publication-copies /cases/<case>/publication
         /redaction/documents/<document>/paragraphs /redaction/documents/<document>/dates""",
     "It opens only with the receipt of the manager's own preview": """
         /redaction/documents/<document>/public-changes""",

@@ -44,7 +44,7 @@ def _read(case):
     assert answer.status_code == 200
     page = lxml.html.fromstring(answer.text)
     [way_on] = page.xpath("//a[normalize-space() = 'Continue to publish']/@href")
-    assert urlsplit(way_on).path == f"/cases/{case.id}/publication"
+    assert urlsplit(way_on).path == f"/cases/{case.id}/publishing"
     assert parse_qs(urlsplit(way_on).query)["receipt"]
     return page, page.xpath("string(//*[@class='lockgate-reader'])")
 

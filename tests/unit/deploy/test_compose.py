@@ -36,6 +36,7 @@ SPEAK = {
     *((f"{name}-{place}", server) for name in SERVICES for place in ("api", "worker") for server in ("database", "broker")),
     *((f"{name}-{place}", "storage-api") for name in SERVICES for place in ("api", "worker")),
     *((f"storage-{place}", "intake-api") for place in ("api", "worker")),
+    ("notification-api", "intake-api"),
     *(("proxy", api) for api in APIS),
     *((user, "object-store") for user in ("storage-api", "storage-worker", "buckets", "operator")),
     *((user, "openbao") for user in ("storage-api", "storage-worker", "operator")),

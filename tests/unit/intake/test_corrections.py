@@ -36,7 +36,12 @@ def review(tmp_path):
 
 def read_form(manager, page):
     """What a page's form would send untouched."""
-    (form,) = lxml.html.fromstring(manager.reads(page)).xpath("//main//form")
+    answer = manager.browser.get(f"/cases/{manager.case}/{page}")
+    if answer.status_code == 303:  # the form is part of another page
+        whole = lxml.html.fromstring(manager.browser.get(answer.location).text)
+        (form,) = whole.get_element_by_id(answer.location.partition("#")[2]).xpath(".//form")
+    else:
+        (form,) = lxml.html.fromstring(manager.reads(page)).xpath("//main//form")
     return {name: value for name, value in form.form_values() if name != "csrf_token"}
 
 

@@ -362,6 +362,7 @@ def test_an_invited_manager_finds_her_case_and_no_other(scene):
 def test_the_signatories_page_lists_only_people_of_her_own_cases(scene):
     """No relative, and nobody else in the directory."""
     scene.invite()
-    page = scene.manager.get(f"/cases/{scene.case}/signatories").text
+    page = scene.manager.get(f"/cases/{scene.case}/people").text
+    page = page.partition('id="partners"')[2]
     with scene.site.units() as uow:
         assert {one.id for one in uow.find(Person) if one.id in page} == {MANAGER}

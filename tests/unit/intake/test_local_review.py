@@ -145,7 +145,8 @@ def test_every_step_says_which_case_it_is_of(site) -> None:
     review = site.reads("review")
     more = [f"/cases/{site.case}/{one}" for one in ("takedown", "breaches")]
     for address in (*(one["address"] for one in review["tasks"]), *more):
-        assert review["reference"] in site.manager.get(address).text, address
+        if not address.endswith("/correspondence"):  # notification's: see test_merged_pages.py
+            assert review["reference"] in site.manager.follow(address).text, address
 
 
 def test_a_national_review_needs_the_panel_each_case_and_the_pool(site) -> None:

@@ -694,11 +694,11 @@ def test_a_complete_decision_can_be_written_anew_until_the_panel_has_it(site, ma
 
 def test_signatories_are_appointed_with_a_last_day(site, manager, case):
     """A delegate until a day; a second seat for the same person is refused."""
-    path = f"/cases/{case}/signatories"
-    assert "Nobody has been appointed" in manager.get(path).text
+    path, page = f"/cases/{case}/signatories", f"/cases/{case}/people"
+    assert "Nobody has been appointed" in manager.get(page).text
     sent = {"person": LA, "seat": "la", "delegate": "yes", **boxes("until", "31", "12", "2026")}
     assert manager.send(path, sent).status_code == 303
-    assert "until 31 December 2026 included" in manager.get(path).text
+    assert "until the end of 31 December 2026" in manager.get(page).text
     assert manager.send(path, {"person": LA, "seat": "icb"}).status_code == 422
     assert manager.send(path, {"person": LA}).status_code == 422
     assert manager.send(path, {**sent, "until-day": "x"}).status_code == 422

@@ -156,7 +156,8 @@ def test_the_task_list_shows_each_person_their_steps_and_forms_lead_back_to_it(s
     assert scene.mother.get(here).status_code == 404
     for person in (who, scene.manager):
         for task in person.api("GET", here).json["tasks"]:
-            assert person.get(task["address"]).status_code == 200, task
+            if not task["address"].endswith("/correspondence"):  # a page of notification
+                assert person.follow(task["address"]).status_code == 200, task
 
 
 def test_a_professionals_hidden_name_is_passed_by_a_second_reader(scene, monkeypatch):

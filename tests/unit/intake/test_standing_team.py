@@ -55,7 +55,7 @@ def test_a_case_starts_with_team_and_seats_however_it_begins(site, manager, firs
     for case in (by_page, open_case(manager), referred(site).case):
         logged = [one for one in site.vault.logged("membership-granted") if one.case == case]
         assert list_people(site, case) == {one.facts["person"] for one in logged} == TEAM | {DEPUTY}
-        shown = manager.get(f"/cases/{case}/signatories").text
+        shown = manager.get(f"/cases/{case}/people").text
         assert "NHS Westshire" in shown
         assert "Name of per-deputy, Chief Nurse" in shown
     assert not told(site, "team-incomplete")
@@ -192,11 +192,11 @@ def test_one_form_invites_a_partner_and_gives_them_a_seat(site, manager):
     """On a case or on the team; an address that is known gets no second account."""
     form = {"email": "dee@example.org", "name": "Dee Shah", "seat": "police", "post": "DCI"}
     for _ in range(2):
-        page = f"/cases/{site.open_case()}/signatories"
-        assert manager.send(page, form).status_code == 303
-        assert "Dee Shah, DCI" in manager.get(page).text
+        case = f"/cases/{site.open_case()}"
+        assert manager.send(f"{case}/signatories", form).status_code == 303
+        assert "Dee Shah, DCI" in manager.get(f"{case}/people").text
     manager.send(
         "/team", {"email": "al@example.org", "name": "Al Ng", "place": "la", "post": "DCS"}
     )
-    assert "Al Ng, DCS" in manager.get(f"/cases/{open_case(manager)}/signatories").text
+    assert "Al Ng, DCS" in manager.get(f"/cases/{open_case(manager)}/people").text
     assert len(told(site, "invited-to-case")) == len(told(site, "invited-to-team")) == 1

@@ -215,14 +215,15 @@ def test_the_manager_sees_exactly_what_is_then_published(at, pdf):
     assert at.browser(LA, Role.SIGNATORY).get(at.preview).status_code == 404
     at.on(2027, 4, 7)
     form, ends = f"/cases/{at.case}/publication", ("/download", "/pictures/1", "/pictures/2")
-    assert at.preview in at.manager.get(form).text
-    assert "Publish now" not in at.manager.get(form).text
+    page = f"/cases/{at.case}/publishing"
+    assert f'href="{at.preview}" role="button"' in at.manager.get(page).text
+    assert "Publish now" not in at.manager.get(page).text
     seen = at.manager.get(at.preview).text
     files_seen = [at.manager.get(at.preview + one).data for one in ends]
     assert at.is_gone()
     assert f'href="/redaction/documents/{document}/public-changes?receipt=' in seen
     receipt = at.see_changes(edition)
-    assert f'name="receipt" value="{receipt}"' in at.manager.get(f"{form}?receipt={receipt}").text
+    assert f'name="receipt" value="{receipt}"' in at.manager.get(f"{page}?receipt={receipt}").text
     assert at.manager.send(form, {**CHECKS, "receipt": receipt}).status_code == 303
 
     public = at.public.get(PAGE).text

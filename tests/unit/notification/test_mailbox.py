@@ -423,7 +423,7 @@ def test_manager_and_partners_see_the_draft_before_signing(site: MailSite, serve
     assert "once it is approved" in pages(partner.get(f"{PAGE}/files/0").data)[1]
     assert partner.get(f"{PAGE}/files/2").status_code == 404
     site.approve("doc-r")
-    assert "It waits for 1 document" in partner.get(PAGE).text
+    assert "It is waiting for 1 document" in partner.get(PAGE).text
     site.approve("doc-h")
     site.turn()
     drafted = pages(partner.get(f"{PAGE}/files/0").data)

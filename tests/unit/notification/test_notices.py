@@ -126,7 +126,7 @@ def test_what_cannot_be_sent_goes_another_way(posting, server, mailboxes, refusa
     at.passes()
     assert at.states() == [("dfe", "stuck")]
     assert subjects_for_manager(server.received) == ["A notice has not been sent"]
-    page = manager.reads("correspondence")
+    page = at.read_correspondence()
     assert says in said(page)
     assert "Here is your copy" in page
     assert not jargon_in(page)
@@ -194,7 +194,7 @@ def test_a_rehearsal_hands_nothing_to_a_mail_server(posting, server):
     assert {state for _, state in at.states()} == {"rehearsed"}
     assert not notices_in(server.received)
     assert len(facts(at.review)) == 1
-    assert "Nothing left this machine" in Manager(at.review, at.review.case).reads("correspondence")
+    assert "Nothing was sent" in at.read_correspondence()
 
 
 def test_the_mail_folder_needs_no_setting(review, make_database, tmp_path):

@@ -74,8 +74,8 @@ def test_nothing_says_that_the_panel_has_the_pack(room: Room, way):
     told = {one.subject for one in room.mail.sent if one.to != ADDRESS}
     assert told == {"Rehearsal: the review pack was not sent"}
     later = MailSite(room, room.mail)
-    assert "stayed on this machine" in later.client("per-manager").get(f"/cases/{CASE}/pack").text
-    assert "kept on this machine" in later.client("per-other", Role.PANEL).get("/packs").text
+    assert "This was only practice" in later.client("per-manager").get(f"/cases/{CASE}/pack").text
+    assert "nothing was sent" in later.client("per-other", Role.PANEL).get("/packs").text
 
 
 def test_apart_a_mailbox_needs_no_key_of_the_panel(tmp_path):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import lxml.html
 import pytest
 
 from services.notification.domain.records import Delivery, DeliveryState, PackState
@@ -27,24 +28,24 @@ def site(room: Room) -> Site:
 def test_a_manager_sees_the_deliveries_of_their_cases_and_retries(site: Site):
     """Parked first, with words; nobody else's; retry puts it back to work."""
     room, manager = site.room, site.client("per-manager", Role.MANAGER)
-    assert "no deliveries that you may see" in manager.get("/").text
+    assert "no correspondence that you can see" in manager.get("/").text
     room.complete("doc-1")
     page = manager.get("/").text
-    assert "waits for 1 document" in page
+    assert "is waiting for 1 document" in page
     room.prove("doc-1", "ed-1")
     room.gateway.trouble = Refused("panel-refused", "no")
     for _ in range(3):
         room.turn(1)
     page = manager.get("/").text
     assert "The Panel&#39;s gateway refused the pack" in page
-    assert page.index("Needs you") < page.index("Done")
-    assert "no deliveries" in site.client("per-other", Role.MANAGER).get("/").text
+    assert page.index("Needs attention") < page.index("Done")
+    assert "no correspondence" in site.client("per-other", Role.MANAGER).get("/").text
     [parked] = room.deliveries(state=DeliveryState.PARKED)
     post(manager, "/", f"/{parked.id}/retry")
     room.gateway.trouble = None
     room.turn(1)
     assert room.pack().state is PackState.RECEIVED
-    assert "Delivered" in manager.get("/").text
+    assert "Sent" in manager.get("/").text
 
 
 def test_what_waits_for_its_next_attempt_can_be_sent_now(site: Site):
@@ -80,7 +81,7 @@ def test_a_parked_email_says_whom_and_which_case_it_is_about(site: Site):
     page = manager.get("/").text
     assert "To Somebody" in page
     assert "CSPR-2026-0001" in page
-    assert "case-1" not in page
+    assert "case-1" not in lxml.html.fromstring(page).text_content()
     assert '<a class="govuk-link" href="/people/per-1">Somebody</a>' in admin.get("/").text
     looked = [actor.id for _, actor in room.vault.openings if actor.purpose == "see-recipient"]
     assert looked == ["per-manager", "per-admin"]
@@ -98,7 +99,7 @@ def test_a_contact_that_cannot_be_opened_leaves_the_page_whole(site: Site):
     )
     room.turn()
     page = manager.get("/").text
-    assert page.count("Needs you") == 2
+    assert page.count("Needs attention") == 2
     assert page.count("To Somebody") == 1
 
 
@@ -162,7 +163,7 @@ def test_a_pack_that_is_held_back_says_why_until_there_is_a_new_decision(site: S
     page = manager.get("/").text
     assert "was stopped, but the Panel may have it already. Its text identifies a person" in page
     assert "sign a new decision. The Panel may have the pack already." in page
-    assert "Needs you" not in page
+    assert "Needs attention" not in page
     page = panel.get("/packs").text
     assert "Stopped by the partnership" in page
     assert "Download" not in page

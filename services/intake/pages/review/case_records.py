@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any
+from urllib.parse import urlencode
 
 from flask import Blueprint, flash, redirect, render_template, request
 from werkzeug.datastructures import MultiDict
@@ -28,6 +29,7 @@ from services.intake.handlers.case_records import (
     recording,
 )
 from services.intake.pages.multipart import file_parts
+from services.intake.pages.review._record_part import RecordPart
 from services.intake.pages.review.task_list import first_open
 from services.intake.pages.times import (
     PARTS,
@@ -51,7 +53,8 @@ def add(pages: Blueprint, front: Front) -> None:
     """Two routes for each kind."""
     pages.add_app_template_global(answer_in_words, "answer_in_words")
     for kind in declared():
-        add_kind(pages, front, kind)
+        if not kind.part_of:  # the page that holds the form adds its routes
+            add_kind(pages, front, kind)
 
     @pages.post("/cases/<case>/passed-words")
     @guarded(Action.CASE_MANAGE, target=front.of_case)
@@ -67,16 +70,29 @@ def add(pages: Blueprint, front: Front) -> None:
         return redirect(first_open([*ways, f"/cases/{case}"], Target(case=case)), 303)
 
 
-def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
-    """The routes of one kind."""
+def add_kind(
+    pages: Blueprint,
+    front: Front,
+    kind: Kind,
+    render_whole: Callable[[str, Form], str] | None = None,
+) -> None:
+    """Add the routes of one kind.
+
+    If its form is part of another page, ``render_whole`` returns that page for a case and a form
+    that was refused.
+    """
     owner = "/requests/<request_id>" if kind.of_request else "/cases/<case>"
     target = front.of_request if kind.of_request else front.of_case
     files = _takes_files(kind)
 
     @pages.get(f"{owner}/{kind.name}", endpoint=f"see-{kind.name}")
     @guarded(kind.reads, target=target)
-    def see(**address: str) -> str:
-        return _page(front, kind, address)
+    def see(**address: str) -> Any:
+        if not render_whole:
+            return _page(front, kind, address)
+        kept = {name: request.args[name] for name in ("change", "receipt") if name in request.args}
+        query = f"?{urlencode(kept)}" if kept else ""
+        return redirect(f"/cases/{address['case']}{kind.part_of}{query}#{kind.name}", 303)
 
     @pages.post(f"{owner}/{kind.name}", endpoint=f"add-{kind.name}")
     @guarded(kind.writes, target=target, max_body=MAX_SIZE if files else 0, streamed=files)
@@ -95,9 +111,13 @@ def add_kind(pages: Blueprint, front: Front, kind: Kind) -> None:
         except (Invalid, Conflict) as error:
             other = {kind.happened if error.code.startswith("fact-") else "": error.message}
             errors = error.errors if isinstance(error, WrongFields) else other
-            typed = sent_as_typed(kind.fields, sent)
-            return _page(front, kind, address, Form({}, typed, errors)), 422
+            refused = Form({}, sent_as_typed(kind.fields, sent), errors)
+            if render_whole:
+                return render_whole(address["case"], refused), 422
+            return _page(front, kind, address, refused), 422
         flash(kind.done, "success")
+        if render_whole:
+            return redirect(f"/cases/{at.case}{kind.part_of}", 303)
         stays = kind.many or kind.answers or (kind.audiences and not kind.sees) or files
         place = target(address)
         if kind.leave_button and sent.get("then") == "case":
@@ -205,39 +225,51 @@ def _page(front: Front, kind: Kind, address: Mapping[str, str], form: Form | Non
     target = front.of_request(address) if kind.of_request else front.of_case(address)
     with front.units() as uow:
         at = recording(address, actor(), uow, front.desk, subject())
-        asked, shown = kind.fields_for(at), kind.parent or kind
-        cards = cards_of(shown, at, target, also=kind)
-        every = [one for card in cards for one in (card, *card.every_answer)]
-        barred = kind.barred(at) if kind.barred else ""
-        if kind.answers and not barred and not asked[0].options:
-            barred = "There is nothing to answer yet."
-        names = front.staff.person_names({one.record.recorded_by for one in every}, uow)
-        if form is None and kind.offers and not cards:
-            form = fill_form(asked, kind.offers(at))
-        previewed = _find_previewed(kind, at)
-        hidden, reference = held_back(shown, at), "" if at.request else at.reference
-    own = [one for one in every if one.kind.name == kind.name]
-    form = form or _opened(kind, asked, own)
-    if request.method == "GET" and not form.typed.get("replaces"):
-        today = {one.name: front.desk.today().isoformat() for one in asked if one.today}
-        form = Form(typed={**_as_typed(asked, today), **form.typed})
+        part = load_part(front, kind, at, target, form)
+        reference = "" if at.request else at.reference
     return render_template(
         "review/case_record.html",
         reference=reference,
+        part=part,
+        errors=part.form.errors,
+        back=_way_back(kind, at, target),
+    )
+
+
+def load_part(
+    front: Front, kind: Kind, at: Recording, target: Target, form: Form | None = None
+) -> RecordPart:
+    """Return a kind's records and its form, which is ``form`` if that was sent and refused.
+
+    The caller has checked that who asks may read the kind.
+    """
+    asked, shown = kind.fields_for(at), kind.parent or kind
+    cards = cards_of(shown, at, target, also=kind)
+    every = [one for card in cards for one in (card, *card.every_answer)]
+    barred = kind.barred(at) if kind.barred else ""
+    if kind.answers and not barred and not asked[0].options:
+        barred = "There is nothing to answer yet."
+    if form is None and kind.offers and not cards:
+        form = fill_form(asked, kind.offers(at))
+    form = form or _opened(kind, asked, [card for card in every if card.kind.name == kind.name])
+    if request.method == "GET" and not form.typed.get("replaces"):
+        today = {one.name: front.desk.today().isoformat() for one in asked if one.today}
+        form = Form(typed={**_as_typed(asked, today), **form.typed})
+    previewed = _find_previewed(kind, at)
+    owner = f"/requests/{at.request}" if kind.of_request else f"/cases/{at.case}"
+    return RecordPart(
         kind=kind,
         asked=asked,
         cards=[] if kind.shown_on and kind.about else cards,
-        hidden=hidden,
-        names=names,
+        hidden=held_back(shown, at),
+        names=front.staff.person_names({card.record.recorded_by for card in every}, at.uow),
         barred=barred,
-        previewed=previewed,
         receipt=request.values.get("receipt", "") if previewed else "",
         preview=f"/cases/{at.case}{kind.preview}" if kind.preview and not previewed else "",
         writes=may(kind.writes, target),
         files=_takes_files(kind),
         form=form,
-        errors=form.errors,
-        back=_way_back(kind, at, target),
+        action=f"{request.script_root}{owner}/{kind.name}",
     )
 
 

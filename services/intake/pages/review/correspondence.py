@@ -1,33 +1,22 @@
-"""Every notice of a case to a national body: its words, and where it stands with each."""
+"""The case's own address for its correspondence, which is a page of notification."""
 
 from __future__ import annotations
 
-from flask import Blueprint, render_template, request
+from flask import Blueprint, get_flashed_messages, redirect
+from werkzeug.wrappers import Response
 
-from services.intake.domain.cases import Case
-from services.intake.domain.dispatch import UNSENT
 from services.intake.front import Front
-from services.intake.review.handlers.dispatch import mailings_of
-from shared.domain.bodies import NOTICE_REASONS
 from shared.domain.policy import Action
 from shared.web.guard import guarded
 
 
 def add(pages: Blueprint, front: Front) -> None:
-    """The page's route."""
+    """Add the route that leads to the page."""
 
     @pages.get("/cases/<case>/correspondence")
     @guarded(Action.DECISION_SEE, target=front.of_case)
-    def correspondence(case: str) -> str:
-        with front.units() as uow:
-            mailings = mailings_of(case, request.host_url, uow, front.desk)
-            reference = uow.get(Case, case).reference
-        return render_template(
-            "review/correspondence.html",
-            case=case,
-            reference=reference,
-            mailings=mailings[::-1],
-            unsent=UNSENT,
-            reasons=NOTICE_REASONS,
-            back=f"/cases/{case}",
-        )
+    def correspondence(case: str) -> Response:
+        # Another service cannot show intake's banners. Left waiting, they would turn up later on a
+        # page that they are not about.
+        get_flashed_messages()
+        return redirect(f"/deliveries/cases/{case}", 303)

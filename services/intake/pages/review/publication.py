@@ -11,19 +11,18 @@ from flask import Blueprint, Response, abort, render_template
 
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.holds import find_hold
+from services.intake.pages.review import _publishing
 from services.intake.review.handlers.public_files import PublicFiles
-from services.intake.review.handlers.public_reviews import PUBLIC, PublicReview, online
+from services.intake.review.handlers.public_reviews import PublicReview, online
 from services.intake.review.handlers.publication import not_publishable
 from services.intake.review.handlers.publication_preview import open_preview
-from services.intake.review.handlers.publication_state import state_of
 from shared.domain.errors import Refused
-from shared.domain.policy import Action, Target
+from shared.domain.policy import Action
 from shared.ports.vault import COPY_WITHDRAWN
 from shared.reader.html_publication import PICTURE_TYPES
 from shared.restore_holds import HoldKind, find_held
 from shared.web._receipts import Shown, make_receipt
-from shared.web.guard import guarded, may
+from shared.web.guard import guarded
 from shared.web.headers import allow_indexing
 
 
@@ -38,26 +37,7 @@ class _Opened:
 
 def add(pages: Blueprint, front: Front) -> None:
     """The team's page, the public's pages, and the manager's preview of them."""
-
-    @pages.get("/cases/<case>/publishing")
-    @guarded(Action.REVIEW_SEE, target=front.of_case)
-    def publishing(case: str) -> str:
-        with front.units() as uow:
-            at = Recording(case, actor(), uow, front.desk)
-            state, reference = state_of(at), at.reference
-            paused = case in find_held(HoldKind.PUBLICATION, uow)
-            held = find_hold(case, PUBLIC, uow)
-        return render_template(
-            "review/publishing.html",
-            case=case,
-            reference=reference,
-            state=state,
-            paused=paused,
-            held=held,
-            takes_down=may(Action.REVIEW_WRITE, Target(case=case)),
-            back=f"/cases/{case}/review",
-        )
-
+    _publishing.add(pages, front)
     files = PublicFiles(front.desk, front.sandbox)
     _add_public(pages, front, files)
     _add_preview(pages, front, files)

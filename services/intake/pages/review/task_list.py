@@ -40,7 +40,7 @@ SECTIONS: dict[str, dict[str, Entry]] = {
     "Gather records": {
         "register": Entry("Identity register", "/redaction/cases/{}/register", Action.REGISTER_SEE),
         "ask": Entry("Ask agencies for records", "/cases/{}/requests/new"),
-        "seats": Entry("Who signs", "/cases/{}/signatories"),
+        "seats": Entry("Who signs", "/cases/{}/people#partners"),
         "tell": Entry("Tell the safeguarding partners", "/cases/{}/partners-told"),
         "team": Entry("People on this case", "/cases/{}/people"),
         "returns": Entry("Agencies' returns", "/cases/{}/returns", Action.CASE_SEE),

@@ -5,21 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, cast
 
-from flask import Blueprint, Response, flash, make_response, redirect, render_template
+from flask import Blueprint, Response, flash, make_response, redirect
 from marshmallow import Schema, fields, validate
 
-from services.intake.domain.national import LinkedCase
-from services.intake.people.guest import Guest
-from services.intake.people.handlers import colleagues, directory, team, team_leavers
-from services.intake.people.pages import guests
+from services.intake.people.handlers import colleagues, directory
+from services.intake.people.pages._case_people import render_people
 from services.intake.people.pages.guests import case_of
-from services.intake.people.pages.labels import CASE_ROLE_NAMES
 from services.intake.people.ports import Desk
-from services.intake.people.records import CaseMembership, Person
+from services.intake.people.records import CaseMembership
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, identity, may
+from shared.web.guard import TargetOf, guarded, identity
 
 __all__ = ["blueprint", "case_of", "case_of_membership", "check_who"]
 
@@ -43,7 +40,7 @@ def blueprint(desk: Desk) -> Blueprint:
     @pages.get("/cases/<case>/people")
     @guarded(Action.CASE_MANAGE, target=case_of)
     def members_page(case: str) -> str:
-        return _page(desk, case, Form())
+        return render_people(desk, case, Form())
 
     @pages.post("/cases/<case>/people")
     @guarded(Action.CASE_MANAGE, target=case_of)
@@ -51,7 +48,7 @@ def blueprint(desk: Desk) -> Blueprint:
         form = read_form(_GrantForm())
         errors = {**check_who(form.typed), **form.errors} or _give(desk, case, form.values)
         if errors:
-            return make_response(_page(desk, case, Form({}, form.typed, errors)), 422)
+            return make_response(render_people(desk, case, Form({}, form.typed, errors)), 422)
         return cast(Response, redirect(f"/cases/{case}/people", 303))
 
     @pages.post("/cases/<case>/people/<membership>/invite-again")
@@ -75,7 +72,7 @@ def blueprint(desk: Desk) -> Blueprint:
                 by=identity().subject.person,
             )
             uow.commit()
-        flash("The role was taken away. It ends at the person's next request.", "success")
+        flash("The role was removed. It stops working the next time they open a page.", "success")
         return cast(Response, redirect(f"/cases/{case}/people", 303))
 
     return pages
@@ -127,44 +124,5 @@ def _give(desk: Desk, case: str, values: Mapping[str, str]) -> dict[str, str]:
                 return {"person" if values["person"] else "email": error.message}
             return {error.code if error.code in {"email", "name"} else "role": error.message}
         uow.commit()
-    flash(f"The role was given. {_INVITED}" if invited else "The role was given.", "success")
+    flash(f"The role was added. {_INVITED}" if invited else "The role was added.", "success")
     return {}
-
-
-def _page(desk: Desk, case: str, form: Form) -> str:
-    with desk.uow_factory() as uow:
-        ever = uow.find(Guest, case=case)
-        linked = guests.shown([one for one in ever if one.revoked_at is None], uow, desk)
-        apart = {one.id for one in ever}
-        members = [one for one in directory.members_of(case, uow=uow) if one.person not in apart]
-        ids = tuple({one.person for one in members})
-        local = not uow.count(LinkedCase, review=case)
-        keeps_team = local and may(Action.CASE_OPEN)
-        missing = team.list_missing_members(case, uow) if keeps_team else []
-        leavers = team_leavers.find_leavers(uow) if missing else {}
-        named = {who for one in missing for who in (one.person, one.added_by)}
-        people = directory.see_some({*ids, *named}, uow=uow, vault=desk.vault)
-        invited = {
-            one.id for one in uow.find(Person, id=ids) if colleagues.can_invite_again(one, uow)
-        }
-        known = colleagues.known_to(identity().subject.person, uow=uow, vault=desk.vault)
-        labels = desk.labels(case, uow)
-    return render_template(
-        "people/members.html",
-        case=case,
-        members=members,
-        people={one.id: one for one in people},
-        invited=invited,
-        local=local,
-        keeps_team=keeps_team,
-        missing=missing,
-        leavers=leavers,
-        guests=linked,
-        choices=[(one.id, one.called) for one in known],
-        labels=[(label, label) for label in labels],
-        roles=CASE_ROLE_NAMES,
-        role_names=dict(CASE_ROLE_NAMES),
-        form=form,
-        errors=form.errors,
-        back=f"/cases/{case}",
-    )

@@ -32,7 +32,7 @@ from shared.domain.bodies import SITE, Body
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import Actor, LogEntry, ObjectContext
+from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
 if TYPE_CHECKING:
     from services.intake.handlers.case_records import Recording
@@ -129,24 +129,36 @@ def dispatches_of(about: str, uow: UnitOfWork) -> list[Dispatch]:
 
 def words_of(dispatches: Sequence[Dispatch], desk: Desk) -> list[dict[str, Any]]:
     """``subject``, ``text`` and ``details`` of notices of one case."""
-    sealed = [one.sealed for one in dispatches]
-    opened = desk.open_texts(dispatches[0].case, _PURPOSE, sealed) if sealed else []
-    return [json.loads(one) for one in opened]
+    return _open_words(dispatches, desk.vault)
+
+
+def _open_words(dispatches: Sequence[Dispatch], vault: Vault) -> list[dict[str, Any]]:
+    sealed = [notice.sealed for notice in dispatches]
+    opened = vault.open_values(dispatches[0].case, _PURPOSE, sealed) if sealed else []
+    return [json.loads(words) for words in opened]
+
+
+def open_mailings(case: str, uow: UnitOfWork, vault: Vault) -> list[Mailing]:
+    """Return every notice of a case with its words, oldest first. ``SITE`` is not filled in."""
+    together: dict[str, list[Dispatch]] = {}
+    for notice in uow.find(Dispatch, case=case, order_by="created_at"):
+        together.setdefault(notice.mailing, []).append(notice)
+    opened = _open_words([notices[0] for notices in together.values()], vault)
+    return [
+        Mailing(
+            words["subject"],
+            words["text"],
+            sorted(notices, key=lambda notice: list(Body).index(notice.body)),
+        )
+        for notices, words in zip(together.values(), opened, strict=True)
+    ]
 
 
 def mailings_of(case: str, site: str, uow: UnitOfWork, desk: Desk) -> list[Mailing]:
     """Every notice of a case with its words, oldest first; ``site`` is this site's address."""
-    together: dict[str, list[Dispatch]] = {}
-    for one in uow.find(Dispatch, case=case, order_by="created_at"):
-        together.setdefault(one.mailing, []).append(one)
-    opened = words_of([each[0] for each in together.values()], desk)
     return [
-        Mailing(
-            words["subject"],
-            words["text"].replace(SITE, site.rstrip("/")),
-            sorted(each, key=lambda one: list(Body).index(one.body)),
-        )
-        for each, words in zip(together.values(), opened, strict=True)
+        replace(mailing, text=mailing.text.replace(SITE, site.rstrip("/")))
+        for mailing in open_mailings(case, uow, desk.vault)
     ]
 
 

@@ -43,7 +43,7 @@ def add_seat(
     """
     open_case_record(case, uow)
     if len(seats_of(case, uow)) >= MAX_SEATS:
-        raise Invalid("seats-many", f"A case has at most {MAX_SEATS} seats.", limit=MAX_SEATS)
+        raise Invalid("seats-many", f"A case has at most {MAX_SEATS} partners.", limit=MAX_SEATS)
     ever = uow.find(CaseSeat, case=case, partner=partner)
     number = max((one.number for one in ever), default=1) + 1
     seat = _named(CaseSeat(seat_id(case, partner, number), case, partner, number), body, uow, desk)
@@ -68,7 +68,7 @@ def remove_seat(case: str, code: str, *, by: str, uow: UnitOfWork, desk: Desk) -
     open_case_record(case, uow)
     seat = seat_called(case, code, uow)
     if seat.number == 1:
-        raise Conflict("seat-statutory", "Each of the three partners always has a seat.")
+        raise Conflict("seat-statutory", "The three safeguarding partners cannot be removed.")
     decision = current_decision(case, uow)
     if decision and decision.state is not DecisionState.COMPLETE and signatures_on(decision, uow):
         raise Conflict(
@@ -88,7 +88,7 @@ def _named(seat: CaseSeat, untrusted: str, uow: UnitOfWork, desk: Desk) -> CaseS
         raise Invalid("seat-body", "Enter the name of the organisation.")
     others = (one for one in seats_of(seat.case, uow, desk) if one.id != seat.id)
     if any(one.body.casefold() == body.casefold() for one in others):
-        raise Invalid("seat-body", "This organisation has a seat already.")
+        raise Invalid("seat-body", "This organisation is already a partner on this case.")
     return replace(seat, body=body)
 
 

@@ -40,6 +40,7 @@ from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED
 from shared.domain.policy import Action
 
 _SECTION = "publication"
+_PAGE = "/publishing"
 _CHECKS = (
     ("agreed", "Those who commissioned the review have agreed this version"),
     ("legal", "Legal advisers, and any police or coroner involved, have been asked"),
@@ -154,7 +155,7 @@ def _reasons_about(_: Values, at: Recording) -> str:
 
 def _no_reasons_to_send(at: Recording) -> str:
     if planned(at) in {None, Outcome.REPORT}:
-        return not_commissioned(at) or "First plan to publish the learning alone, or nothing."
+        return not_commissioned(at) or "First plan to publish only a learning summary, or nothing."
     if not _reasons(at):
         return "The reasons must first be handed in, redacted and approved for the Panel."
     if mailing(REASONS_SENT, _reasons_about({}, at), at):
@@ -236,7 +237,8 @@ KINDS = (
         PLAN,
         "Plan the publication",
         "Publish the report unless that would be inappropriate. If it would, publish what can be "
-        "said about the improvements to be made. Copies must go 7 working days before.",
+        "said about the improvements to be made. You must send copies to the national bodies at "
+        "least 7 working days before you publish.",
         (
             Field(
                 "outcome",
@@ -245,7 +247,7 @@ KINDS = (
                 "Choose what will be published",
                 options=(
                     (Outcome.REPORT.value, "The report"),
-                    (Outcome.LEARNING.value, "The learning alone", "You must give reasons"),
+                    (Outcome.LEARNING.value, "Only a learning summary", "You must give reasons"),
                     (Outcome.NOT_PUBLISHED.value, "Nothing", "You must give reasons"),
                 ),
             ),
@@ -265,7 +267,8 @@ KINDS = (
         barred=_not_open,
         check=_check_plan,
         then=_plan,
-        shown_on="/publishing",
+        again="Change the plan",
+        part_of=_PAGE,
         section=_SECTION,
         order=21,
         status=_plan_status,
@@ -283,6 +286,7 @@ KINDS = (
         barred=_not_open,
         section=_SECTION,
         order=22,
+        shown_on=_PAGE,
         status=lambda at: _needed(IMPROVEMENTS, at, Outcome.LEARNING),
     ),
     Kind(
@@ -305,6 +309,7 @@ KINDS = (
         barred=not_commissioned,
         section=_SECTION,
         order=23,
+        shown_on=_PAGE,
         status=lambda at: _needed(
             REASONS_NOT_PUBLISHED, at, Outcome.LEARNING, Outcome.NOT_PUBLISHED
         ),
@@ -336,8 +341,10 @@ KINDS = (
         about=_reasons_about,
         barred=_no_reasons_to_send,
         then=_send_reasons,
+        again="Send the reasons again",
         section=_SECTION,
         order=24,
+        part_of=_PAGE,
         status=_reasons_status,
         sends_paper=True,
     ),
@@ -345,24 +352,28 @@ KINDS = (
         COPIES,
         "Send copies before publication",
         "The Panel, the Department for Education and Ofsted get the very file that will be "
-        "published. Preview it first, on the Publication page. You can publish 7 working days "
+        "published. Preview it first. You can publish 7 working days "
         "after the last copy goes.",
         (
             Field(
                 "way",
-                "How do the copies go?",
+                "How will you send the copies?",
                 FieldType.CHOICE,
-                "Choose how the copies go",
+                "Choose how you will send the copies",
                 options=(
                     ("lockgate", "Send them now by email"),
-                    ("outside", "All three already have this version", "It went another way"),
+                    ("outside", "All three already have this version", "It was sent another way"),
                 ),
             ),
-            Field("sent_on", "If they went another way, when did the last go?", FieldType.DAY),
+            Field(
+                "sent_on",
+                "If they were sent another way, when was the last one sent?",
+                FieldType.DAY,
+            ),
         ),
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_SEE,
-        button="Confirm",
+        button="Confirm the copies",
         done="The copies are on the record.",
         outcome="way",
         about=_edition,
@@ -371,6 +382,7 @@ KINDS = (
         then=_send_copies,
         section=_SECTION,
         order=25,
+        part_of=_PAGE,
         status=_copies_status,
         changeable=True,
         again="Record the copies again",
@@ -402,6 +414,7 @@ KINDS = (
         preview="/publishing/preview",
         section=_SECTION,
         order=26,
+        part_of=_PAGE,
         status=_explain_publishing,
         sends_paper=True,
     ),

@@ -77,7 +77,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             rows=rows,
             dropped=dropped,
             copy_pages=copy_pages,
-            publish_form=f"/cases/{edition.case}/publication?{query}",
+            publish_form=f"/cases/{edition.case}/publishing?{query}#publication",
         )
 
 
