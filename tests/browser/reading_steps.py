@@ -38,7 +38,7 @@ def sign(partner: Visitor, reference: str) -> None:
     partner.page.locator("[name=choice][value=agree]").check()
     partner.fill(code=partner.code())
     partner.press("Sign")
-    partner.reads("Your signature is on the record")
+    partner.reads("Your signature has been recorded")
     partner.look("decision signed")
 
 

@@ -19,13 +19,13 @@ def refer(officer: Visitor, child: str) -> None:
         contact="Ward 4, 0113 496 0123",
     )
     officer.press("Send the referral")
-    officer.reads("It waits for a manager")
+    officer.reads("Not assigned to a manager yet")
 
 
 def take_on(manager: Visitor) -> str:
     """Take the referred case from the board, and read the referral; gives the case's reference."""
     manager.navigate("Cases")
-    manager.press("Take it on")
+    manager.press("Assign to me")
     reference = manager.page.inner_text("h1")
     manager.follow("Read the referral")
     manager.reads("The account does not explain it.")
@@ -51,7 +51,7 @@ def weigh_threshold(manager: Visitor) -> None:
     )
     manager.page.get_by_label("Yes", exact=True).check()
     manager.press("Record the decision")
-    manager.reads("The threshold decision is on the record")
+    manager.reads("The threshold decision has been recorded")
 
 
 def choose_kind(manager: Visitor, kind: str) -> None:
@@ -75,7 +75,7 @@ def notify(manager: Visitor, reference: str) -> None:
     manager.fill(reference=f"SIN-{reference}")
     manager.day("happened", datetime.now(LONDON))
     manager.press("Record")
-    manager.reads("The clocks were counted again")
+    manager.reads("The deadlines have been updated")
 
 
 def tell_partners(manager: Visitor) -> None:

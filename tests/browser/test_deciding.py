@@ -37,14 +37,14 @@ def test_a_decision_is_drafted_marked_passed_and_signed(lockgate, browser):
     approver = visitor("approver")
     approver.page.goto("/decisions")
     approver.follow("Read the marked words")
-    approver.press("Pass the selected words")
-    approver.refuses("words", says="Select the words that identify nobody")
+    approver.press("Allow the selected words")
+    approver.refuses("words", says="Select the words that do not identify anybody")
     approver.page.get_by_label("14 December 2026").check()
-    approver.press("Pass the selected words")
-    manager.reload_until("Waits for the rapid review")
+    approver.press("Allow the selected words")
+    manager.reload_until("Waiting for the rapid review")
     manager.look("waits for the rapid review")
     assert wait_for("approval", lambda: approve(story.players["approver"], place, "PANEL").ok)
-    manager.reload_until("Open for signature")
+    manager.reload_until("Ready to sign")
 
     for key in ("icb-partner", "la-partner", "police-partner"):
         _sign(visitor(key), dissents=key == "icb-partner")
@@ -113,7 +113,7 @@ def _sign(partner: Visitor, *, dissents: bool) -> None:
     partner.follow("Read and sign")
     if dissents:
         page = partner.page.url
-        for link in ("R-01 Rapid review", "Read the Panel's copy", "See the pack as it will leave"):
+        for link in ("R-01 Rapid review", "Read the Panel's copy", "Preview the pack"):
             partner.follow(link)
             assert "not found" not in partner.page.title()
             partner.page.goto(page)
@@ -122,4 +122,4 @@ def _sign(partner: Visitor, *, dissents: bool) -> None:
     if partner.page.locator("input#code").count():
         partner.fill(code=partner.code())
     partner.press("Sign")
-    partner.reads("Your signature is on the record")
+    partner.reads("Your signature has been recorded")

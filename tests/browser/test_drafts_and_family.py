@@ -112,7 +112,7 @@ def _advocate_let_in(manager: Visitor, here: str) -> tuple[str, str]:
     manager.look("family part")
     manager.page.check("#chosen")
     manager.fill(email="ann@example.org")
-    manager.press("Make their link")
+    manager.press("Create their link")
     link = manager.page.inner_text("#link")
     guest = manager.page.get_attribute("form[action$='/code']", "action").split("/")[-2]
     return link, guest

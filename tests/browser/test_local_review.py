@@ -114,10 +114,10 @@ def _appoint(review: Review) -> None:
 
 
 def _hand_in(review: Review) -> None:
-    reviewer = review.task("reviewer", "Hand in a draft")
+    reviewer = review.task("reviewer", "Upload a draft")
     report = {"name": "report.docx", "mimeType": "application/zip", "buffer": files.report()}
     reviewer.page.set_input_files("main input[type=file]", report)
-    answer(reviewer, "Hand it in", stage=("final",), holds=("improvements", "reasons"))
+    answer(reviewer, "Upload the draft", stage=("final",), holds=("improvements", "reasons"))
     (draft,) = review.on_record("draft")
     review.story.pass_for(draft["values"]["file"], "PARTNER", "PUBLIC")
 
@@ -125,8 +125,8 @@ def _hand_in(review: Review) -> None:
 def _check_facts(review: Review) -> None:
     request = review.story.requests["hospital"]
     manager = review.task("manager", "Ask agencies to check the facts")
-    manager.reload_until("Ask them")
-    answer(manager, "Ask them", draft=("1",), agencies=(request,), by=days(14))
+    manager.reload_until("Ask the agencies")
+    answer(manager, "Ask the agencies", draft=("1",), agencies=(request,), by=days(14))
     officer = review.people("hospital-officer")
     officer.page.goto(f"/requests/{request}/draft-comment")
     answer(officer, "Send the comment", draft=("1",), words="The visit was made by a nurse.")

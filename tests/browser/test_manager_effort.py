@@ -167,7 +167,7 @@ def _refer(story: Story) -> list[str]:
 
 def _take_on(manager: CountedVisitor, story: Story) -> None:
     manager.press("Read the referral")
-    manager.press("Take it on")
+    manager.press("Assign to me")
     story.case = manager.page.url.rpartition("/")[2]
     register = _wait_for_page(story, "/redaction/cases/{}/register", CHILD)
     _assert_says(register, MOTHER, "Kofi Mensah", HOME, BORN_IN_WORDS)
@@ -201,7 +201,7 @@ def _notify_panel(manager: CountedVisitor) -> None:
     manager.choose({"child_plan": "never"})
     manager.press("Save")
     shown = manager.main.inner_text()
-    _assert_says(shown, "There are no gaps", BORN_IN_WORDS, *CARRIED, *NOTIFIER.values())
+    _assert_says(shown, "No answers are missing", BORN_IN_WORDS, *CARRIED, *NOTIFIER.values())
     manager.fill(reference="SIN-4471")
     manager.fill_date("happened", datetime.now(LONDON), time=True)
     manager.press("Record that it was sent")
@@ -292,8 +292,10 @@ def _check_pack(manager: CountedVisitor, story: Story) -> None:
     """She reads the gaps and the draft, the partners sign, and she sees that it has left."""
     manager.reload()
     shown = manager.main.inner_text()
-    _assert_says(shown, "Every section is written", "Every agency has answered", "None is open")
-    manager.press("See the pack as it will leave")
+    _assert_says(
+        shown, "Every section is written", "Every agency has answered", "No actions are outstanding"
+    )
+    manager.press("Preview the pack")
     with manager.page.expect_download() as waiting:
         manager.activate("Cover, rapid review and decision")
     words = " ".join(pages(Path(waiting.value.path()).read_bytes()))

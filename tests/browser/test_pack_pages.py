@@ -95,5 +95,5 @@ def test_the_manager_records_sending_and_acknowledgement(browser, tmp_path, requ
         manager.look("acknowledgement")
         manager.day("acknowledged_at", site.clock.now())
         manager.press("Record the acknowledgement")
-        manager.reads("The acknowledgement is on the record")
+        manager.reads("The acknowledgement has been recorded")
     assert faults == []

@@ -107,7 +107,7 @@ def test_a_word_table_and_list_reach_the_panels_pdf(lockgate, browser, monkeypat
     manager.sign_in().page.goto(here)
     paper = {"name": "a.txt", "mimeType": "text/plain", "buffer": b"They met on 18/12/2026."}
     manager.page.set_input_files("#papers", paper)
-    manager.press("Upload the paper")
+    manager.press("Upload the document")
     proposed(story, here)
     manager.press("Write all sections")
     paste(manager.page, "Learning and actions", FROM_WORD)

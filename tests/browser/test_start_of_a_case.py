@@ -24,12 +24,12 @@ def test_a_referral_becomes_a_notification(lockgate, browser):
     officer.refuses("children", says="Enter what you know of the child")
     officer.fill(**REFERRAL, parents="Mother's partner: Tom O'Neill, 3/4/1995")
     officer.press("Send the referral")
-    officer.reads("It waits for a manager")
+    officer.reads("Not assigned to a manager yet")
     officer.look("referred")
 
     manager.navigate("Cases")
     manager.follow("Read it first")
-    manager.press("Take it on")
+    manager.press("Assign to me")
     case = manager.page.url
     manager.page.goto(f"{case.replace('/cases/', '/redaction/cases/')}/register")
     manager.reload_until("Mother's partner")

@@ -74,7 +74,7 @@ def test_a_mother_gets_her_own_details_and_no_third_partys(lockgate, browser):
 def _receive(manager: Visitor, reference: str) -> None:
     manager.navigate("Cases")
     manager.follow(reference, "case")
-    manager.follow("Subject access and FOI")
+    manager.follow("Subject access and freedom of information")
     manager.follow("Record a subject access request")
     manager.reload_until("Grandmother")
     manager.fill(requester="Rebecca Ashworth", wanted="Everything about me")
@@ -144,7 +144,7 @@ def _answer(manager: Visitor, officer: Visitor, approver: Visitor) -> None:
     manager.fill(who="She was at the appointments")
     manager.day("on", datetime.now(UTC))
     manager.press("Save")
-    manager.reads("The opinion is on record")
+    manager.reads("The opinion has been recorded")
     manager.navigate("Today")
     manager.follow("Answer a subject access request")
     manager.follow("Write the answer")

@@ -70,7 +70,7 @@ def test_every_page_of_the_review_and_the_letters_is_sound_at_both_widths(site, 
     manager.press("Send for redaction")
     paper = {"name": "Genogram.pdf", "mimeType": "application/pdf", "buffer": b"%PDF"}
     manager.page.set_input_files("#papers", paper)
-    manager.press("Upload the paper")
+    manager.press("Upload the document")
     site.work()
     manager.page.reload()
     manager.look("sent review")

@@ -49,7 +49,7 @@ def write_decision(manager: Visitor, outcome: Outcome, rationale: str) -> None:
     for box in manager.page.locator("main [name=annexes]").all():
         box.check()
     manager.press("Send for checking")
-    manager.reload_until("Open for signature")
+    manager.reload_until("Ready to sign")
     manager.look("decision open for signature")
 
 

@@ -80,7 +80,9 @@ def test_delay_notices_at_month_five_and_every_three_months(tmp_path, make_datab
 
         (trial,) = review.reads("proceedings")
         verdict = {**VERDICT, "replaces": trial["id"]}
-        assert "hold nothing back" in review.refused("proceedings", {**verdict, "holds": "both"})
+        assert "cannot hold anything back" in review.refused(
+            "proceedings", {**verdict, "holds": "both"}
+        )
         manager.sends("proceedings", verdict)
         assert [one.body["held"] for one in review.events("family-hold.changed")] == [True, False]
         review.adds("publication", CHECKS)

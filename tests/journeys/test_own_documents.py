@@ -98,7 +98,7 @@ def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> Non
     for other in ("FAMILY:Father B", "PANEL"):
         assert approve(approver, place, other).json()["code"] == "wrong-recipient"
     assert approve(approver, place, "FAMILY:Father A").ok
-    wait_for("the release", lambda: page(manager, here).count("Released to them on") == 1)
+    wait_for("the release", lambda: page(manager, here).count("Shared with them on") == 1)
     (read,) = read_by(story.players["family-one"])
     assert read.startswith(f"{PARTNERSHIP} A letter for you")
     assert " ".join(first.removeprefix(PARTNERSHIP).split()) in re.sub(r" Page \d of \d", "", read)
@@ -108,7 +108,7 @@ def test_a_letter_reaches_its_relative_and_no_other_and_reads_well(story) -> Non
     place = sent_letter(story, "Father B", letter_to("Liam Doyle"), 2)
     approved = approve(approver, place, "FAMILY:Father B")
     assert approved.ok, approved.text
-    wait_for("the release", lambda: page(manager, here).count("Released to them on") == 2)
+    wait_for("the release", lambda: page(manager, here).count("Shared with them on") == 2)
     (second,) = read_by(story.players["family-two"])
     assert "Dear Liam Doyle," in second
     assert f"Helen Whitaker on {CONTACT}" in second

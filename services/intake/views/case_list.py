@@ -26,8 +26,8 @@ from shared.web.guard import may, subject
 FILTERS = {
     "": "All",
     "mine": "Yours",
-    "due": "Late or due in 7 days",
-    "unmanaged": "Without a manager",
+    "due": "Overdue or due in 7 days",
+    "unmanaged": "Unassigned",
     "open": "Open",
     "closed": "Closed",
 }

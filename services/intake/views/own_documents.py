@@ -13,7 +13,7 @@ from shared.ports.unit_of_work import UnitOfWork
 
 _MISSING = {
     Role.REDACTION_OFFICER: "The case needs a redaction officer.",
-    Role.REDACTION_APPROVER: "The case needs a second reader who wrote none of it.",
+    Role.REDACTION_APPROVER: "The case needs a second reader who did not write any of it.",
 }
 
 
@@ -33,7 +33,7 @@ def shown(sent: Sent, uow: UnitOfWork, reader: str = "the Panel") -> Shown:
     if sent.document is None:
         return Shown(sent, *_on_its_way_in(sent))
     if not sent.stands:
-        return Shown(sent, "Taken back", "grey", "Nobody can open it.")
+        return Shown(sent, "Withdrawn", "grey", "Nobody can open it.")
     if sent.ready_at:
         return Shown(sent, "Approved", "green", f"It is redacted and approved for {reader}.")
     missing = " ".join(_MISSING[role] for role in nobody_as(sent, uow))
@@ -45,7 +45,7 @@ def _on_its_way_in(sent: Sent) -> tuple[str, str, str]:
     if upload.state is UploadState.REFUSED:
         return "Not accepted", "red", refusal_help(upload.reason)
     if upload.state is UploadState.OPEN:
-        return "Not received", "red", "It did not arrive whole. Send it again."
+        return "Not received", "red", "The upload did not finish. Upload the file again."
     waits = refusal_help(upload.reason) if upload.reason else "This takes a moment."
     return "Being checked", "blue", waits
 
@@ -54,8 +54,12 @@ def _in_redaction(sent: Sent, reader: str) -> tuple[str, str, str]:
     if sent.stage is WorkStage.QUARANTINED:
         return "Held back", "red", "It could not be read. The redaction officer can see why."
     if sent.stopped:
-        return "Stopped", "red", "The last check found something. The redaction officer can see it."
+        return (
+            "Stopped",
+            "red",
+            "It did not pass the final check. The redaction officer can see why.",
+        )
     if sent.stage in {WorkStage.WAITING, WorkStage.READING}:
         return "Being read", "blue", "Lockgate is looking for names and other details."
-    steps = f"The redaction officer marks it, then the second reader approves it for {reader}."
+    steps = f"The redaction officer redacts it, then the second reader approves it for {reader}."
     return "In redaction", "blue", steps

@@ -246,7 +246,7 @@ def test_a_notification_that_disagrees_with_the_register_holds_the_pack(at):
     at.deciding.register(incident="2026-01-06")
     at.deciding.settle()
     at.decides(outcome="no-lcspr")
-    wanted = ("different days of the incident", "is not on the register")
+    wanted = ("different dates for the incident", "is not on the register")
     assert all(
         one in at.browser.get("/today").text and one in at.deciding.reads() for one in wanted
     )

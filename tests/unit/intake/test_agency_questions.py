@@ -75,7 +75,7 @@ def test_a_question_reaches_its_agency_reworded_and_the_answer_is_a_document(sce
     assert PASSAGE in scene.manager.get(place).text
     assert "saw a bruise" not in scene.reads(scene.reviewer)
     refused = scene.manager.send(place, {"step": "forward", "question": ASKED})
-    assert (refused.status_code, "does not know labels" in refused.text) == (422, True)
+    assert (refused.status_code, "does not know the labels" in refused.text) == (422, True)
 
     request = scene.forward(place)
     assert scene.stage() == "with-agency"
@@ -149,7 +149,7 @@ def test_only_its_marker_asks_about_a_passage_and_only_while_the_copy_stands(sce
     assert scene.reviewer.get(scene.here + scene.query).status_code == 422
     site.take_back(scene.document)
     refused = scene.manager.send(place, {"step": "forward", "question": PUT})
-    assert "The document was taken back" in refused.text
+    assert "The document was withdrawn" in refused.text
 
 
 def test_a_held_question_is_with_the_manager_and_its_clock_waits(scene):

@@ -210,15 +210,15 @@ def test_the_reviews_tasks_say_what_is_true(review):
     review.on(2027, 3, 1)
     assert read_status(review, "Check progress and quality") == "Needs attention"
     review.adds("draft", {"stage": "draft", "file": review.hand_in(REPORT)})
-    assert read_status(review, "Hand in a draft") == "Waiting"
+    assert read_status(review, "Upload a draft") == "In progress"
     review.adds("publication-plan", {"outcome": "not-published"})
     reasons = "Send the reasons for not publishing the report"
-    assert read_status(review, reasons) == "Not due yet"
+    assert read_status(review, reasons) == "Not yet started"
     review.prove(review.hand_in("reasons-not-published"), audience="PANEL")
     review.adds("reasons-sent", {"why": "other"})
-    assert read_status(review, reasons) == "Waiting"
+    assert read_status(review, reasons) == "In progress"
     review.fact(FactKind.LCSPR_DROPPED)
-    assert read_status(review, "Appoint a reviewer") == "Not due yet"
+    assert read_status(review, "Appoint a reviewer") == "Not yet started"
 
 
 def test_a_later_calendar_file_updates_and_cancels_its_entries(review):

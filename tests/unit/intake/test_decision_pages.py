@@ -43,7 +43,7 @@ def test_half_a_decision_is_kept_as_a_draft(at):
     at.site.add_person("per-other")
     assert "Batley" not in at.with_role("per-other", Role.MANAGER).get(f"{at.page}/edit").text
     assert at.send("draft", outcome="", rationale="A little more").status_code == 303
-    assert ("A little more" in at.form(), "Go on with your draft" in at.reads()) == (True, True)
+    assert ("A little more" in at.form(), "Continue your draft" in at.reads()) == (True, True)
     assert at.site.find(DecisionVersion) == []
 
 
@@ -107,7 +107,7 @@ def test_a_new_version_of_the_rapid_review_is_signed_anew(at):
     at.sign(LA)
     second = at.own_document(replaces=first)
     at.approve(second)
-    assert (at.sign(ICB).status_code, "Take the new rapid review" in at.reads()) == (422, True)
+    assert (at.sign(ICB).status_code, "Use the new rapid review" in at.reads()) == (422, True)
     at.manager.send(f"/decisions/{at.decision.id}/prepare", {"version": "1"}, of=at.page)
     at.settle()
     shown = at.manager.api("GET", at.page).json
@@ -166,12 +166,12 @@ def test_a_partner_sees_the_deadline_first_and_opens_what_they_sign(at):
     at.site.appoint_all(later)
     listed = said(at.site.browser(LA).get("/decisions").text)
     assert re.search(
-        "Due Monday 21 December 2026 - 14 working days left Read and sign CSPR-2026-0001 Waits "
-        "for you Due Tuesday 22 December 2026 .* CSPR-2026-0002 Not written yet",
+        "Due Monday 21 December 2026 - 14 working days left Read and sign CSPR-2026-0001 For "
+        "you to sign Due Tuesday 22 December 2026 .* CSPR-2026-0002 Not written yet",
         listed,
     )
     page = at.reads(LA)
-    assert page.index("Due Monday 21 December 2026") < page.index("What is decided")
+    assert page.index("Due Monday 21 December 2026") < page.index("What the partners decide")
     for document in (review, annex):
         assert f'href="/redaction/documents/{document}/read"' in page
         assert f'href="/redaction/documents/{document}/read?as=panel"' in page

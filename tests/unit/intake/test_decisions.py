@@ -79,7 +79,7 @@ def test_a_decision_is_not_prepared_with_an_annex_that_was_replaced(room, case):
     better = room.document(annex.request, b"better", replaces=annex.id)
     with pytest.raises(Invalid, match="annex-unknown") as refused:
         prepare(room, version)
-    assert "taken back or replaced" in refused.value.message
+    assert "withdrawn or replaced" in refused.value.message
     assert prepare(room, room.write(case, 1, annexes=(better.id,))).state is DecisionState.CHECKING
 
 

@@ -45,12 +45,12 @@ def test_a_letter_that_events_have_overtaken_is_pointed_out(site) -> None:
     site.clock.move(minutes=1)
     site.sign_all()
     assert "sent before the decision was signed" in site.page()
-    assert "the letter says that there is none" in site.send_letter(FATHER).text
+    assert "the letter says that they have not" in site.send_letter(FATHER).text
     site.not_yet("family")
-    assert site.page().count("the manager must take it back") == 1
+    assert site.page().count("the manager must withdraw it") == 1
     site.manager.send(f"/documents/{document.id}/withdraw", {"reason": "wrong-document"})
-    assert "Taken back" in site.page()
-    assert "the manager must take it back" not in site.page()
+    assert "Withdrawn" in site.page()
+    assert "the manager must withdraw it" not in site.page()
 
 
 def test_every_outcome_has_wording_of_its_own_in_the_partnerships_name() -> None:

@@ -110,7 +110,7 @@ def test_one_page_starts_from_the_case_and_sends_the_review(site, monkeypatch) -
 
 
 def test_a_draft_comes_back_from_word_and_nobodys_words_are_lost(site) -> None:
-    """Only what was changed in Word is taken; what fits no section holds up sending."""
+    """Only what was changed in Word is taken; what does not belong to any section holds up sending."""
     site.manager.send(f"/cases/{site.case}/safety-action", ACTION | DUE)
     for key, text in {"equality": TEXT, "child": "Aged two", "family": "Mother\nAunt"}.items():
         site.section(key).press(text)
@@ -119,7 +119,7 @@ def test_a_draft_comes_back_from_word_and_nobodys_words_are_lost(site) -> None:
     document = docx.Document(io.BytesIO(content))
     unchanged = bring_back(site, document)
     assert "changed in the Word file: 0." in unchanged
-    assert "fits no section" not in unchanged
+    assert "does not belong to any section" not in unchanged
     site.section("child").press("Aged three")
     site.section("family").press("Father")
     next(one for one in document.paragraphs if one.text == "Aged two").add_run(
@@ -129,7 +129,7 @@ def test_a_draft_comes_back_from_word_and_nobodys_words_are_lost(site) -> None:
     document.tables[1].cell(1, 1).text = "Named nurse"
     document.add_heading("Apologies", 1)
     document.add_comment(document.add_paragraph("The chair").runs, "Ask legal")
-    assert "now have two wordings: 1." in bring_back(site, document)
+    assert "now have two versions: 1." in bring_back(site, document)
     assert site.section("equality").text == TEXT.replace("\t\t", "\tNamed nurse\t")
     assert [site.section(key).text for key in ("child", "family", "safety")] == [
         "Aged three",

@@ -44,7 +44,7 @@ def test_a_briefing_is_one_page_and_enters_as_a_document(site) -> None:
     long = site.manager.send(
         f"/cases/{site.case}/learning-briefing", briefing | {"learned": "Too long. " * 300}
     )
-    assert "A briefing is one page" in long.text
+    assert "A briefing must fit on one page" in long.text
     assert "Child A was hurt." in long.text
     site.adds("learning-briefing", briefing, LA)
     assert site.manager.send(f"/cases/{site.case}/briefing", {}).status_code == 303
@@ -67,7 +67,7 @@ def test_the_longest_briefing_is_typeset_on_one_page(site, length) -> None:
             if site.call("POST", "learning-briefing", longer, MANAGER).status_code != 201:
                 break
             longest = longer
-    assert "A briefing is one page" in site.refused("learning-briefing", longer)
+    assert "A briefing must fit on one page" in site.refused("learning-briefing", longer)
     built = ReadingBuilder()
     for name, heading in HEADINGS.items():
         built.add(BlockKind.HEADING, heading, level=1)

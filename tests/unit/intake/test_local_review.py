@@ -79,7 +79,7 @@ def test_a_conflict_of_interest_is_recorded_or_blocks_the_appointment(site) -> N
     with site.unit() as uow:
         site.desk.staff.grant(site.case, LA, Role.REVIEWER, "", by=MANAGER, uow=uow)
     for changes, words in (
-        ({"person": LA}, "another part in the case"),
+        ({"person": LA}, "another role on the case"),
         ({"independent": "no"}, "must be independent"),
         ({"conflicts": "declared"}, "Enter the conflict"),
         ({"person": "per-nurse"}, "Their agency was asked"),

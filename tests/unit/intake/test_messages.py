@@ -55,7 +55,7 @@ def test_a_value_of_the_register_never_leaves_in_an_answer(scene, blind):
     text = "We wrote to 14 Larch Grove, Huddersfield HD1 2TA."
     place = scene.ask(scene.father)
     page = scene.answer(place, text)
-    assert ("cannot point to" if blind else "<mark>14 Larch Grove") in page
+    assert ("cannot show where it is" if blind else "<mark>14 Larch Grove") in page
     assert scene.send_anyway(place).status_code == 422
     assert "Larch" not in scene.reads(scene.father)
     assert (scene.told("answer-stopped"), scene.told("message-answered")) == ([[Role.MANAGER]], [])

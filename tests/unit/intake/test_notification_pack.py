@@ -45,7 +45,13 @@ def test_the_pack_lists_its_gaps_until_it_is_complete_without_a_name(site, manag
     manager.sends("threshold", {**THRESHOLD, "met": "yes"})
     site.appoint_all(manager.case)
     shown = site.browser(LA, Role.SIGNATORY).get(f"/cases/{manager.case}/notification-pack").text
-    for words in ("There are no gaps", "Not named", "Unborn", "1 February 2027", "&lt;b&gt;As"):
+    for words in (
+        "No answers are missing",
+        "Not named",
+        "Unborn",
+        "1 February 2027",
+        "&lt;b&gt;As",
+    ):
         assert words in shown
     assert f"/cases/{manager.case}/child" not in shown
 

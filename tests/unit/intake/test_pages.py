@@ -276,7 +276,7 @@ def test_more_time_and_taking_back(site, manager, case, request_id):
     assert "Friday 18 December 2026" in manager.get(f"/cases/{case}/list").text
     manager.send(f"/requests/{request_id}/cancel", {}, of=path)
     assert site.get(AgencyRequest, request_id).state is RequestState.CANCELLED
-    assert "Taken back" in manager.get(f"/cases/{case}/list").text
+    assert "Withdrawn" in manager.get(f"/cases/{case}/list").text
     assert "was taken back" in manager.get(f"/requests/{request_id}").text
 
 
@@ -534,7 +534,7 @@ def test_a_decision_is_written_checked_and_signed_on_a_phone(site, manager, case
     assert CONTENT.rationale.replace("'", "&#39;") in manager.get(page).text
     prepared = manager.send(f"/decisions/{decision.id}/prepare", {"version": "1"}, of=page)
     assert prepared.status_code == 303
-    assert "Being checked for identifiers" in manager.get(page).text
+    assert "Being checked for identifying details" in manager.get(page).text
     with site.unit() as uow:
         uow.save(replace(uow.get(Decision, decision.id), state=DecisionState.OPEN))
     enrolled(site, LA)
@@ -775,15 +775,15 @@ def test_a_case_whose_manager_has_left_is_taken_on_by_another(site, manager, cas
     site.add_person("per-next")
     after = site.browser("per-next", Role.MANAGER)
     path = f"/cases/{case}/take-on"
-    assert "Nobody manages it" not in after.get("/cases").text
+    assert ">Unassigned</strong>" not in after.get("/cases").text
     assert after.send(path, {}, of="/cases").status_code == 409
     with site.unit() as uow:
         uow.save(replace(uow.get(Person, MANAGER), active=False))
-    assert "Nobody manages it" in site.browser(LA, Role.SIGNATORY).get("/cases").text
-    assert "Take it on" in after.get("/cases").text
+    assert ">Unassigned</strong>" in site.browser(LA, Role.SIGNATORY).get("/cases").text
+    assert "Assign to me" in after.get("/cases").text
     for _ in range(2):
         assert after.send(path, {}, of="/cases").status_code == 303
-    assert "Nobody manages it" not in after.get("/cases").text
+    assert ">Unassigned</strong>" not in after.get("/cases").text
     assert after.get(f"/cases/{case}/people").status_code == 200
     site.clock.move(days=30)
     with site.unit() as uow:

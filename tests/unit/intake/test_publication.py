@@ -35,7 +35,7 @@ def test_no_publication_without_a_proved_public_edition(at):
     assert "in the future" in at.refused("publication-plan", {**PLAN, "planned_on": "2027-03-01"})
     at.adds("publication-plan", PLAN)
     at.prove(at.hand_in(REASONS_NOT_PUBLISHED))
-    assert "Hand in the report" in refused()
+    assert "Upload the report" in refused()
     document = at.hand_in()
     at.prove(document, audience="PANEL")
     assert "approved for the public" in refused()

@@ -67,7 +67,7 @@ def test_a_colleagues_newer_words_are_never_written_over_and_nobodys_are_lost(si
     both = site.section("equality")
     assert both.text == "Their words"
     assert re.findall(r"My wo\w*", both.source) == ["My words"]
-    assert "Choose between the two wordings" in said(site.send_review())
+    assert "Choose between the two versions" in said(site.send_review())
     both.press("Their words. My words", settled=re.findall(r'value="(dft-[^"]+)"', both.source))
     assert len(site.find(Draft)) == 1
     assert logged(site, "draft-settled")[0]["written_by"] == MANAGER
@@ -176,7 +176,7 @@ def test_a_sending_that_broke_off_is_said_and_can_be_made_again(site, monkeypatc
     with monkeypatch.context() as patch:
         patch.setattr(uploads, "finish", away)
         assert site.send_review().status_code == 503
-    assert "It did not arrive whole" in site.page()
+    assert "The upload did not finish" in site.page()
     site.send_review()
     standing(site, site.case, "rapid-review")
     assert {one.state for one in site.find(Upload)} == {UploadState.ABANDONED, UploadState.ACCEPTED}

@@ -80,7 +80,7 @@ def test_an_invented_manager_reaches_no_case_through_the_team(site, manager, fir
     case = open_case(manager)
     assert list_people(site, case) == TEAM
     assert DEPUTY not in list_people(site, first)
-    assert "Not standing in on CSPR-2026-0001, CSPR-2026-0003" in manager.get("/team").text
+    assert "Not covering CSPR-2026-0001, CSPR-2026-0003" in manager.get("/team").text
     press(manager, f"/cases/{case}/people", "Add them")
     assert list_people(site, case) == TEAM | {OTHER}
     press(manager, "/team", "Agree for my cases")

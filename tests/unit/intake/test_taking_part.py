@@ -151,4 +151,4 @@ def test_a_recall_of_the_relatives_bundle_shuts_their_advocate_out(family):
         site.service.consumers[event.type](event, uow)
     assert not ann.is_in
     family.record("family-advocate", **ANN)
-    assert "are recalled" in family.confirm(family.chosen()).text
+    assert "access was removed" in family.confirm(family.chosen()).text

@@ -185,8 +185,8 @@ def test_somebody_who_is_taken_off_every_running_case_leaves_the_team(site, mana
     take_off(site, manager, second, READER)
     assert list_people(site, open_case(manager)) == TEAM - {READER}
     page = manager.get("/team").text
-    assert "They were taken off a case" in page
-    assert page.count("Nobody yet") == 1
+    assert "They were removed from a case" in page
+    assert page.count("Unassigned") == 1
     manager.send("/team", {"person": READER, "place": Role.REDACTION_APPROVER.value})
     assert list_people(site, open_case(manager)) == TEAM
 
@@ -210,6 +210,6 @@ def test_cover_ends_when_the_deputy_or_the_colleague_loses_a_role_or_is_shut_out
     assert DEPUTY in list_people(site, first)
     administer(site, who, what, form)
     assert DEPUTY not in list_people(site, open_case(manager))
-    assert "Stands in from" not in manager.get("/team").text
+    assert "Covers from" not in manager.get("/team").text
     pass_days(site, 0)
     assert DEPUTY not in list_people(site, first)

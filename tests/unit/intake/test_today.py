@@ -111,7 +111,7 @@ def test_each_role_finds_its_own_work_up_to_the_local_review(site, manager):
     panel.api("POST", f"/cases/{case}/panel-answer", json={"answer": "agree", "answered_on": TODAY})
     assert list_duties(panel) == []
     assert {"Terms of reference", "Appoint a reviewer"} <= set(list_duties(manager))
-    assert list_duties(grant(site, case, Role.REVIEWER, "REVIEWER")) == ["Hand in a draft"]
+    assert list_duties(grant(site, case, Role.REVIEWER, "REVIEWER")) == ["Upload a draft"]
     assert select(manager.get(f"/cases/{case}"), "//details[@open]//h2") == ["4. Send and finish"]
 
 
@@ -144,24 +144,24 @@ def test_only_the_managers_and_partners_of_a_case_read_or_find_its_title(
 
 
 def test_task_states_are_true(site, manager):
-    """Nothing that can be done is "Not due yet", and nothing with gaps is "Completed"."""
+    """Nothing that can be done is "Not yet started", and nothing with gaps is "Completed"."""
     case = referred(site).case
 
     def read_state(task):
         return select(manager.get(f"/cases/{case}"), f"//*[@id='status-{task}']")[0]
 
-    assert (read_state("safety"), read_state("review")) == ("To do", "Not due yet")
+    assert (read_state("safety"), read_state("review")) == ("To do", "Not yet started")
     due = (START + timedelta(days=1)).date().isoformat()
     record(site, case, "safety-action", what="Visit", owner="Team manager", due=due, done="no")
-    assert read_state("safety") == "Incomplete"
+    assert read_state("safety") == "In progress"
     assert "Follow up the safety actions" in list_duties(manager)
     happen(site, case, FactKind.AWARE)
     record(site, case, "notification-kind", kind="serious-harm")
     record(site, case, "incident", happened_on=TODAY, description="A fall is claimed.")
     record(site, case, "child", part="harmed", age="2")
-    assert read_state("notification") == "Incomplete"
+    assert read_state("notification") == "In progress"
     site.notify(case)
-    assert (read_state("notification"), read_state("review")) == ("Completed", "Incomplete")
+    assert (read_state("notification"), read_state("review")) == ("Completed", "To do")
 
 
 def test_links_that_do_not_fit_the_navigation_go_under_more(site):

@@ -78,7 +78,7 @@ def test_the_author_is_emailed_and_finds_the_list_where_she_handed_the_draft_in(
     page = paper.reviewer.get(paper.page).text
     assert "The GP saw &lt;b&gt;<mark>" in page
     assert "<strong>Tilly</strong>" in page
-    assert f'href="{paper.drafts}">Hand in a new draft' in page
+    assert f'href="{paper.drafts}">Upload a new draft' in page
     assert b"Tilly" not in paper.site.database()
 
 
@@ -86,7 +86,7 @@ def test_nobody_else_reads_it(paper):
     """Not a second reviewer, the manager or a relative."""
     second = paper.join("per-second", Role.REVIEWER, "REVIEWER")
     for other in (second, paper.manager):
-        assert "You are not asked to change anything" in other.get(paper.page).text
+        assert "You have no words to change" in other.get(paper.page).text
         assert LINK not in other.get(paper.drafts).text
     assert paper.mother.get(paper.page).status_code == 404
 

@@ -23,9 +23,9 @@ class _NextDraft(NamedTuple):
 
 
 _NEXT_DRAFTS = {
-    names.REPORT: _NextDraft("draft", "Hand in a new draft"),
-    names.IMPROVEMENTS: _NextDraft("improvements", "Hand in the learning again"),
-    names.REASONS_NOT_PUBLISHED: _NextDraft("reasons-not-published", "Hand in the reasons again"),
+    names.REPORT: _NextDraft("draft", "Upload a new draft"),
+    names.IMPROVEMENTS: _NextDraft("improvements", "Upload a new learning summary"),
+    names.REASONS_NOT_PUBLISHED: _NextDraft("reasons-not-published", "Upload the reasons again"),
     names.RAPID_REVIEW: _NextDraft("rapid-review", "Send or upload the rapid review again"),
     names.TERMS: _NextDraft("terms", "Send the terms of reference again"),
     names.BRIEFING: _NextDraft("briefing", "Send the briefing again"),

@@ -89,7 +89,7 @@ def _act(front: Front, message: str, typed: str) -> None:
             answers.answer(message, typed, by=by, uow=uow, desk=desk)
         uow.commit()
     if step == "close":
-        flash("It is on the record that you answered another way.", "success")
+        flash("Lockgate has recorded that you answered another way.", "success")
 
 
 def _describe_question(front: Front, message: Message, uow: UnitOfWork) -> dict[str, Any]:

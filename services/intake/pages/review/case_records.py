@@ -64,7 +64,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 case, request.form.get("check", ""), by=actor(), uow=uow, desk=front.desk
             )
             uow.commit()
-        flash("You marked the words as a false alarm. We are checking the entry again.", "success")
+        flash("You have allowed the words. We are checking the entry again.", "success")
         here = request.form.get("page", "")
         ways = [here] if here.startswith(("/cases/", "/requests/")) else []
         return redirect(first_open([*ways, f"/cases/{case}"], Target(case=case)), 303)

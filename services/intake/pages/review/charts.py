@@ -12,9 +12,9 @@ from services.intake.review.handlers.figures import Count
 from shared.web.layout import uk_date
 
 _RESULTS = {
-    Result.IN_TIME: "Ended",
-    Result.LATE: "Ended late",
-    Result.RUNNING: "Open",
+    Result.IN_TIME: "Completed",
+    Result.LATE: "Completed late",
+    Result.RUNNING: "In progress",
     Result.OVERDUE: "Overdue",
     None: "Stopped",
 }

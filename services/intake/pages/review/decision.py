@@ -145,7 +145,7 @@ def _ask(front: Front, case: str) -> Any:
             uow.commit()
     except Conflict as error:
         return _page(front, case, Form(errors={"": error.message}), 422)
-    flash("The second readers of this case are asked to read the marked words.", "success")
+    flash("The second readers of this case are asked to check the highlighted words.", "success")
     return redirect(f"/cases/{case}/decision", 303)
 
 
@@ -186,7 +186,11 @@ def _prepare(front: Front, decision: str) -> Any:
             uow.commit()
     except (Invalid, Conflict) as error:
         return _page(front, case, Form(errors={"": error.message}), 422)
-    flash("Sent to be checked for identifiers. It opens for signature when clear.", "success")
+    flash(
+        "Lockgate is checking that the decision does not identify anybody. The partners can sign "
+        "once it has passed.",
+        "success",
+    )
     return redirect(f"/cases/{case}/decision", 303)
 
 
@@ -213,7 +217,7 @@ def _sign(front: Front, decision: str) -> Any:
     except (Invalid, Conflict, Refused) as error:
         form = Form({}, typed, {_sign_field(error.code): error.message})
         return _page(front, found.case, form, 422)
-    flash("Your signature is on the record.", "success")
+    flash("Your signature has been recorded.", "success")
     return redirect(f"/cases/{found.case}/decision", 303)
 
 

@@ -81,7 +81,7 @@ def add(pages: Blueprint, front: Front) -> None:
             with front.units() as uow:
                 decision_drafts.drop_draft(case, actor(), uow)
                 uow.commit()
-            flash("Your draft was thrown away.", "success")
+            flash("Your draft was deleted.", "success")
         else:
             return _save(front, case, check=action == "check")
         return redirect(f"/cases/{case}/decision", 303)
@@ -251,7 +251,10 @@ def _make_version(front: Front, case: str, content: Content, *, check: bool) -> 
         elif decisions.send_for_checking(
             case, content, based_on=based_on, by=by, uow=uow, desk=desk
         ):
-            said = "Sent to be checked for identifiers. It opens for signature when clear."
+            said = (
+                "Lockgate is checking that the decision does not identify anybody. "
+                "The partners can sign once it has passed."
+            )
         else:
             said = "Nothing was changed, so there is no new version."
         decision_drafts.drop_draft(case, by, uow)

@@ -12,23 +12,23 @@ from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, REGISTERED, WITH
 
 STATES = {
     DecisionState.DRAFT: ("Draft", "govuk-tag--grey"),
-    DecisionState.CHECKING: ("Being checked for identifiers", "govuk-tag--blue"),
-    DecisionState.BLOCKED: ("Identifiers found", "govuk-tag--red"),
-    DecisionState.WAITING: ("Waits for the rapid review", "govuk-tag--blue"),
-    DecisionState.OPEN: ("Open for signature", "govuk-tag--yellow"),
+    DecisionState.CHECKING: ("Being checked for identifying details", "govuk-tag--blue"),
+    DecisionState.BLOCKED: ("Identifying details found", "govuk-tag--red"),
+    DecisionState.WAITING: ("Waiting for the rapid review", "govuk-tag--blue"),
+    DecisionState.OPEN: ("Ready to sign", "govuk-tag--yellow"),
     DecisionState.COMPLETE: ("Signed by every partner", "govuk-tag--green"),
 }
 STAGES = {
     PanelStage.WAITING: "The Panel's copy is not approved yet",
     PanelStage.STOPPED: "The Panel's copy is held up: a redaction officer must look at it",
     PanelStage.APPROVED: "The Panel's copy is approved",
-    PanelStage.GONE: "Taken back or replaced",
+    PanelStage.GONE: "Withdrawn or replaced",
 }
 _LOOKS_LIKE = {
     REGISTERED: "is in this case's register: write its label",
     WITHHELD: "is withheld in this case: leave it out",
     LIKE_WITHHELD: "may retell something that is withheld in this case",
-    PROFESSIONAL: "is hidden in this case, and may be a professional's: write their role",
+    PROFESSIONAL: "is redacted in this case, and may be a professional's: write their role",
     "person": "looks like a name",
     "staff": "looks like a professional's name: write their role",
     "date": "is an exact date: write the month and year",

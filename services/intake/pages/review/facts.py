@@ -55,8 +55,8 @@ FORMS = {
         "If that was before today, why is it only recorded now?",
         corrected=True,
         again="A date is on record. Change it if it is wrong, or if something new came to light "
-        "after you notified: then enter when that was known, and the clocks start again from "
-        "there. The earlier date and the earlier notification stay on record.",
+        "after you notified: then enter when that was known, and the deadlines are counted again "
+        "from that date. The earlier date and the earlier notification stay on record.",
     ),
     FactKind.SIN_SENT: FactForm(
         "Record that the notification was sent",
@@ -96,7 +96,7 @@ FORMS = {
     ),
     FactKind.LCSPR_PUBLISHED: FactForm(
         "Record that the local review was published",
-        "The six-month clock stops. The review must stay online for a year.",
+        "This ends the six-month deadline. The review must stay online for a year.",
         "When was it published?",
         "Anything to keep with the record?",
     ),
@@ -126,7 +126,7 @@ def add(pages: Blueprint, front: Front) -> None:
             return _form(case, found, Form({}, typed, error.errors)), 422
         except (Invalid, Conflict) as error:
             return _form(case, found, Form({}, typed, {_field(error.code): error.message})), 422
-        flash("Recorded. The clocks were counted again.", "success")
+        flash("Saved. The deadlines have been updated.", "success")
         return redirect(f"/cases/{case}", 303)
 
 

@@ -25,7 +25,7 @@ from shared.web.forms import Form
 from shared.web.guard import guarded
 
 _HERE = "/cases/<case>/family"
-_SENT = "The letter is sent for redaction. It opens for them once it is approved."
+_SENT = "The letter has been sent for redaction. They can read it once it is approved."
 
 
 def add(pages: Blueprint, front: Front) -> None:

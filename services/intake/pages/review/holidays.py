@@ -40,7 +40,7 @@ def add(pages: Blueprint, front: Front) -> None:
         except (Invalid, Conflict) as error:
             field = "name" if error.code == "holiday-name" else "on"
             return _page(front, Form({}, typed, {field: error.message})), 422
-        flash("Added. Every open case was counted again.", "success")
+        flash("Added. The deadlines of every open case have been updated.", "success")
         return redirect("/holidays", 303)
 
     @pages.post("/holidays/<holiday>/remove")
@@ -49,7 +49,7 @@ def add(pages: Blueprint, front: Front) -> None:
         with front.units() as uow:
             deadlines.remove_holiday(holiday, by=actor(), uow=uow, desk=front.desk)
             uow.commit()
-        flash("Removed. Every open case was counted again.", "success")
+        flash("Removed. The deadlines of every open case have been updated.", "success")
         return redirect("/holidays", 303)
 
 

@@ -81,7 +81,7 @@ def add(pages: Blueprint, front: Front) -> None:
             sent = send_to_register(request.form.getlist("register"), at)
             uow.commit()
         if sent:
-            flash("The details are on their way to the register. Check them there.", "success")
+            flash("The details are being added to the register. Check them there.", "success")
         else:
             flash("Nothing was added. Tick what you want on the register.")
         return redirect(f"/cases/{case}/notification-pack", 303)

@@ -27,7 +27,7 @@ from shared.web.guard import guarded, subject
 
 _KEY = "idempotency_key"
 STATES = {
-    ReferralState.RECEIVED: "Arrived. It waits for a manager",
+    ReferralState.RECEIVED: "Received. Not assigned to a manager yet",
     ReferralState.CONSIDERED: "The partnership is considering it",
     ReferralState.MET: "It meets the threshold for a notification",
     ReferralState.NOT_MET: "It does not meet the threshold for a notification",

@@ -8,6 +8,7 @@ from flask import Blueprint, render_template
 
 from services.intake.domain.next_step import Status
 from services.intake.front import Front
+from services.intake.pages.review._status_words import STATUS_WORDS
 from services.intake.pages.review.task_list import COLOURS, first_open, summarise_stage
 from services.intake.views.review_tasks import (
     SECTIONS,
@@ -52,11 +53,15 @@ def add(pages: Blueprint, front: Front) -> None:
 
 
 def _row(number: int, task: ReviewTask) -> dict[str, Any]:
+    hint = task.words
+    if task.status is Status.WAITING and not hint:
+        hint = "Waiting for others"
     return {
         "name": number,
         "title": task.title,
         "href": task.address,
-        "hint": task.words,
+        "hint": hint,
         "status": task.status or "",
+        "status_words": STATUS_WORDS[task.status] if task.status else "",
         "colour": COLOURS.get(task.status) if task.status else "",
     }

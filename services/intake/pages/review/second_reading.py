@@ -35,7 +35,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 uow.commit()
         except (Invalid, Conflict, Refused) as error:
             return _page(front, case, Form({}, {"words": chosen}, {"words": error.message})), 422
-        flash("You marked the words as a false alarm. We are checking the text again.", "success")
+        flash("You have allowed the words. We are checking the text again.", "success")
         return redirect(f"/cases/{case}/decision/second-reading", 303)
 
 

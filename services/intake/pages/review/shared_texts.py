@@ -40,7 +40,10 @@ def _add(pages: Blueprint, front: Front, text: SharedText) -> None:
                 text.send(Recording(case, actor(), uow, front.desk))
         except Conflict as error:
             return _page(front, text, case, {"": error.message}), 422
-        flash(f"It is on its way to redaction, and then to {text.reader}.", "success")
+        flash(
+            f"It has been sent for redaction. Once it is approved, it goes to {text.reader}.",
+            "success",
+        )
         return redirect(f"/cases/{case}/{text.place}", 303)
 
 

@@ -29,7 +29,8 @@ _ASKED = (
         "aware_at",
         "When did the local authority become aware?",
         FieldType.INSTANT,
-        hint="The 5 working days for the notification count from this. Check that no officer knew "
+        hint="The 5 working days for the notification count from this date. Check that no "
+        "officer knew "
         "earlier. Leave it empty to record it later",
     ),
     Field("reason", "If that was before today, why is it only recorded now?"),
@@ -63,7 +64,7 @@ def add(pages: Blueprint, front: Front) -> None:
         except WrongFields as error:
             typed = {**request.form.to_dict(), "register": chosen}
             return _render_page(front, case, Form({}, typed, error.errors)), 422
-        flash("You manage this case now.", "success")
+        flash("This case is now assigned to you.", "success")
         return redirect(f"/cases/{case}", 303)
 
 

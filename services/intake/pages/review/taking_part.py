@@ -114,7 +114,10 @@ def _add_managers(pages: Blueprint, front: Front) -> None:
                 taking_part.contribute(relative, request.form.get("words", ""), at)
         except (Invalid, Conflict) as error:
             return _overview(front, case, _refused(error, "words")), 422
-        flash("Their words are sent for redaction. Only the reviewer can be given them.", "success")
+        flash(
+            "Their words are sent for redaction. They can be shared only with the reviewer.",
+            "success",
+        )
         return redirect(f"/cases/{case}{steps.OVERVIEW}", 303)
 
     @pages.post(f"{_ALL}/advocate")

@@ -12,6 +12,7 @@ from werkzeug.exceptions import HTTPException
 
 from services.intake.domain._history import DONE_ELSEWHERE
 from services.intake.domain.next_step import Status, Task
+from services.intake.pages.review._status_words import STATUS_WORDS, choose_shown_status
 from shared.domain.policy import Action, Target
 from shared.web.guard import mark_of, may
 
@@ -55,7 +56,7 @@ SECTIONS: dict[str, dict[str, Entry]] = {
     "Send and finish": {
         "hold": Entry("Lift the hold on the pack", "/cases/{}/decision", _SEE),
         "pack": Entry("The pack for the Panel", "/deliveries/cases/{}/pack", _SEE),
-        "family": Entry("Tell the family why", "/cases/{}/family"),
+        "family": Entry("Tell the family", "/cases/{}/family"),
         "panel-query": Entry("Queries from the Panel", "/cases/{}/panel-query", _SEE),
         "panel-answer": Entry("The Panel's answer", "/cases/{}/panel-answer", _SEE),
         "further": Entry("Make a further decision", "/cases/{}/decision", _SEE),
@@ -76,7 +77,7 @@ COLOURS = {
     Status.URGENT: "red",
     Status.TO_DO: "blue",
     Status.WAITING: "yellow",
-    Status.INCOMPLETE: "grey",
+    Status.INCOMPLETE: "yellow",
 }
 
 
@@ -97,23 +98,31 @@ def task_lists(tasks: Iterable[Task], case: str) -> list[tuple[str, list[dict[st
 
 def summarise_stage(rows: Sequence[dict[str, Any]]) -> str:
     """What the heading of a stage says of its tasks, such as ``1 to do, 3 completed``."""
-    counts = Counter(row["status"] for row in rows)
+    counts = Counter(row.get("status_words") or STATUS_WORDS.get(row["status"], "") for row in rows)
     if len(counts) == 1:
-        return str(rows[0]["status"])
-    return ", ".join(f"{counts[one]} {one.lower()}" for one in Status if counts[one])
+        return next(iter(counts))
+    parts = []
+    for words in dict.fromkeys(STATUS_WORDS.values()):
+        if counts[words] > 1 and words == STATUS_WORDS[Status.URGENT]:
+            parts.append(f"{counts[words]} need attention")
+        elif counts[words]:
+            parts.append(f"{counts[words]} {words.lower()}")
+    return ", ".join(parts)
 
 
 def _row(task: Task, case: str) -> dict[str, Any]:
     title = _ENTRIES[task.name].title
     is_under_way = task.status in {Status.URGENT, Status.WAITING, Status.INCOMPLETE}
     said = task.words if is_under_way or task.words.startswith(DONE_ELSEWHERE) else ""
+    shown_status = choose_shown_status(task)
     return {
         "name": task.name,
         "title": title,
         "href": address_of(task.name, case),
         "hint": said,
         "status": task.status,
-        "colour": COLOURS.get(task.status, ""),
+        "status_words": STATUS_WORDS[shown_status],
+        "colour": COLOURS.get(shown_status, ""),
     }
 
 

@@ -28,8 +28,9 @@ _FIELDS = ("email", "name", "post", "place")
 _WHY_LEFT = {
     team_leavers.Reason.SHUT_OUT: "They were shut out.",
     team_leavers.Reason.ROLE_LOST: "An administrator took a role from them.",
-    team_leavers.Reason.TAKEN_OFF: "They were taken off a case, and have this role on no running "
-    "case.",
+    team_leavers.Reason.TAKEN_OFF: (
+        "They were removed from a case, and have this role on no open case."
+    ),
     team_leavers.Reason.COLLEAGUE_LEFT: "Their colleague has left the team.",
 }
 
@@ -86,7 +87,7 @@ def _change_team(front: Front) -> Any:
         with front.units() as uow:
             if "remove" in typed:
                 standing_team.remove_place(typed["remove"], by=actor(), uow=uow, desk=desk)
-                said = "The team was changed. Running cases keep their people, except deputies."
+                said = "The team was changed. Open cases keep their people, except deputies."
             elif "agree" in typed:
                 shown = request.form.getlist("agree")
                 team.agree_to_members(shown, by=actor(), uow=uow, vault=desk.vault)
@@ -143,7 +144,7 @@ def _read_place(typed: Mapping[str, str], uow: UnitOfWork, front: Front) -> Team
     if place in {one.value for one in standing_team.list_seats(uow, front.desk)}:
         return replace(member, role=Role.SIGNATORY.value, seat=place)
     if place not in _ROLES:
-        raise Invalid("place", "Choose their place on the team")
+        raise Invalid("place", "Choose their role on the team")
     return member
 
 
@@ -152,7 +153,9 @@ def _read_leave(typed: Mapping[str, str], today: date) -> tuple[date | None, dat
     if not first and not last:
         return None, None
     if not last or last < max(first or today, today):
-        raise TypedWrongError("until", "Enter a last day that is not before the first, or today")
+        raise TypedWrongError(
+            "until", "The last day must not be before the first day, or in the past"
+        )
     return first or today, last
 
 

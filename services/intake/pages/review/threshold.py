@@ -81,7 +81,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 errors |= error.errors
         if errors:
             return _page(front, case, Form({}, request.form.to_dict(), errors)), 422
-        flash("The threshold decision is on the record.", "success")
+        flash("The threshold decision has been recorded.", "success")
         return redirect(_find_next_page(front, case), 303)
 
 

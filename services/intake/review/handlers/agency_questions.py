@@ -142,14 +142,14 @@ def forward_question(
     message = uow.get(Message, message_id)
     open_case_record(message.case, uow)
     if not message.passage or message.state not in UNDECIDED:
-        raise Conflict("question-settled", "This message does not wait to be passed on.")
+        raise Conflict("question-settled", "This message is not waiting to be passed on.")
     place = find_place(message, uow, desk)
     if place.document.state is DocumentState.WITHDRAWN or is_over(timeline(message.case, uow)):
-        said = "The document was taken back, or the case is over. Decline the question."
+        said = "The document was withdrawn, or the case is over. Decline the question."
         raise Conflict("question-outdated", said)
     wording = clean_text("question", untrusted)
     if _LABEL.search(wording):
-        said = "The agency does not know labels. Put other words for those in square brackets"
+        said = "The agency does not know the labels. Reword the ones in square brackets"
         raise WrongFields({"question": said})
     where = f", {place.where}" if place.where else ""
     asked = f"About your document {place.reference}{where}:\n{wording}"

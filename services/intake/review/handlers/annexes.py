@@ -73,12 +73,13 @@ def check_annexes(case: str, annexes: tuple[str, ...], uow: UnitOfWork) -> None:
     if not _own(case, _NO_ANNEXES, uow).isdisjoint(annexes):
         raise Invalid(
             "annex-not-for-panel",
-            "Forms for agencies, letters to the family and a review's papers are no annexes.",
+            "Forms for agencies, letters to the family and the review's own documents cannot be "
+            "annexes.",
         )
     if not set(_accepted(case, uow)).issuperset(annexes):
         raise Invalid(
             "annex-unknown",
-            "An annex was taken back or replaced. Choose the annexes again among the accepted "
+            "An annex was withdrawn or replaced. Choose the annexes again among the accepted "
             "documents of this case.",
         )
 

@@ -29,7 +29,7 @@ def answer(message_id: str, untrusted: str, *, by: str, uow: UnitOfWork, desk: D
     message = uow.get(Message, message_id)
     open_case_record(message.case, uow)
     if message.state is MessageState.FORWARDED:
-        said = "This question was passed on. Take the request back before you decline it."
+        said = "This question was passed on. Withdraw the request before you decline it."
         raise Conflict("question-forwarded", said)
     text, sealed = clean_text("answer", untrusted), new_id("ans")
     context = ObjectContext(message.case, message.id, 1, "answer")
@@ -74,7 +74,7 @@ def close(message_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Message:
     message = uow.get(Message, message_id)
     open_case_record(message.case, uow)
     if message.state not in UNANSWERED:
-        raise Conflict("answer-changed", "This message was answered meanwhile.")
+        raise Conflict("answer-changed", "Somebody has already answered this message.")
     closed = replace(
         message, state=MessageState.CLOSED, answered_by=by, answered_at=desk.clock.now()
     )

@@ -102,7 +102,9 @@ def take_on(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
     """
     managers = desk.staff.managers(case, uow)
     if managers and by not in managers:
-        raise Conflict("case-managed", "Somebody manages this case. Ask them to add you to it.")
+        raise Conflict(
+            "case-managed", "This case is already assigned to a manager. Ask them to add you to it."
+        )
     _start_managing(case, by, uow, desk)
     refresh(case, "taken-on", uow=uow, desk=desk)
 

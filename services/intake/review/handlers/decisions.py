@@ -83,7 +83,7 @@ def find_correctable(case: str, uow: UnitOfWork) -> Decision | None:
 def _check_correction(case: str, content: Content, uow: UnitOfWork) -> None:
     corrected = find_correctable(case, uow)
     if corrected is None:
-        raise Invalid("correction", "No pack has left yet. Leave the correction empty.")
+        raise Invalid("correction", "No pack has been sent yet. Leave the correction empty.")
     if len(content.correction) > MAX_CORRECTION:
         raise Invalid("correction", f"Shorten the correction to {MAX_CORRECTION:,} characters.")
     if content.outcome is not current_version(corrected, uow).outcome:

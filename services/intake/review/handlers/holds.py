@@ -30,7 +30,7 @@ _UNCONFIRMED = (
 )
 _TAKEN_DOWN = (
     "One of the documents was taken down from the public page because somebody could be "
-    "identified. Hand in a revised version, or have it left out."
+    "identified. Upload a revised version, or have it left out."
 )
 
 

@@ -197,7 +197,7 @@ def find_next_step(asked: InformationRequest, letter: Letter, at: Recording) -> 
     if letter.audience == PUBLIC:
         return ""
     opened = at.uow.count(ReleaseNote, case=at.case, audience=letter.audience, recalled_at=None)
-    return "" if opened else "Invite the requester, or open their release again."
+    return "" if opened else "Invite the requester, or give them access again."
 
 
 def send_answer(asked: InformationRequest, at: Recording) -> None:

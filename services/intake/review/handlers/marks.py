@@ -139,7 +139,9 @@ def ask_second_reader(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Non
     open_case_record(case, uow)
     decision = current_decision(case, uow)
     if decision is None or not has_doubts(case, uow):
-        raise Conflict("nothing-to-pass", "There are no marked words for a second reader to check.")
+        raise Conflict(
+            "nothing-to-pass", "There are no highlighted words for a second reader to check."
+        )
     approvers = directory.members_of(case, uow=uow, role=Role.REDACTION_APPROVER)
     if all(one.person == by for one in approvers):
         raise Conflict(
@@ -158,7 +160,7 @@ def pass_words(case: str, chosen: Collection[str], *, by: str, uow: UnitOfWork, 
     """
     open_case_record(case, uow)
     if not chosen:
-        raise Invalid("words-unchosen", "Select the words that identify nobody.")
+        raise Invalid("words-unchosen", "Select the words that do not identify anybody.")
     doubts = [one for one in doubts_of(case, by=by, uow=uow, desk=desk) if one.id in chosen]
     decision = current_decision(case, uow)
     if len(doubts) < len(set(chosen)):

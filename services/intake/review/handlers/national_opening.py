@@ -82,7 +82,7 @@ DECISION = Kind(
     check=_same_day,
     for_linked_cases=True,
     reader="The linked cases",
-    barred=lambda at: "" if is_national(at.case, at.uow) else "This case is no national review.",
+    barred=lambda at: "" if is_national(at.case, at.uow) else "This case is not a national review.",
 )
 
 

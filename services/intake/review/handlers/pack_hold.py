@@ -32,7 +32,7 @@ def set_hold(decision_id: str, *, held: bool, by: str, uow: UnitOfWork, desk: De
         raise Conflict(
             "decision-complete",
             "Every partner has signed, so it is too late for a hold. You can send a correction "
-            "once the pack has left.",
+            "once the pack has been sent.",
         )
     missing = unsigned(seats_of(decision.case, uow), signatures_on(decision, uow))
     sends = not held and decision.state is DecisionState.OPEN and not missing

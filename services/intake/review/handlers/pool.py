@@ -53,7 +53,7 @@ def add_reviewer(untrusted: Values, *, by: str, uow: UnitOfWork, desk: Desk) -> 
     first = date.fromisoformat(values["effective_from"])
     last = date.fromisoformat(values["effective_until"]) if values["effective_until"] else None
     errors = {
-        name: "Take out the email address or telephone number. Anybody can read this list"
+        name: "Remove the email address or telephone number. Anybody can read this list"
         for name in ("name", "expertise")
         if _CONTACT.search(_YEARS.sub("", unicodedata.normalize("NFKC", values[name])))
     }

@@ -98,7 +98,7 @@ def _newest(outcome: Outcome, at: Recording) -> Candidate:
     called = "report" if outcome is Outcome.REPORT else "learning"
     sent = last_good(sent_of(at.case, PUBLISHED_AS[outcome], at.uow))
     if sent is None:
-        return Candidate(lacking=f"Hand in the {called} first.")
+        return Candidate(lacking=f"Upload the {called} first.")
     files = (one.file for one in standing(at.uow, document=sent.upload.document))
     proved = [one for one in files if not is_paper_picture(one.object)]
     if not proved or sent.stage is not WorkStage.PROVED:
@@ -108,15 +108,15 @@ def _newest(outcome: Outcome, at: Recording) -> Candidate:
         )
     if len(proved) > 1 or proved[0].file_type != "pdf":
         return Candidate(
-            lacking=f"Hand in the {called} as one Word or PDF file, with no attachments."
+            lacking=f"Upload the {called} as one Word or PDF file, with no attachments."
         )
     if holding(TAKEDOWN, at.case, at.uow, about=proved[0].id, outcome=IDENTIFIES):
         return Candidate(
-            lacking="This version was taken down because somebody could be identified. Hand in a "
+            lacking="This version was taken down because somebody could be identified. Upload a "
             "revised version."
         )
     ended = at.uow.count(Publication, edition=proved[0].id, down_reason=ENDED_AFTER_RESTORE)
-    lacking = "This version was taken down after a restore. Hand in the version to publish."
+    lacking = "This version was taken down after a restore. Upload the version to publish."
     return Candidate(lacking=lacking) if ended else Candidate(proved[0])
 
 

@@ -26,7 +26,8 @@ SAFETY_SHARED = "safety-actions-shared"
 UNPLACED = Part(
     "_unplaced",
     "Other text from the Word file",
-    "This fits no section. Move what you need into a section or a safety action, then empty it.",
+    "This text does not belong to any section. Move what you need into a section or a safety "
+    "action, then delete the rest.",
     formatted=True,
 )
 
@@ -137,7 +138,7 @@ def send_review(untrusted_reason: str, at: Recording) -> None:
     require_needed(at)
     review = rapid_review(at)
     errors = {
-        f"section-{one.key}": f"Choose between the two wordings of {one.heading}"
+        f"section-{one.key}": f"Choose between the two versions of {one.heading}"
         for one in review.sections
         if one.asides
     }

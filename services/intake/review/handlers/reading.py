@@ -25,7 +25,7 @@ READING = Kind(
     name="reading",
     title="How the manager and the partners read documents",
     lead=(
-        "This holds for every document of the case. While no answer is recorded here, they read"
+        "This applies to every document in the case. Until you answer here, they read"
         " redacted copies only. Reviewers, relatives and the Panel always get redacted copies."
     ),
     fields=(

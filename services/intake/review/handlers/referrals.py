@@ -96,7 +96,8 @@ def _sent_by_agency(at: Recording) -> str:
 REFERRAL = Kind(
     "referral",
     "The referral",
-    "What the agency told the partnership. The manager can enter one that came another way.",
+    "This is what the agency told the partnership. The manager can enter a referral that came "
+    "another way.",
     (Field("agency", "Which agency referred it?", missing="Enter the agency"), *QUESTIONS),
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
@@ -213,7 +214,9 @@ def read_unmanaged_referral(at: Recording) -> Values:
     """
     open_case_record(at.case, at.uow)
     if at.desk.staff.managers(at.case, at.uow):
-        raise Conflict("case-managed", "Somebody manages this case. Ask them to add you to it.")
+        raise Conflict(
+            "case-managed", "This case is already assigned to a manager. Ask them to add you to it."
+        )
     found = holding(REFERRAL.name, at.case, at.uow)
     if not found:
         return {}

@@ -15,7 +15,9 @@ from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed_text import ignore_destroyed_key
 
-TWO_DATES = "The notification and the register have different days of the incident: correct one"
+TWO_DATES = (
+    "The notification and the register have different dates for the incident: correct the wrong one"
+)
 CHILD_MISSING = "A child in the notification is not on the register: add them"
 
 

@@ -23,7 +23,8 @@ def decide_holds(reopen: Mapping[str, bool], at: Recording) -> None:
     if len(holds) < len(reopen):
         raise Conflict(
             "hold-decided",
-            "Some of this was already decided, so nothing was saved. Check what is left.",
+            "Some of this was already decided, so nothing was saved. Check the remaining "
+            "questions.",
         )
     # Endings come first, so that no reopened mail overtakes them. Among them mail is first, so
     # that the notices of a takedown are not stopped with it.

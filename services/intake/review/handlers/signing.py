@@ -203,7 +203,7 @@ def sign_decision(given: Signing, *, uow: UnitOfWork, desk: Desk) -> Signature:
 
 def _entitled(decision: Decision, given: Signing, uow: UnitOfWork, desk: Desk) -> Appointment:
     if not given.reauthenticated:
-        raise Refused("sign-in-again", "Prove that it is you, then sign.")
+        raise Refused("sign-in-again", "Confirm that it is you, then sign.")
     appointment = appointment_of(decision.case, given.person, uow)
     people = dict(desk.staff.signatories(decision.case, uow))
     seats = {one.value for one in seats_of(decision.case, uow)}

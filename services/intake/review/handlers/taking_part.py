@@ -185,7 +185,7 @@ def let_advocate_in(
     if source and not source.holds_at(at.desk.clock.now()):
         raise Conflict(
             "release-recalled",
-            "This relative's documents are recalled, or they cannot sign in. Put that right first.",
+            "This relative's access was removed, or they cannot sign in. Put that right first.",
         )
     if relative is None or not relative.advocate_waits:
         raise Conflict("advocate-changed", "The choice of advocate has changed. Read it again.")

@@ -118,7 +118,9 @@ def send_terms(at: Recording) -> Upload:
     """
     terms = terms_of(at)
     if terms is None or not terms.agreed:
-        raise Conflict("terms-not-agreed", "Everybody must agree to this version before it goes.")
+        raise Conflict(
+            "terms-not-agreed", "Everybody must agree to this version before it is sent."
+        )
     passages = passages_of(terms.version, values_of([terms.record], at.desk)[0])
     writers = {one.recorded_by for one in at.uow.find(CaseRecord, case=at.case, record_kind=TERMS)}
     return send_text(Sending(PURPOSE, authors=writers), passages, at)

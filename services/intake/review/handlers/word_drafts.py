@@ -89,10 +89,10 @@ def import_draft(chunks: Iterable[bytes], sandbox: Sandbox | None, at: Recording
         rest = parts[UNPLACED.key]
         blocks, seen = changes.get(rest.key, (rest.blocks, fingerprint(rest.text)))
         changes[rest.key] = (*blocks, *unplaced), seen
-        said += f" Some text fits no section. It is kept under {UNPLACED.heading}."
+        said += f" Some text does not belong to any section. It is kept under {UNPLACED.heading}."
     checked = [(parts[key], _check(parts[key], *one, opening)) for key, one in changes.items()]
     if both := sum(not write(part, typed, at) for part, typed in checked):
-        said += f" Sections that were also changed here, and now have two wordings: {both}."
+        said += f" Sections that were also changed here, and now have two versions: {both}."
     at.uow.commit()
     return said
 

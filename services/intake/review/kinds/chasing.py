@@ -22,7 +22,7 @@ from shared.domain.policy import Action, Role
 
 def _closed(at: Recording) -> str:
     waits = is_awaited(at.uow.get(AgencyRequest, at.request), at.uow)
-    return "" if waits else "This request does not wait for an answer."
+    return "" if waits else "This request is not waiting for an answer."
 
 
 def _no_partners(at: Recording) -> str:
@@ -37,7 +37,9 @@ def _officers(at: Recording) -> tuple[str, ...]:
 
 def _check(values: Values, at: Recording) -> None:
     if values["how"] == "email" and not _officers(at):
-        raise WrongFields({"how": "Nobody at this agency is on Lockgate. Chase it another way"})
+        raise WrongFields(
+            {"how": "Nobody at this agency has a Lockgate account. Chase it another way"}
+        )
 
 
 def _send(
@@ -69,14 +71,15 @@ def _escalate(record: CaseRecord, _: Values, at: Recording) -> None:
 CHASE = Kind(
     name="chase",
     title="Chase the agency",
-    lead="Lockgate reminds the agency by itself as its date comes near. Send another reminder "
+    lead="Lockgate reminds the agency automatically as its deadline gets close. Send another "
+    "reminder "
     "here, or record that you chased it another way.",
     fields=(
         Field(
             "how",
-            "How is the agency chased?",
+            "How do you want to chase the agency?",
             FieldType.CHOICE,
-            missing="Choose how the agency is chased",
+            missing="Choose how to chase the agency",
             options=(
                 ("email", "By an email from Lockgate", "It goes now, to its records officers"),
                 ("telephone", "By telephone"),
@@ -95,7 +98,7 @@ CHASE = Kind(
     of_request=True,
     many=True,
     button="Chase the agency",
-    done="The chase is on the record.",
+    done="The chase has been recorded.",
     again="Chase again",
     outcome="how",
     barred=_closed,

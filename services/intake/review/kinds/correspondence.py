@@ -39,7 +39,7 @@ def _in_words(day: date) -> str:
 
 def _concluded_holds_nothing(values: Values, _: Recording) -> None:
     if values["status"] == _CONCLUDED and values["holds"] != NOTHING:
-        raise WrongFields({"holds": "Proceedings that have concluded hold nothing back"})
+        raise WrongFields({"holds": "Proceedings that have concluded cannot hold anything back"})
 
 
 def _apply_holds(_record: CaseRecord, _values: Values, at: Recording) -> None:
@@ -216,7 +216,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         many=True,
-        done="The proceedings are on the record.",
+        done="The proceedings have been recorded.",
         again="Add other proceedings",
         outcome="holds",
         check=_concluded_holds_nothing,
@@ -287,13 +287,13 @@ KINDS = (
     Kind(
         "sent-another-way",
         "Record that a notice went another way",
-        "Lockgate will not send what you record here. A deadline counts as met once every body "
+        "Lockgate will not send what you record here. A deadline is met once every organisation "
         "has its notice.",
         (_NOTICES, *HOW_SENT),
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Record as sent",
-        done="It is on the record that this went another way.",
+        done="Lockgate has recorded that this went another way.",
         outcome="way",
         asks=_asks_which,
         about=lambda values, _: values["notices"][0],

@@ -32,8 +32,8 @@ _FINDING = (
         (
             (NO_HARM, "No, in the health professional's opinion", "This lasts for six months."),
             (KNOWN, "The requester has seen or knows the information already"),
-            (HARM, "Yes, in the health professional's opinion", "They are kept back."),
-            (AWAITED, "The opinion has not come yet", "They wait for it."),
+            (HARM, "Yes, in the health professional's opinion", "The documents are kept back."),
+            (AWAITED, "The opinion has not come yet", "The documents are held until it comes."),
         ),
     ),
     Field(
@@ -91,6 +91,6 @@ HEALTH_OPINION = Kind(
     barred=_find_bar,
     then=lambda _record, _values, at: announce_case(at),
     shown_on="/information-requests",
-    done="The opinion is on record.",
+    done="The opinion has been recorded.",
 )
 KINDS = (HEALTH_OPINION,)

@@ -149,7 +149,7 @@ _declare = partial(
 _declare_request = partial(
     _declare,
     button="Record the request",
-    done="The request is on record. Nothing in this case can be destroyed while it is open.",
+    done="The request has been recorded. Nothing in this case can be destroyed while it is open.",
     about=_identify_request,
     tells=Notice("information-requested", (Role.REDACTION_OFFICER, Role.REDACTION_APPROVER)),
     then=_update_clock,
@@ -204,15 +204,15 @@ KINDS = (
     _declare_request(
         FOI,
         "Record a freedom of information request",
-        "Whoever asks, the answer is to the world. You have 20 working days. Check with your data "
+        "Whoever asks, treat the answer as public. You have 20 working days. Check with your data "
         "protection officer which partner must answer.",
         (_WHO, _WHAT, _ask_day("When was it received?")),
     ),
     _declare_step(
         CLARIFICATION,
         "Wait for clarification",
-        "If you cannot answer until they say what they want, ask them yourself. The clock pauses "
-        "until you add the day of their reply.",
+        "If you cannot answer until they say what they want, ask them yourself. The time limit "
+        "is paused until you enter the date of their reply.",
         (
             _ask_day("When did you ask them?"),
             Field("replied_on", "When did they reply?", FieldType.DAY),
@@ -244,7 +244,8 @@ KINDS = (
     _declare_step(
         ANSWER,
         "Write the answer",
-        "Lockgate makes a letter of this, with the schedule and their rights. You read it before "
+        "Lockgate turns this into a letter, with the schedule of documents and the requester's "
+        "rights. You read it before "
         "it goes to the redaction officer and second reader.",
         (
             Field(
@@ -268,7 +269,8 @@ KINDS = (
                 "words",
                 "What else should the letter say?",
                 FieldType.TEXT,
-                hint="Explain a refusal. Here and below, name nobody, and do not describe what is "
+                hint="Explain a refusal. In all your answers on this page, do not name anybody "
+                "or describe what is "
                 "withheld.",
             ),
             Field(
@@ -300,7 +302,8 @@ KINDS = (
     _declare_step(
         CLOSURE,
         "Close the request",
-        "This stops its clock, and it no longer prevents destruction. If you expect a complaint, "
+        "This ends the request's deadline, and the request no longer stops the case's records "
+        "from being destroyed. If you expect a complaint, "
         "set a legal hold.",
         (
             Field(

@@ -108,7 +108,9 @@ def _check_page(values: Values, _: Recording) -> None:
     if over > 0:
         longest = max(HEADINGS, key=lambda name: len(values[name]))
         lines = "1 line" if over == 1 else f"{over} lines"
-        raise WrongFields({longest: f"A briefing is one page. Take out about {lines}"})
+        raise WrongFields(
+            {longest: f"A briefing must fit on one page. Shorten it by about {lines}"}
+        )
 
 
 def _may_own(at: Recording) -> set[str]:
@@ -195,8 +197,8 @@ KINDS = (
     Kind(
         RECOMMENDATION,
         "Recommendations",
-        "Each has an owner, who is told by email and reports on it. They are reminded a week "
-        "before its date, also after the case is closed.",
+        "Each recommendation has an owner, who is told by email and reports on progress. They "
+        "are reminded a week before it is due, even if the case is closed.",
         (*_BEFORE, _OWNER, *_AFTER),
         writes=Action.REVIEW_WRITE,
         reads=Action.REVIEW_SEE,

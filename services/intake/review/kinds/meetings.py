@@ -51,7 +51,7 @@ _SORT = Field(
 _WHICH = Field("meeting", "Which meeting?", FieldType.CHOICE, "Choose the meeting")
 _PAPER = Field(
     "paper",
-    "The paper",
+    "The document",
     FieldType.FILE,
     "Choose a file",
     hint="For example, the agenda or the notes.",
@@ -133,16 +133,16 @@ KINDS = (
     ),
     Kind(
         MEETING_PAPER,
-        "Papers for meetings",
-        "A paper is redacted and approved like any other document. Then its readers find it with "
+        "Documents for meetings",
+        "Each document is redacted and approved in the usual way. Then its readers find it with "
         "their other documents.",
         (_WHICH, _PAPER),
         writes=Action.REVIEW_CONDUCT,
         reads=Action.REVIEW_SEE,
         many=True,
-        button="Add the paper",
-        done="The paper is on its way to redaction.",
-        again="Add another paper",
+        button="Upload the document",
+        done="The document has been sent for redaction.",
+        again="Upload another document",
         asks=lambda at: (_which(at), _PAPER),
         barred=_no_meeting,
         section="work",
@@ -181,7 +181,7 @@ KINDS = (
     Kind(
         ACTION_DONE,
         "Say that an action is done",
-        "Its owner or the manager can say so. Nobody is then reminded of it.",
+        "The action's owner or the manager can record this. The reminders then stop.",
         (Field("note", "What was done", FieldType.TEXT, hint=_LABELS),),
         writes=Action.REVIEW_SEE,
         reads=Action.REVIEW_SEE,

@@ -93,7 +93,11 @@ def _check_kind(kind: Values, at: Recording) -> None:
     signed = timeline(at.case, at.uow).first((FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED))
     if signed and form.NOTIFICATION_FACTS[kind["kind"]] is FactKind.DEATH_WITHOUT_REVIEW:
         raise WrongFields(
-            {"kind": "The rapid review has gone to the Panel. Choose a kind with one"}
+            {
+                "kind": (
+                    "The rapid review has gone to the Panel. Choose a kind that has a rapid review"
+                )
+            }
         )
     _check_ages("kind", at, kind=kind)
 
@@ -102,7 +106,7 @@ def _check_telling(told: Values, at: Recording) -> None:
     if told["way"] == "email":
         empty = ", ".join(one.called for one in empty_seats(at.case, at.uow, at.desk))
         if empty:
-            wrong = f"Nobody is named for: {empty}. Name who signs, or tell them another way"
+            wrong = f"Nobody signs for: {empty}. Choose who signs, or tell them another way"
             raise WrongFields({"way": wrong})
         return
     missing = {"told_at": "Enter when they were told", "how": "Enter who was told, and how"}
@@ -174,8 +178,8 @@ KINDS = (
     Kind(
         "child",
         "The children",
-        f"Add each child or care leaver whom the notification is about. {_LATER} The notification "
-        "pack then offers them to the register.",
+        f"Add each child or care leaver whom the notification is about. {_LATER} You can then add "
+        "them to the identity register from Prepare the notification.",
         form.CHILD,
         offers=partial(_offer_referred, "child"),
         writes=Action.CASE_MANAGE,
@@ -219,7 +223,7 @@ KINDS = (
         writes=Action.CLOCK_RECORD,
         reads=Action.DECISION_SEE,
         button="Continue",
-        done="It is on the record that the partners are told.",
+        done="Lockgate has recorded that the partners are told.",
         outcome="way",
         check=_check_telling,
         then=_tell,
@@ -248,8 +252,8 @@ def begin_notification(parts: Mapping[str, Values], at: Recording) -> None:
     if is_begun(at):
         raise Conflict(
             "notification-begun",
-            "Answers were saved since you opened this page. Open the notification pack in another "
-            "tab, and add there what is missing",
+            "Answers were saved since you opened this page. Open Prepare the notification in "
+            "another tab, and add what is missing there",
         )
     for name, values in parts.items():
         try:

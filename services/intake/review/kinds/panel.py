@@ -36,7 +36,8 @@ KINDS = (
     Kind(
         "pack-sent",
         "Record that the pack went another way",
-        "This stops the clock for the rapid review. If the partners have signed and Lockgate has "
+        "This records the rapid review as sent, which ends its deadline. If the partners have "
+        "signed and Lockgate has "
         "not sent the pack yet, it will not send it.",
         (
             *HOW_SENT,
@@ -45,7 +46,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Record as sent",
-        done="It is on the record that the pack went another way.",
+        done="Lockgate has recorded that the pack went another way.",
         outcome="way",
         happened="sent_at",
         facts=dict.fromkeys(("email", "file-transfer", "post"), FactKind.PANEL_SENT),
@@ -55,8 +56,8 @@ KINDS = (
     Kind(
         "pack-acknowledged",
         "Record the Panel\N{RIGHT SINGLE QUOTATION MARK}s acknowledgement",
-        "Record it when the Panel has answered, by email or by telephone. The clock stopped when "
-        "the pack was sent.",
+        "Record it when the Panel has answered, by email or by telephone. The deadline ended "
+        "when the pack was sent.",
         (
             Field(
                 "acknowledged_at",
@@ -69,7 +70,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Record the acknowledgement",
-        done="The acknowledgement is on the record.",
+        done="The acknowledgement has been recorded.",
         happened="acknowledged_at",
         facts={"": FactKind.PANEL_RECEIVED},
         barred=_not_sent,

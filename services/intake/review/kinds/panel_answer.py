@@ -86,7 +86,8 @@ def _queries(at: Recording) -> Status:
 ANSWER: Kind = Kind(
     panel_answers.ANSWER,
     "The Panel's answer",
-    "What the Panel says to the rapid review. If it suggests a local review, the partners must "
+    "Record the Panel's response to the rapid review. If it suggests a local review, the "
+    "partners must "
     "consider that and make a further decision (regulation 11(d)).",
     (
         Field(
@@ -97,14 +98,16 @@ ANSWER: Kind = Kind(
             options=tuple(ANSWERS.items()),
         ),
         _DAY,
-        Field("words", "The Panel's reasons or comments", FieldType.TEXT, hint="Name nobody."),
+        Field(
+            "words", "The Panel's reasons or comments", FieldType.TEXT, hint="Do not name anybody."
+        ),
         _LETTER,
     ),
     writes=Action.PANEL_ANSWER,
     reads=Action.PANEL_ANSWER_SEE,
     many=True,
     button="Record the answer",
-    done="The answer is on record. The partnership is told by email.",
+    done="The answer has been recorded. The partnership is told by email.",
     again="Record a later answer",
     outcome="answer",
     asks=lambda at: _with_letter(ANSWER.fields, at),
@@ -119,7 +122,8 @@ ANSWER: Kind = Kind(
 QUERY: Kind = Kind(
     panel_answers.QUERY,
     "Queries from the Panel",
-    "What the Panel needs to know before it answers, and the partnership's replies.",
+    "These are the questions that the Panel asks before it answers, with the partnership's "
+    "replies.",
     (
         Field(
             "words",
@@ -135,7 +139,7 @@ QUERY: Kind = Kind(
     reads=Action.PANEL_ANSWER_SEE,
     many=True,
     button="Record the query",
-    done="The query is on record. The partnership is told by email.",
+    done="The query has been recorded. The partnership is told by email.",
     again="Record another query",
     asks=lambda at: _with_letter(QUERY.fields, at),
     barred=_not_sent,
@@ -149,7 +153,8 @@ QUERY: Kind = Kind(
 REPLY = Kind(
     panel_answers.REPLY,
     "Reply to a query from the Panel",
-    "The secretariat can read your reply here once it is found to identify nobody. If the query "
+    "The secretariat can read your reply here once Lockgate has checked that it does not "
+    "identify anybody. If the query "
     "came by letter, send your reply the same way as well.",
     (
         Field(
@@ -164,7 +169,7 @@ REPLY = Kind(
     reads=Action.PANEL_ANSWER_SEE,
     many=True,
     button="Send the reply",
-    done="Your reply is on record.",
+    done="Your reply has been recorded.",
     answers=QUERY.name,
     then=_tell_who_asked,
 )

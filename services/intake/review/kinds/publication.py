@@ -95,7 +95,7 @@ def _no_copies_to_send(at: Recording) -> str:
     edition = found.edition.id if found.edition else ""
     typed = holding(COPIES, at.case, at.uow, about=edition, outcome="outside")
     if mailing(COPIES, edition, at) and not typed:  # a day that was typed can be corrected
-        return "Copies of this version were sent. Correspondence shows where each stands."
+        return "Copies of this version were sent. Correspondence shows whether each copy has gone."
     return while_online(at) or found.lacking
 
 
@@ -157,9 +157,9 @@ def _no_reasons_to_send(at: Recording) -> str:
     if planned(at) in {None, Outcome.REPORT}:
         return not_commissioned(at) or "First plan to publish only a learning summary, or nothing."
     if not _reasons(at):
-        return "The reasons must first be handed in, redacted and approved for the Panel."
+        return "The reasons must first be uploaded, redacted and approved for the Panel."
     if mailing(REASONS_SENT, _reasons_about({}, at), at):
-        return "These reasons were sent. Correspondence shows where each notice stands."
+        return "These reasons were sent. Correspondence shows whether each notice has gone."
     return ""
 
 
@@ -275,14 +275,14 @@ KINDS = (
     ),
     Kind(
         IMPROVEMENTS,
-        "Hand in the learning to publish alone",
+        "Upload a learning summary",
         "Use this if the whole report will not be published. It is redacted and approved for the "
         "public like any other document.",
         (Field("file", "The learning", FieldType.FILE, "Choose a file", purpose=IMPROVEMENTS),),
         writes=Action.REVIEW_CONDUCT,
         reads=Action.REVIEW_SEE,
-        button="Hand it in",
-        done="The learning is handed in for redaction.",
+        button="Upload the summary",
+        done="The learning summary has been sent for redaction.",
         barred=_not_open,
         section=_SECTION,
         order=22,
@@ -291,7 +291,7 @@ KINDS = (
     ),
     Kind(
         REASONS_NOT_PUBLISHED,
-        "Hand in the reasons for not publishing the report",
+        "Upload the reasons for not publishing the report",
         "They are redacted and approved for the Panel. They never appear on the public page.",
         (
             Field(
@@ -304,8 +304,8 @@ KINDS = (
         ),
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
-        button="Hand them in",
-        done="The reasons are handed in for redaction.",
+        button="Upload the reasons",
+        done="The reasons have been sent for redaction.",
         barred=not_commissioned,
         section=_SECTION,
         order=23,
@@ -317,8 +317,8 @@ KINDS = (
     Kind(
         REASONS_SENT,
         "Send the reasons for not publishing the report",
-        "The approved reasons go to the Panel and the Department for Education. You must have "
-        "regard to their comments.",
+        "The approved reasons go to the Panel and the Department for Education. You must take "
+        "their comments into account.",
         (
             Field(
                 "why",
@@ -351,7 +351,7 @@ KINDS = (
     Kind(
         COPIES,
         "Send copies before publication",
-        "The Panel, the Department for Education and Ofsted get the very file that will be "
+        "The Panel, the Department for Education and Ofsted get the exact file that will be "
         "published. Preview it first. You can publish 7 working days "
         "after the last copy goes.",
         (
@@ -374,7 +374,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_SEE,
         button="Confirm the copies",
-        done="The copies are on the record.",
+        done="The copies have been recorded.",
         outcome="way",
         about=_edition,
         barred=_no_copies_to_send,
@@ -457,7 +457,8 @@ KINDS = (
     Kind(
         "publication-ended",
         "End the publication",
-        "Once its time online is over, you may take the review off the public page. Until you "
+        "Once the review has been public for the required time, you can take the review off the "
+        "public page. Until you "
         "do, it stays there.",
         (Field("note", "Note", FieldType.TEXT),),
         writes=Action.CASE_MANAGE,

@@ -30,7 +30,7 @@ def waited_for(case: str, uow: UnitOfWork) -> dict[str, str]:
 
 def _barred(at: Recording) -> str:
     taken_back = at.uow.get(AgencyRequest, at.request).state is RequestState.CANCELLED
-    return "This request was taken back." if taken_back else ""
+    return "This request was withdrawn." if taken_back else ""
 
 
 def _check(values: Values, at: Recording) -> None:

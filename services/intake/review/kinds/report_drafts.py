@@ -91,7 +91,7 @@ def _ask_fields(at: Recording) -> tuple[Field, ...]:
 def _cannot_ask(at: Recording) -> str:
     _, document = standing_draft(at.case, at.uow)
     if not document:
-        return not_commissioned(at) or "There is no draft yet. The reviewer hands one in first."
+        return not_commissioned(at) or "There is no draft yet. The reviewer must upload one first."
     if not fact_checks.files_of(document, at.uow):
         return "The draft must first be redacted and approved for the safeguarding partners."
     return "" if _requests(at) else "No agency is on this case. Ask agencies for records first."
@@ -143,8 +143,8 @@ def _answers_status(at: Recording) -> tuple[Status, str]:
 
 DRAFT = Kind(
     "draft",
-    "Hand in a draft",
-    "Write it against the outline. A new draft replaces the one before, and goes through "
+    "Upload a draft",
+    "Use the headings of the outline. A new draft replaces the one before, and goes through "
     "redaction and approval like any other document.",
     (
         Field(
@@ -165,9 +165,9 @@ DRAFT = Kind(
     ),
     writes=Action.REVIEW_CONDUCT,
     reads=Action.REVIEW_SEE,
-    button="Hand it in",
-    done="The draft is handed in.",
-    again="Hand in a new draft",
+    button="Upload the draft",
+    done="The draft has been uploaded.",
+    again="Upload a new draft",
     outcome="stage",
     about=lambda values, _: str(values["file"]),
     barred=not_commissioned,
@@ -186,8 +186,8 @@ ASKED = Kind(
     (_DRAFT, _AGENCIES, _BY),
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
-    button="Ask them",
-    done="The agencies are asked.",
+    button="Ask the agencies",
+    done="The agencies have been asked.",
     outcome="draft",
     due="by",
     reminds=Notice("fact-check-due", (Role.MANAGER,)),

@@ -140,7 +140,7 @@ def _check(values: Values, at: Recording) -> None:
     if not person.active:
         errors["person"] = "This account is shut out. Choose somebody else"
     if roles - {Role.REVIEWER.value}:
-        errors["person"] = "This person has or had another part in the case. Choose somebody else"
+        errors["person"] = "This person has or had another role on the case. Choose somebody else"
     if values["independent"] == "no":
         errors["independent"] = "A reviewer must be independent of the case. Choose somebody else"
     if asked and values["conflicts"] == "none":
@@ -248,7 +248,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.REVIEW_WRITE,
         button="Appoint the reviewer",
-        done="The appointment is on the record.",
+        done="The appointment has been recorded.",
         again="Appoint another reviewer",
         changeable=True,
         outcome="conflicts",

@@ -27,7 +27,7 @@ def _nothing_to_share(at: Recording) -> str:
 ACTION = Kind(
     SAFETY_ACTION,
     "Immediate safety actions",
-    "What must be done now to keep this child, and any other child, safe. Lockgate does not "
+    "Record what must be done now to keep this child, and any other child, safe. Lockgate does not "
     "contact the owner: speak to them yourself. If a child is in danger now, ring 999.",
     (
         Field("what", "What must be done?", FieldType.TEXT, "Enter what must be done"),

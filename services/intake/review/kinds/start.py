@@ -60,7 +60,7 @@ def _speaks_for_nobody(at: Recording) -> str:
     ports = (at.case, at.uow)
     if at.by in speakers(*ports, at.desk) or at.by in at.desk.staff.managers(*ports):
         return ""
-    return "You do not speak for a partner on this case today. Ask its manager to name you."
+    return "You do not sign for a partner on this case today. Ask the case's manager to add you."
 
 
 def _tell_of_view(record: CaseRecord, view: Values, at: Recording) -> None:
@@ -92,7 +92,7 @@ def _check_closing(closing: Values, at: Recording) -> None:
         return
     wrong = f"This case is {'closed' if closed else 'open'} already"
     if not closed and is_over(times):
-        wrong += ". To start its clocks again, record that the threshold is met"
+        wrong += ". To restart its deadlines, record that the threshold is met"
     raise WrongFields({"state": wrong})
 
 
@@ -129,7 +129,7 @@ KINDS = (
         writes=Action.REVIEW_WRITE,
         reads=Action.DECISION_SEE,
         button="Record this view",
-        done="The view is on the record.",
+        done="The view has been recorded.",
         outcome="view",
         asks=_asks_view,
         about=_seat_of_view,
@@ -140,9 +140,10 @@ KINDS = (
     Kind(
         "closing",
         "Close the case, or open it again",
-        "Closing stops the review's clocks. Nothing is deleted. If a notification was sent, "
+        "Closing the case ends the review's deadlines. Nothing is deleted. If a notification was "
+        "sent, "
         "the Panel expects a rapid review until the notification is withdrawn. When a case is "
-        "opened again, its clocks count from their old start dates.",
+        "opened again, its deadlines are counted from the original dates.",
         (
             Field(
                 "state",
@@ -157,7 +158,7 @@ KINDS = (
         writes=Action.CASE_MANAGE,
         reads=Action.DECISION_SEE,
         button="Record",
-        done="Recorded. The clocks were counted again.",
+        done="Saved. The deadlines have been updated.",
         outcome="state",
         changeable=True,
         about=lambda *_: "",  # so that the form does not begin with the last reason

@@ -139,7 +139,8 @@ INVITATION = _step(
             "Should Lockgate email them their link?",
             FieldType.CHOICE,
             "Choose whether Lockgate emails them",
-            hint="The email does not say what it is about. None goes against their choices.",
+            hint="The email does not say what it is about. No email is sent if they have asked "
+            "not to get one.",
             options=(("yes", "Yes"), ("no", "No, I will tell them myself")),
         ),
     ),
@@ -183,7 +184,8 @@ WAY = _step(
 ADVOCATE = _step(
     taking_part.ADVOCATE,
     "Record a relative's choice of advocate",
-    "The relative chooses. An advocate gets no access until you let them in, and loses it as soon "
+    "The relative chooses. An advocate gets no access until you have checked and approved them, "
+    "and loses it as soon "
     "as they are removed.",
     (
         Field(

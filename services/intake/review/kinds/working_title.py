@@ -9,7 +9,8 @@ from shared.domain.policy import Action
 WORKING_TITLE = Kind(
     "working-title",
     "Working title",
-    "Only the managers and partners on this case see it. It is never in an email or in the pack.",
+    "Only the managers and partners on this case see it. It is never in an email or in the pack "
+    "for the Panel.",
     (
         Field(
             "title",
