@@ -36,7 +36,7 @@ def test_a_decision_is_drafted_marked_passed_and_signed(lockgate, browser):
 
     approver = visitor("approver")
     approver.page.goto("/decisions")
-    approver.follow("Read the marked words")
+    approver.follow("Check the highlighted words")
     approver.press("Allow the selected words")
     approver.refuses("words", says="Select the words that do not identify anybody")
     approver.page.get_by_label("14 December 2026").check()

@@ -185,4 +185,4 @@ def test_a_partner_confirms_the_earlier_decision(trial):
     partner.page.get_by_label("4 November 2024").check()
     partner.look("earlier decision")
     partner.press("Confirm")
-    partner.reads("Your confirmation is on the record")
+    partner.reads("Your confirmation has been recorded")

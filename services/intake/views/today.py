@@ -227,7 +227,7 @@ def _is_asked_for_view(at: Recording) -> bool:
 
 def _list_for_officer(now: CaseNow, _: Recording) -> Iterator[Duty]:
     if now.troubled:
-        yield Duty(f"Look at documents in trouble ({now.troubled})", "/redaction/", Status.URGENT)
+        yield Duty(f"Check documents with a problem ({now.troubled})", "/redaction/", Status.URGENT)
     if now.to_redact:
         yield Duty(f"Redact documents ({now.to_redact})", "/redaction/")
     if now.to_choose:
@@ -237,7 +237,7 @@ def _list_for_officer(now: CaseNow, _: Recording) -> Iterator[Duty]:
 def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:
     if has_doubts(at.case, at.uow):
         address = f"/cases/{at.case}/decision/second-reading"
-        yield Duty("Read the marked words", address, Status.URGENT)
+        yield Duty("Check the highlighted words", address, Status.URGENT)
     if now.to_approve:
         yield Duty(f"Approve redacted documents ({now.to_approve})", "/redaction/")
 
@@ -267,7 +267,11 @@ def _list_unmanaged(cases: CaseList) -> Iterator[CaseDuties]:
     referred = cases.uow.tally(CaseRecord, ("case",), case=found, record_kind="referral")
     for row in cases.load_rows(found):
         if row.now and not row.now.over:
-            words = "Read the referral" if (row.case.id,) in referred else "Nobody manages it"
+            words = (
+                "Read the referral"
+                if (row.case.id,) in referred
+                else "Assign this case to a manager"
+            )
             duty = Duty(words, f"/cases/{row.case.id}/take-on", Status.URGENT)
             if row.nearest_clock is None:
                 duty = _add_deadline(duty, Recording(row.case.id, actor(), cases.uow, cases.desk))

@@ -224,7 +224,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "case-referred": Words(
         "An agency has referred a case",
-        "An agency has referred a case to the partnership. Nobody manages it yet. Read the "
+        "An agency has referred a case to the partnership. Assign this case to a manager yet. Read the "
         "referral under Cases and take it on today: the Panel may have to be notified within 5 "
         "working days.",
         "/cases",

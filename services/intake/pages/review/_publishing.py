@@ -16,6 +16,7 @@ from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import timeline
 from services.intake.pages.review import case_records
 from services.intake.pages.review._record_part import RecordPart
+from services.intake.pages.review._status_words import STATUS_WORDS
 from services.intake.pages.review.task_list import COLOURS
 from services.intake.review.handlers import publication
 from services.intake.review.handlers.holds import find_hold
@@ -97,6 +98,7 @@ def _render(front: Front, case: str, form: Form | None = None, refused: str = ""
         published_elsewhere=published_elsewhere,
         steps=steps,
         colours=COLOURS,
+        status_words=STATUS_WORDS,
         takes_down=may(Action.REVIEW_WRITE, target),
         errors=form.errors if form else {},
         back=f"/cases/{case}/review",

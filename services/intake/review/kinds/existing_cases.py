@@ -37,7 +37,7 @@ def _name_decision(_values: Values, at: Recording) -> str:
 def _refuse_confirmation(at: Recording) -> str:
     fact = find_unconfirmed_decision(at.case, at.uow)
     if fact is None:
-        return "No decision waits to be confirmed."
+        return "There is no decision to confirm."
     if at.by == fact.recorded_by or at.by not in speakers(at.case, at.uow, at.desk):
         return "Somebody who signs for a partner, and did not enter the decision, must confirm it."
     return ""
@@ -54,7 +54,7 @@ KINDS = (
         writes=Action.DECISION_SIGN,
         reads=Action.DECISION_SEE,
         button="Confirm",
-        done="Your confirmation is on the record.",
+        done="Your confirmation has been recorded.",
         asks=_ask_decision,
         about=_name_decision,
         barred=_refuse_confirmation,

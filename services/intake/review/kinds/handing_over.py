@@ -65,7 +65,7 @@ def _check_duties(values: Values, at: Recording) -> None:
     if own.first((*WITH_THE_PANEL, _F.LCSPR_DECIDED)):
         wrong = "This case is past its rapid review. Close the other one as the duplicate"
     elif find_closed_as(other_case, at.uow) or other.fact(_F.NATIONAL_REVIEW):
-        wrong = "That case was handed over itself, or is a national review. Choose another"
+        wrong = "That case is a duplicate, was passed on or is a national review. Choose another"
     elif lost := _list_duties(at.case, at) - _list_kept_duties(other_case, at):
         wrong = (
             f"Closing this case would end its deadline \u2018{min(lost).called}\u2019, and the "
