@@ -1,7 +1,8 @@
 """The words of every email. None holds a name, a date of birth, a place or a case's nickname.
 
-A message says that something waits and where to sign in. The only variable parts are the address of
-the site, a path in it, dates, and in the subject of a request the case's neutral reference.
+A message says what is to be done and where to sign in. The only variable parts are the address of
+the site, a path in it, dates, and the case's reference in an email about a request or a due date.
+Lockgate makes that reference from the year and a counter, so it cannot hold a name.
 """
 
 from __future__ import annotations
@@ -837,6 +838,8 @@ def render(
 ) -> tuple[str, str]:
     """Subject and body of a message, dates in words; ``own_link`` is a path instead of signing in.
 
+    Only an email about a request or a due date gives the ``reference``.
+
     Raises Invalid ``template-unknown``, and ``template-dates`` when a date that it needs is not
     given.
     """
@@ -854,6 +857,9 @@ def render(
     if reference and template in REQUEST_TEMPLATES:
         due = f", due {shown['due_on']}" if dates.get("due_on") else ""
         return f"{words.subject}: {reference}{due}", body
+    is_about_due_date = "$due_on" in words.body or template == "delay-notice-due"
+    if reference and is_about_due_date:
+        return f"{words.subject} ({reference})", f"Case reference: {reference}\n\n{body}"
     return words.subject, body
 
 

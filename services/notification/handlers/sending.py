@@ -28,7 +28,7 @@ from services.notification.domain.records import (
 )
 from services.notification.domain.templates import REQUEST_TEMPLATES, render
 from services.notification.handlers.email_choices import is_unwanted
-from services.notification.handlers.telling import say_settled, tell_all
+from services.notification.handlers.telling import people_with, say_settled, tell_all
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.policy import Role
 from shared.lease import Lease
@@ -54,6 +54,15 @@ _STUCK = "notice-stuck"
 _NO_EMAIL = "guest-without-email"
 _OF_THE_WAY = ("mail-", "panel-")
 """Reasons that lie with the next hop: each such attempt on a pack is evidence for its clock."""
+_ABOUT_A_REQUEST = REQUEST_TEMPLATES | {"clock-reminder-c6", "fact-check-asked"}
+"""These go to people who can open a request, whose page shows the case's reference."""
+_ROLES_THAT_SEE_THE_REFERENCE = (
+    Role.MANAGER,
+    Role.SIGNATORY,
+    Role.REDACTION_OFFICER,
+    Role.REDACTION_APPROVER,
+    Role.REVIEWER,
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -336,7 +345,7 @@ def carry_email(
         if is_unwanted(delivery, uow):
             raise Invalid(_NO_EMAIL, "This person gets no emails.")
         contact = uow.find(Contact, id=delivery.person)
-        reference = next((one.reference for one in uow.find(CaseFact, id=delivery.case)), "")
+        reference = _find_reference_for(delivery, uow)
     if not contact:
         raise Unavailable("contact-unknown", "No address is known for this person yet.")
     if not contact[0].object:  # a guest of a case that was destroyed under 0.2.0
@@ -351,6 +360,20 @@ def carry_email(
     if not address:
         raise Invalid("contact-empty", "This person has no email address.")
     mail.send(Mail(delivery.id, address, subject, (REHEARSAL if rehearsal else "") + body))
+
+
+def _find_reference_for(delivery: Delivery, uow: UnitOfWork) -> str:
+    """Return the case's reference, or nothing if the site would not show it to this person.
+
+    Somebody at an agency can own a recommendation without being told which case it comes from.
+    Roles are read as the email leaves, so somebody who has left the case since gets none.
+    """
+    if delivery.template not in _ABOUT_A_REQUEST:
+        team = people_with(_ROLES_THAT_SEE_THE_REFERENCE, delivery.case, uow)
+        if delivery.person not in team:
+            return ""
+    cases = uow.find(CaseFact, id=delivery.case)
+    return cases[0].reference if cases else ""
 
 
 def open_contact(contact: Contact, vault: Vault, actor: Actor) -> dict[str, str]:
