@@ -20,21 +20,25 @@ _OWN = MappingProxyType(
     {
         "file-infected": "The antivirus check found something harmful in the file. Do not send it "
         "again; ask your IT service to look at it.",
-        "file-changed": "The file that arrived is not the file that was announced. Send it again.",
-        "not-scanned": "The antivirus check has not answered yet. The file waits, sealed, and is "
-        "checked again by itself.",
+        "file-changed": "The file changed or was damaged while it was being sent. Send it again.",
+        "not-scanned": (
+            "The antivirus check has not finished. The file is kept encrypted, and will be checked "
+            "again automatically."
+        ),
         LOCKED_WHOLE: "The file is protected by a password. Enter the password to finish "
         "sending it.",
         LOCKED_INSIDE: "A file inside it is protected by a password. Enter the password to finish "
         "sending it.",
-        REPEATED: "The case has the same file from this agency already.",
+        REPEATED: "This agency has already sent an identical file for this case.",
         WRONG_CHILD: "This file is closed in this case, because it is about the wrong child. Send "
         "the right file. If it was closed by mistake, tell the case's manager and save a new copy.",
         LEFT_OUT: "No agency was chosen for it.",
         "folder-empty": "The folder is empty. If it should not be, find its files and add them.",
-        "system-file": "The computer made this file for itself. It is no record.",
+        "system-file": "This is a system file that the computer made, not a record.",
         PASSWORD_LATE: LATE_HELP,
-        LEFT_LOCKED: "A protected file inside it is not read. Send that file again by itself.",
+        LEFT_LOCKED: (
+            "A password-protected file inside it has not been read. Send that file again by itself."
+        ),
         "antivirus-not-configured": "No antivirus check is installed here.",
         "antivirus-incomplete": "The antivirus check may have left out large parts of the file.",
     }

@@ -26,7 +26,7 @@ class ClosingReason(StrEnum):
 
 
 IN_WORDS: dict[str, str] = {
-    ClosingReason.READ_AGAIN: "the document is read again",
+    ClosingReason.READ_AGAIN: "the document is being read again",
     ClosingReason.FILES_CHANGED: "a file of the document was held back, or can now be read",
     ClosingReason.RECIPIENT_CHANGED: "the register gives this recipient's label to somebody else",
     ClosingReason.PAGE_NOT_CHECKED: "an officer must look at a page again",
@@ -35,10 +35,12 @@ IN_WORDS: dict[str, str] = {
     ClosingReason.PASSAGE_UNASKED: "the copy shows a passage that nobody was asked about",
     ClosingReason.PASSAGE_LIFTED: "an officer wants this recipient to read a withheld passage",
     ClosingReason.REGISTER_CHANGED: "the register changed",
-    ClosingReason.MORE_TAKEN_OUT: "the copy shows something that is now taken out",
+    ClosingReason.MORE_TAKEN_OUT: "the copy shows something that is now redacted",
     ClosingReason.LABEL_CHANGED: "a label in the copy changed",
     ClosingReason.NEW_QUESTION: "there is a new question about what the copy shows",
-    ClosingReason.TITLE_IDENTIFIES: "a title of the document holds something that is now hidden",
+    ClosingReason.TITLE_IDENTIFIES: (
+        "a title of the document contains something that is now redacted"
+    ),
     ClosingReason.COPY_UNREADABLE: "the copy could not be checked, and its source is destroyed",
     ClosingReason.DECISIONS_CHANGED: "the decisions changed before the copy was made",
 }

@@ -36,7 +36,7 @@ NOTICE_REASONS = {
     "notice-no-address": "Lockgate has no email address for this body.",
     "notice-address": "The mail server refuses this body's address. Tell an administrator.",
     "notice-too-large": "The files are too large for an email.",
-    "edition-gone": "One of its documents was corrected or taken back before it went.",
+    "edition-gone": "One of its documents was corrected or withdrawn before it was sent.",
     "edition-not-yet": "One of its documents is still being checked.",
 }
 """Why a notice has not gone, by code."""

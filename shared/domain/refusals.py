@@ -12,8 +12,7 @@ REFUSALS = MappingProxyType(
     {
         "file-empty": "The file is empty. Check that it opens on your computer, then upload it "
         "again.",
-        "file-truncated": "The file stops before its end, so part of it is missing. Upload it "
-        "again from the original.",
+        "file-truncated": "The end of the file is missing. Upload it again from the original.",
         "file-damaged": "The file is damaged and cannot be read completely. Open it, save it "
         "again, and upload the new copy.",
         "file-encrypted": "The file is protected by a password or encryption. Remove the "
@@ -55,8 +54,10 @@ REFUSALS = MappingProxyType(
         "password. Ask the agency to send the files in it one by one, or as a ZIP file.",
         "file-executable": "The file is a program or a script. Programs are never accepted; "
         "upload the document itself.",
-        "file-mislabelled": "The file's name says one kind of file and its content is another. "
-        "Save it again under the right ending and upload it.",
+        "file-mislabelled": (
+            "The file's extension, such as .pdf or .docx, does not match its content. Save it "
+            "again with the right extension and upload it."
+        ),
         "active-content": "The file holds macros, scripts or embedded programs. Save a copy "
         "without them (for example as PDF) and upload that.",
         "external-content": "The file loads a template, an entity or data from elsewhere when it "
@@ -71,8 +72,10 @@ REFUSALS = MappingProxyType(
         "smaller files, or save it again in a simpler form.",
         "sandbox-crash": "The file could not be read safely. Open it, save it again, and upload "
         "the new copy.",
-        "sandbox-output": "The file holds more than can be handed on in one piece. Split it into "
-        "smaller files and upload those.",
+        "sandbox-output": (
+            "The file holds more than Lockgate can process at once. Split it into smaller files "
+            "and upload those."
+        ),
     }
 )
 """Refusal code to the sentence shown to the person who sent the file."""

@@ -68,7 +68,7 @@ REQUEST_LETTER = TypedText(
     "the agency",
     AGENCY,
     "What a request asks for",
-    "Take the request back, and ask again in other words.",
+    "Withdraw the request, and ask again in other words.",
 )
 REQUEST_CONTACT = TypedText(
     "request-contact",
@@ -89,8 +89,8 @@ SEAT_BODY = TypedText(
     "seat-body",
     "the Panel",
     _PANEL,
-    "The organisation of a seat",
-    "The pack goes without it. Rename the seat.",
+    "The name of a partner organisation",
+    "The pack goes without it. Rename the partner.",
     is_identifier=True,
 )
 SIGNATORY_POST = TypedText(

@@ -70,9 +70,12 @@ _MESSAGES: Mapping[int, tuple[str, str]] = {
     405: ("method-not-allowed", "This address does not accept that kind of request."),
     413: ("too-large", "What you sent is larger than this address accepts."),
     415: ("media-type", "Send the format that this address accepts."),
-    422: ("fields-invalid", "Some fields are not acceptable."),
+    422: ("fields-invalid", "Some of the answers are not valid. Check them and try again."),
     429: ("too-many-requests", "You have made too many requests. Wait a minute and try again."),
-    500: ("internal", "Something went wrong on our side. Nothing of yours was lost. Try again."),
+    500: (
+        "internal",
+        "Something went wrong on our side. None of your saved work was lost. Try again.",
+    ),
 }
 
 log = structlog.get_logger()

@@ -60,7 +60,7 @@ def on_document_translated(event: Event, uow: UnitOfWork) -> None:
 def require_title(document: str, uow: UnitOfWork) -> DocumentTitle:
     """Raises Unavailable, so that an event is tried again, until the document's name is known."""
     if not (known := uow.find(DocumentTitle, id=document)):
-        raise Unavailable("document-not-yet", "The document's name has not been heard of.")
+        raise Unavailable("document-not-yet", "This document is not ready yet. Try again later.")
     return known[0]
 
 

@@ -82,10 +82,10 @@ def send_broken(officer: Visitor, path: Path) -> None:
 
 def pull_back(officer: Visitor, name: str) -> None:
     """The wrong child's file: one question, and it is gone from everywhere."""
-    officer.follow(f"Wrong file: take it back ({name})", "take a file back")
+    officer.follow(f"Wrong file: withdraw it ({name})", "take a file back")
     officer.page.get_by_label("It is about the wrong child").check()
-    officer.press("Take the file back")
-    officer.reads("The file is taken back")
+    officer.press("Withdraw the file")
+    officer.reads("The file is withdrawn")
     officer.look("wrong child pulled back")
     officer.follow("See who opened it")
 

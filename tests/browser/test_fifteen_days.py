@@ -132,7 +132,7 @@ def _notify(days: Days) -> None:
 def _ask(days: Days) -> None:
     """The family goes on the register, and two agencies are asked about it."""
     manager = days.people("manager")
-    do_next(manager, "List the people in the identity register")
+    do_next(manager, "Add the people to the register")
     desk_steps.list_people(manager, FAMILY)
     do_next(manager, "Ask agencies for their records")
     desk_steps.ask(manager, POLICE, HOSPITAL)
@@ -275,7 +275,7 @@ def _close(days: Days) -> None:
     manager = days.people("manager")
     do_task(manager, "Close the case")
     start_steps.close(manager)
-    next_is(manager, "Nothing: ")
+    next_is(manager, "Nothing to do: ")
 
 
 def _notify_a_death_without_a_review(days: Days) -> None:

@@ -62,7 +62,7 @@ def test_a_file_chosen_again_on_another_day_goes_on_where_it_stopped(
     paper.write_bytes(b"%PDF" + bytes(PART_SIZE))
     cut_off(officer, after=1)
     send(officer, request_id, paper)
-    officer.get_by_text("The connection was cut").wait_for()
+    officer.get_by_text("The connection was lost. Trying again").wait_for()
     officer.close()
     later = open_page(site, browser)
     sent = []
@@ -81,7 +81,7 @@ def test_a_file_whose_upload_was_cancelled_can_be_sent_after_all(
     paper.write_bytes(b"%PDF")
     cut_off(officer)
     send(officer, request_id, paper)
-    officer.get_by_text("The connection was cut").wait_for()
+    officer.get_by_text("The connection was lost. Trying again").wait_for()
     officer.unroute("**/api/v1/uploads/*")
     officer.goto(f"/requests/{request_id}")
     officer.get_by_role("button", name="Cancel scan.pdf").click()

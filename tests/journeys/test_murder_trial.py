@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 
 TRIAL = {"type": "criminal", "contact": "DI Shaw", "status": "ongoing", "holds": "both"}
 VERDICT = {**TRIAL, "status": "concluded", "holds": "nothing"}
-REMINDER = "Is another delay notice due?"
+REMINDER = "Is another delay notice due? (CSPR-2026-0001)"
 
 
 def delay(forecast: date) -> dict[str, str]:

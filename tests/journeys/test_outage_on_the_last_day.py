@@ -107,7 +107,7 @@ def test_outage_on_working_day_15_is_outlasted(outage: Outage):
     assert len(to_panel(outage.server.received)) == 1
     assert "done on time" in outage.clock()
     assert outage.tasks() == []
-    assert "The review pack has not left yet" not in {
+    assert "The review pack has not been sent yet" not in {
         parsed(one)["Subject"] for one in outage.server.received
     }
     assert outage.facts() == [FactKind.PANEL_SENT]
@@ -123,7 +123,7 @@ def test_outage_on_working_day_15_with_the_manual_fallback(outage: Outage):
     """The manager is told, sends the pack herself and says so; Lockgate never sends a second."""
     outage.server.answers = {"panel.example": "451 4.4.1 no answer from there"}
     outage.passes(300)
-    assert "The review pack has not left yet" in {
+    assert "The review pack has not been sent yet" in {
         parsed(one)["Subject"] for one in outage.server.received
     }
     with zipfile.ZipFile(io.BytesIO(outage.pack("/download").data)) as files:

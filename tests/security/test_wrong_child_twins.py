@@ -55,7 +55,7 @@ def test_a_file_that_was_sent_twice_closes_twice(twins, tmp_path):
 
     assert twins.find_ways(WORD, first, second) == set()
     assert find_in_export(WORD, twins.export(tmp_path)) == []
-    assert twins.read_request("school").count("Taken back: closed to everybody") == 2
+    assert twins.read_request("school").count("Withdrawn: nobody can open it") == 2
     assert len(twins.case.manager.call("GET", f"{twins.case.api}/data-breach")) == 1
 
 
@@ -259,7 +259,7 @@ def test_taking_back_an_email_holds_the_files_in_it_wherever_else_they_are(twins
 
     assert twins.find_ways(WORD, alone) == set()
     twins.decide("closed")
-    assert twins.read_request("school").count("Taken back: closed to everybody") == 2
+    assert twins.read_request("school").count("Withdrawn: nobody can open it") == 2
 
     sent_again = twins.send("school", "note.txt", RIGHT)
     assert twins.find_ways(OTHER, sent_again) == set()

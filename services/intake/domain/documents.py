@@ -179,10 +179,10 @@ _STAGES = {
     WorkStage.WAITING: "Waiting to be read",
     WorkStage.READING: "Being read",
     WorkStage.PROPOSED: "Ready for redaction",
-    WorkStage.SUBMITTED: "Waits for approval",
+    WorkStage.SUBMITTED: "Waiting for approval",
     WorkStage.APPROVED: "Approved: the redacted copy is being made",
     WorkStage.PROVED: "Redacted and checked",
-    WorkStage.BLOCKED: "Stopped at the last check: needs a redaction officer",
+    WorkStage.BLOCKED: "Failed the final check: needs a redaction officer",
     WorkStage.QUARANTINED: "Held back: needs a redaction officer",
 }
 

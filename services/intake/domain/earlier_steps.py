@@ -59,9 +59,9 @@ _NEEDED = {
 STEP_FIELDS = (
     Field(
         "stage",
-        "How far is the case?",
+        "What stage has the case reached?",
         FieldType.CHOICE,
-        "Choose how far the case is",
+        "Choose the stage that the case has reached",
         options=tuple(STAGES.items()),
     ),
     *(Field(name, step.label, FieldType.DAY) for name, step in STEPS.items()),

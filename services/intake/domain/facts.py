@@ -333,7 +333,7 @@ def check_fact(
     for awareness after a notification whose pack the Panel holds: the case takes no other.
     """
     if happened_at > now:
-        raise Invalid("fact-in-future", "The time must not lie in the future.")
+        raise Invalid("fact-in-future", "The time must not be in the future.")
     _check_order(kind, happened_at, times)
     back_dated = local_date(happened_at) < local_date(now)
     if not reason.strip() and (kind in _NEED_REASON or (kind is FactKind.AWARE and back_dated)):
@@ -366,4 +366,6 @@ def _check_order(kind: FactKind, happened_at: datetime, times: Timeline) -> None
         return
     before = times.fact(earlier)
     if before is None or happened_at < before.happened_at:
-        raise Invalid("fact-before-start", "Record what comes before this first; check both times.")
+        raise Invalid(
+            "fact-before-start", "Record the earlier step first, and check the times of both steps."
+        )

@@ -136,10 +136,10 @@ _DUTIES = (Status.URGENT, Status.TO_DO, Status.WAITING)
 def next_step(now: CaseNow) -> Step:
     """The one thing to do next: what is blocked or overdue, what can be done, what is awaited."""
     if now.destroyed:
-        return Step("Nothing: its records were destroyed", Place.NOWHERE, waits=True)
+        return Step("Nothing to do: the records were destroyed", Place.NOWHERE, waits=True)
     duties = [one for one in tasks(now) if one.status in _DUTIES]
     if not duties:
-        return Step(f"Nothing: {now.over or 'every duty is done'}", Place.NOWHERE, waits=True)
+        return Step(f"Nothing to do: {now.over or 'every task is done'}", Place.NOWHERE, waits=True)
     task = min(duties, key=lambda one: _DUTIES.index(one.status))
     return Step(task.words, task.place, task.status is Status.WAITING, task.name)
 
@@ -301,7 +301,7 @@ def _national(now: CaseNow) -> Iterator[Task]:
 def _gathering(now: CaseNow) -> Iterator[Task]:
     due, past, told = _notified(now), _settled(now), now.clock(ClockCode.C2)
     ask = _task("ask", "Ask agencies for their records", done=now.requests > 0, due=due, past=past)
-    yield _lacked(now, "register", "List the people in the identity register", due=due, past=past)
+    yield _lacked(now, "register", "Add the people to the register", due=due, past=past)
     yield replace(ask, place=Place.REQUESTS)
     yield _lacked(
         now, "seats", "Name who signs for each partner", due=due, past=now.done(ClockCode.C5)
@@ -324,7 +324,7 @@ def _gathering(now: CaseNow) -> Iterator[Task]:
     yield _first(
         "redact",
         Place.DOCUMENTS,
-        (now.troubled, Status.URGENT, f"Look at {_count(now.troubled, 'document')} in trouble"),
+        (now.troubled, Status.URGENT, f"Check {_count(now.troubled, 'document')} with a problem"),
         (now.to_redact, redact, f"Redact {_count(now.to_redact, 'document')} (redaction officer)"),
         (now.to_choose, redact, f"{choose} (redaction officer)"),
         (now.in_hand, Status.OPTIONAL if past else Status.WAITING, checked),
@@ -370,12 +370,16 @@ def _review(now: CaseNow) -> Iterator[Task]:
         "decision",
         Place.DECISION,
         (sent, Status.OPTIONAL if now.clock(ClockCode.C5).needless else Status.DONE, ""),
-        (anew, Status.URGENT, f"{anew}: an annex was taken back or replaced"),
-        (state is DecisionState.BLOCKED, Status.URGENT, "Take the identifiers out of the decision"),
+        (anew, Status.URGENT, f"{anew}: an annex was withdrawn or replaced"),
+        (
+            state is DecisionState.BLOCKED,
+            Status.URGENT,
+            "Remove the identifying details from the decision",
+        ),
         (
             state is DecisionState.CHECKING,
             Status.WAITING,
-            "The decision is being checked for identifiers",
+            "The decision is being checked for identifying details",
         ),
         (state is DecisionState.WAITING, Status.WAITING, _CHECKED),
         (
@@ -414,11 +418,15 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
     review, complete = now.clock(ClockCode.C5), now.decision is DecisionState.COMPLETE
     sent = now.done(ClockCode.C5) and not review.needless
     unheard = sent and "acknowledged" in now.lacks
-    held = f"The signed pack cannot leave: have {_count(now.unapproved, 'document')} approved"
+    held = f"The signed pack cannot be sent: get {_count(now.unapproved, 'document')} approved"
     yield _first(
         "pack",
         Place.DECISION,
-        (complete and now.parked and not sent, Status.URGENT, "Look at what was not delivered"),
+        (
+            complete and now.parked and not sent,
+            Status.URGENT,
+            "Check the correspondence that could not be sent",
+        ),
         (now.unapproved and not sent, Status.URGENT, f"{held} for the Panel"),
         (unheard and now.days_since_pack >= _ACKNOWLEDGEMENT_DAYS, Status.URGENT, _CHASE_PANEL),
         (unheard, Status.WAITING, _UNACKNOWLEDGED),
@@ -447,7 +455,7 @@ def _local_review(now: CaseNow) -> Task:
         (clock.state is ClockState.LATE, Status.URGENT, words),
         (urgent, Status.URGENT, urgent),
         (copies.is_open, Status.TO_DO, copies.title),
-        (notice.is_open, Status.WAITING, "Waiting for the notices of the reviewer to go"),
+        (notice.is_open, Status.WAITING, "Waiting for the notices about the reviewer to be sent"),
         (to_set_up, Status.TO_DO, "Agree terms of reference and appoint a reviewer"),
         (clock.state, Status.WAITING, words),
     )

@@ -39,6 +39,6 @@ class Exchange:
     def in_words(self) -> str:
         """For the secretariat's list."""
         if self.open_queries:
-            return "A query waits for the partnership's reply"
+            return "The partnership needs to reply to a query"
         waits = "The partnership has replied" if self.queries else "No answer yet"
         return ANSWERS.get(self.answer, waits)

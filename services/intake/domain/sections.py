@@ -41,7 +41,7 @@ SECTIONS = (
         "family",
         "The family",
         "Who lives with the child and who else matters to them. Include fathers and other men in "
-        "the household. A genogram can be added as another paper.",
+        "the household. A genogram can be added as another document.",
     ),
     Section("incident", "What happened", "The incident, and how the child is now."),
     Section(

@@ -78,8 +78,9 @@ def _apply(record: CaseRecord, _values: Values, recording: Recording) -> None:
 HELD_FILE = Kind(
     "held-file",
     "Close or release a held file",
-    "A held file is the same as one that was taken back as being about the wrong child, or as one "
-    "inside that. Nobody can open it until you decide. Ask its agency whether it belongs here.",
+    "A held file is identical to a file that was withdrawn because it was about the wrong child, "
+    "or to a file inside that one. Nobody can open it until you decide. Ask its agency whether it "
+    "belongs here.",
     (
         Field("file", "Which file?", FieldType.CHOICE, "Choose the file"),
         Field(
@@ -104,7 +105,7 @@ HELD_FILE = Kind(
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     button="Record my decision",
-    done="Your decision is on record.",
+    done="Your decision has been recorded.",
     outcome="decision",
     asks=_ask,
     about=lambda values, _recording: str(values["file"]),

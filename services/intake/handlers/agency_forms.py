@@ -56,7 +56,9 @@ def open_form(
     ``form-missing``.
     """
     if not is_awaited(request, uow):
-        raise Conflict("request-closed", "The form can be had only while the request is open.")
+        raise Conflict(
+            "request-closed", "You can download the form only while the request is open."
+        )
     forms = attached_forms(request, uow)
     if not 0 < number <= len(forms):
         raise Invalid("form-missing", "This request has no such form.")

@@ -87,7 +87,7 @@ def wrong_child(document: Document, *, by: str, uow: UnitOfWork, desk: Desk) -> 
     """A file about another child is taken back: that is a breach, discovered now."""
     values = {
         "found_at": desk.clock.now().isoformat(),
-        "what": "A file about the wrong child was uploaded, and taken back.",
+        "what": "A file about the wrong child was uploaded, and withdrawn.",
         "document": document.id,
     }
     of_upload = replace(BREACH, fields=(*BREACH.fields, Field("document", "Document")))
@@ -109,7 +109,7 @@ def _asks(at: Recording) -> tuple[Field, ...]:
         (
             one.id,
             one.called,
-            *(["It has an outcome, which this replaces"] if one.outcome else []),
+            *(["This will replace the outcome that is already recorded"] if one.outcome else []),
         )
         for one in breaches(at)
     )
@@ -134,9 +134,9 @@ def _check(values: Values, at: Recording) -> None:
 BREACH = Kind(
     "data-breach",
     "Record a data breach",
-    "This starts a clock of 72 hours for reporting it to the Information Commissioner's Office "
-    "(ICO). Tell your data protection officer now. Taking back a file about the wrong child starts "
-    "the clock by itself.",
+    "The deadline for reporting a breach to the Information Commissioner's Office (ICO) is 72 "
+    "hours after it was discovered. Tell your data protection officer now. Withdrawing a file "
+    "about the wrong child records a breach automatically.",
     (
         Field(
             "found_at",
@@ -156,7 +156,7 @@ BREACH = Kind(
     reads=Action.DECISION_SEE,
     many=True,
     button="Record the breach",
-    done="The breach is on record. Its clock is on the case page.",
+    done="The breach has been recorded. Its deadline is on the case page.",
     again="Record another breach",
     then=lambda record, values, at: _tell_clock(
         FactKind.BREACH_FOUND, values["found_at"], _first(record, at.uow), at
@@ -167,7 +167,8 @@ BREACH = Kind(
 OUTCOME = Kind(
     "breach-outcome",
     "Record the outcome of a data breach",
-    "This stops its clock. Lockgate does not report to the ICO: your data protection officer does.",
+    "This ends the 72-hour deadline. Lockgate does not report to the ICO: your data protection "
+    "officer does.",
     (
         Field("breach", "Which breach?", FieldType.CHOICE, "Choose the breach"),
         Field(
@@ -192,11 +193,13 @@ OUTCOME = Kind(
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     button="Record the outcome",
-    done="The outcome is on record, and the clock has stopped.",
+    done="The outcome has been recorded, and the deadline has ended.",
     outcome="outcome",
     asks=_asks,
     about=lambda values, _at: str(values["breach"]),
-    barred=lambda at: "" if holding(BREACH.name, at.case, at.uow) else "No breach is on record.",
+    barred=lambda at: (
+        "" if holding(BREACH.name, at.case, at.uow) else "No breach has been recorded."
+    ),
     check=_check,
     then=lambda record, values, at: _tell_clock(
         _ENDS[record.outcome], values["decided_at"], record.about, at

@@ -329,7 +329,9 @@ def _replaced(kind: Kind, about: str, replaces: str, at: Recording) -> list[Case
             raise Conflict("record-replaced", wrong)
         raise Conflict("record-replaced", "Someone has changed this entry. Read it again.")
     if kind.many and named[0].recorded_by != at.by and not at.manages:
-        raise Conflict("record-not-own", "Only its writer or the manager can change this.")
+        raise Conflict(
+            "record-not-own", "Only the person who wrote this, or the manager, can change it."
+        )
     return named or found
 
 

@@ -239,11 +239,15 @@ def _joined(upload: Upload, parts: Sequence[UploadPart], desk: Desk) -> Source:
     reached = 0
     for part in parts:
         if part.offset != reached:
-            raise Corrupt("upload-parts", "The parts of the upload do not join.", upload=upload.id)
+            raise Corrupt(
+                "upload-parts", "The upload is damaged. Send the file again.", upload=upload.id
+            )
         reached += part.size
     sources = _opened(parts, desk)
     if sum(one.size for one in sources) != upload.received or reached != upload.received:
-        raise Corrupt("upload-parts", "The parts of the upload do not add up.", upload=upload.id)
+        raise Corrupt(
+            "upload-parts", "The upload is incomplete. Send the file again.", upload=upload.id
+        )
     return sources[0] if len(sources) == 1 else PartsSource(sources)
 
 

@@ -88,8 +88,8 @@ class ShownDocument:
         """The stage for people; a withdrawn or replaced document says so first."""
         if self.document.state is DocumentState.WITHDRAWN:
             if self.document.withdraw_reason == WithdrawReason.WRONG_CHILD:
-                return "Taken back: closed to everybody"
-            return "Taken back: no longer used"
+                return "Withdrawn: nobody can open it"
+            return "Withdrawn: no longer used"
         if self.document.state is DocumentState.REPLACED:
             return "Replaced by a newer version"
         if self.is_held:
@@ -102,14 +102,14 @@ class ShownDocument:
         counted = adjust_stage(self.stage, wanted=self.progress.wanted if self.progress else None)
         is_to_choose = self.progress and self.progress.to_choose and self.stage.is_sent_on
         if is_to_choose and counted is not WorkStage.SUBMITTED:
-            waits = "Waits for a redaction officer to choose passages"
+            waits = "Waiting for a redaction officer to choose passages"
             return f"{waits}. Shared with {' and '.join(self.shared)}" if self.shared else waits
         if counted is WorkStage.SUBMITTED and self.stage is not counted:
-            return "Waits for approval for a recipient who lacks it"
+            return "Waiting for approval for at least one recipient"
         if counted is WorkStage.PROVED and self.shared:
             return f"Shared with {' and '.join(self.shared)}"
         if counted is not self.stage and not self.audiences:
-            return "Not to be given to anybody"
+            return "Not to be shared with anybody"
         return counted.called
 
 

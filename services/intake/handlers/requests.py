@@ -234,7 +234,7 @@ def extend_request(
     request = open_request(request_id, uow)
     why = check_text(reason, "reason-required", "the reason")
     if until < desk.today():
-        raise Invalid("extension-past", "The new date must not be over already.")
+        raise Invalid("extension-past", "The new date must be today or in the future.")
     extension = Extension(
         id=new_id("ext"),
         request=request_id,
@@ -277,7 +277,7 @@ def open_request(request_id: str, uow: UnitOfWork) -> AgencyRequest:
     request = uow.get(AgencyRequest, request_id)
     if request.state is not RequestState.OPEN:
         raise Conflict(
-            "request-answered", "This request no longer waits for an answer.", state=request.state
+            "request-answered", "This request no longer needs an answer.", state=request.state
         )
     return request
 
@@ -302,7 +302,11 @@ def sign_nil_return(
     if request.question:
         raise Conflict("nil-for-question", "Type an answer, even if it is that you do not know.")
     if _standing(request_id, uow):
-        raise Conflict("nil-with-files", "You have sent files. Say that this is everything.")
+        raise Conflict(
+            "nil-with-files",
+            "You have sent files, so you cannot sign a nil return. Choose 'That is everything' "
+            "instead.",
+        )
     people = check_text(searched_for, "searched-for", "who you searched for", required=False)
     if not confirmed:
         raise Invalid("nil-unconfirmed", "Confirm the statement to sign the nil return.")
@@ -363,7 +367,10 @@ def complete_return(request_id: str, *, by: str, uow: UnitOfWork, desk: Desk) ->
         return
     request = open_request(request_id, uow)
     if uow.count(Upload, request=request_id, state=IN_THE_CHECKS):
-        raise Conflict("return-under-way", "A file is still being checked. Wait for it.")
+        raise Conflict(
+            "return-under-way",
+            "A file is still being checked. Try again when the check has finished.",
+        )
     accepted = uow.count(Document, request=request_id, state=DocumentState.ACCEPTED)
     if not accepted:
         raise Conflict("return-empty", "No file has been accepted yet.")

@@ -121,7 +121,7 @@ def _check_may_start(given: NewUpload, uow: UnitOfWork) -> AgencyRequest:
     request = uow.get(AgencyRequest, given.request)
     open_case_record(request.case, uow)
     if request.state is RequestState.CANCELLED:
-        raise Conflict("request-cancelled", "This request was taken back.")
+        raise Conflict("request-cancelled", "This request was withdrawn.")
     _check_replaces(given.replaces, request.case, request.agency, uow)
     return request
 
@@ -224,7 +224,9 @@ def _check_room(upload: Upload, size: int, most: int) -> None:
     total = upload.received + size
     if upload.declared_size is not None and total > upload.declared_size:
         raise Conflict(
-            "upload-too-long", "The file is longer than was announced.", offset=upload.received
+            "upload-too-long",
+            "The file is larger than it was when the upload started.",
+            offset=upload.received,
         )
     if total > most:
         raise too_large(most)
@@ -279,7 +281,7 @@ def finish(upload_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> Upload:
     """
     upload = uow.get(Upload, upload_id)
     if upload.state is UploadState.ABANDONED:
-        raise Conflict("upload-not-open", "This upload was given up.", state=upload.state)
+        raise Conflict("upload-not-open", "This upload was cancelled.", state=upload.state)
     if upload.state is not UploadState.OPEN:
         return upload
     check_complete(upload)

@@ -57,7 +57,9 @@ def _ask(at: Recording) -> tuple[Field, ...]:
 
 def _check(values: Values, at: Recording) -> None:
     if values["delete"] == "yes" and at.by in _list_agreeing(values["document"], at):
-        raise WrongFields({"delete": "You have said so. Another manager or partner must agree"})
+        raise WrongFields(
+            {"delete": "You have agreed to delete it. Another manager or partner must agree"}
+        )
 
 
 def _tell(record: CaseRecord, _values: Values, at: Recording) -> None:
@@ -115,7 +117,7 @@ DELETION = Kind(
     writes=Action.DESTRUCTION_CONFIRM,
     reads=Action.DECISION_SEE,
     button="Record my answer",
-    done="Your answer is on record.",
+    done="Your answer has been recorded.",
     outcome="delete",
     asks=_ask,
     about=lambda values, _at: str(values["document"]),

@@ -141,12 +141,14 @@ def _question(front: Front, document: str, errors: Mapping[str, str]) -> str:
 def _withdraw(front: Front, document: str) -> Any:
     reason = next((one for one in WithdrawReason if one == request.form.get("reason")), None)
     if reason is None:
-        return _question(front, document, {"reason": "Choose why the file is taken back"}), 422
+        return _question(
+            front, document, {"reason": "Choose why you are withdrawing the file"}
+        ), 422
     with front.units() as uow:
         gone = documents.withdraw_document(document, reason, by=actor(), uow=uow, desk=front.desk)
         uow.commit()
     if gone.withdraw_reason == WithdrawReason.WRONG_CHILD:
-        flash("The file is taken back. Nobody can open it or anything made from it.", "success")
+        flash("The file is withdrawn. Nobody can open it or anything made from it.", "success")
     else:
-        flash("The file is taken back. Its redacted copies are closed.", "success")
+        flash("The file is withdrawn. Its redacted copies are closed.", "success")
     return redirect(_place(gone), 303)

@@ -19,7 +19,7 @@ from shared.web.guard import guarded
 
 
 class _FilePassword(Schema):
-    file_password = make_secret_field("Enter the password of the file", MAX_PASSWORD)
+    file_password = make_secret_field("Enter the file's password", MAX_PASSWORD)
 
 
 def add(pages: Blueprint, front: Front) -> None:

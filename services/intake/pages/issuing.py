@@ -86,7 +86,7 @@ def add(pages: Blueprint, front: Front) -> None:
             case = uow.get(AgencyRequest, request_id).case
             requests.cancel_request(request_id, by=actor(), uow=uow, desk=front.desk)
             uow.commit()
-        flash("The request was taken back.", "success")
+        flash("The request was withdrawn.", "success")
         return redirect(f"/cases/{case}", 303)
 
 

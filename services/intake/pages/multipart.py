@@ -137,4 +137,4 @@ def _disposition(events: Iterator[_Event]) -> tuple[str, str | None]:
 
 
 def _malformed() -> Invalid:
-    return Invalid("form-malformed", "The form did not arrive whole. Send it again.")
+    return Invalid("form-malformed", "Part of the form did not arrive. Send it again.")

@@ -254,5 +254,5 @@ def _sign_nil(front: Front, request_id: str) -> Any:
     except Invalid as error:
         wrong = {"searched_for" if error.code == "searched-for" else "systems": error.message}
         return _nil(front, request_id, Form({}, typed, wrong)), 422
-    flash("Your nil return is signed and on the record.", "success")
+    flash("Your nil return is signed and recorded.", "success")
     return redirect(f"/requests/{request_id}", 303)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-REHEARSAL = "This is a rehearsal. Nothing left the machine: no pack goes to the Panel.\n\n"
+REHEARSAL = "This is a practice site. Nothing is sent to the Panel.\n\n"
 CORRECTION = "This pack corrects the one that we sent before. Its cover says what is corrected.\n\n"
 
 

@@ -26,14 +26,15 @@ class Words:
 
 _FOOT = (
     "\n\nSign in: $link\n\n"
-    "This message holds no case details on purpose. If you did not expect it, tell the person who "
-    "runs Lockgate for your partnership. Do not reply with case details by email."
+    "For safety, this email does not include details of any child or family. If you did not "
+    "expect it, tell the person who runs Lockgate for your partnership. Do not reply with case "
+    "details by email."
 )
 
 _OWN_LINK_FOOT = (
     "\n\nOpen your link: $link\n\n"
-    "The link is only for you. Please do not pass it on. This message holds no details on purpose. "
-    "If you did not expect it, or need help, contact the person who invited you."
+    "The link is only for you. Please do not pass it on. For safety, this email does not include "
+    "any details. If you did not expect it, or need help, contact the person who invited you."
 )
 _NO_PASSWORD = "\n\nYou do not need a password or an app. The page tells you how to get a code."  # noqa: S105
 
@@ -59,8 +60,8 @@ _DEADLINES = {
     "c9": ("tell the Panel, the DfE and Ofsted who the reviewer is", _PRACTICE, "/cases"),
     "c10": ("publish a local review", _GUIDANCE, "/cases"),
     "c11": (
-        "send the copies that go before publication",
-        f"{_GUIDANCE} If they go later, publication must wait.",
+        "send out the copies before publication",
+        f"{_GUIDANCE} If you send them late, you must publish later.",
         "/cases",
     ),
     "c13": ("answer a subject access request", "This is a statutory time limit.", "/cases"),
@@ -79,13 +80,14 @@ _DEADLINES = {
 _TEMPLATES: dict[str, Words] = {
     "account-changed": Words(
         "An account was changed",
-        "Your account, or one that concerns you, was changed. The site says how and by whom.",
+        "Your account, or an account that concerns you, was changed. Sign in to see what changed "
+        "and who changed it.",
         _CHANGES,
     ),
     "own-invited": Words(
         "You are invited to Lockgate",
-        "An administrator has made a link with which you choose your password. They will give it "
-        "to you themselves. If you do not get it, or it does not work, tell the partnership's "
+        "An administrator has made a link for you to choose your password. They will give it to "
+        "you themselves. If you do not get it, or it does not work, tell the partnership's "
         "manager.",
     ),
     "invited-to-case": Words(
@@ -96,22 +98,22 @@ _TEMPLATES: dict[str, Words] = {
     "member-added": Words("You were added to a case", "A manager has given you a role on a case."),
     "guest-request": Words(
         "Records are requested from your agency",
-        "A safeguarding partnership asks your agency for records, or to say that you hold none. "
-        "The page says what is asked for, and by when.",
+        "A safeguarding partnership is asking your agency to send records, or to confirm that you "
+        "hold none. Open your link to see what is needed, and by when.",
     ),
     "guest-link-renewed": Words(
-        "Your new link", "Here is a new link for you. The one that you had before does not work."
+        "Your new link", "Here is a new link for you. Your old link no longer works."
     ),
     "guest-waits": Words(
         "Somebody needs a code from you",
-        "Somebody to whom a link was sent has asked for a code, and no text could bring it. "
-        "Today says who, and when it is safe to ring. Ring them and read out a code.",
+        "Somebody who was sent a link has asked for a code, and needs it by telephone. The Today "
+        "page shows who they are, and when it is safe to ring. Ring them and read out a code.",
         "/today",
     ),
     "agency-guest-added": Words(
         "Somebody may answer one request for your agency",
-        "A partnership's manager has given somebody a link with which they can answer one request "
-        "for your agency. The site says who. If you do not know them, tell that manager now.",
+        "A partnership's manager has given somebody a link to answer one request for your agency. "
+        "Sign in to see who. If you do not know them, tell that manager now.",
         _CHANGES,
     ),
     "own-link-made": Words(
@@ -128,14 +130,14 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "own-work-account": Words(
         "A work account was connected to your account",
-        "Your account can be opened with a work account from here on. If that was not you, "
+        "A work account can now be used to sign in to your account. If you did not connect it, "
         "somebody else can act in your name: ring the partnership's manager now.",
         _CHANGES,
     ),
     "member-work-account": Words(
         "Somebody on your case connected a work account",
-        "Somebody on one of your cases signs in with a work account from here on. The site says "
-        "who. Check with them that they did this themselves.",
+        "Somebody on one of your cases now signs in with a work account. Sign in to see who. Check "
+        "with them that they did this themselves.",
         _CHANGES,
     ),
     "own-contact-changed": Words(
@@ -146,13 +148,13 @@ _TEMPLATES: dict[str, Words] = {
         _CHANGES,
     ),
     "own-let-in": Words(
-        "Your account is open again",
-        "An administrator has let your account in again. If you have left, or did not know that "
-        "it was shut out, tell the partnership's manager.",
+        "Your account was reactivated",
+        "An administrator has reactivated your account. If you have left, or did not know that it "
+        "was deactivated, tell the partnership's manager.",
         _CHANGES,
     ),
     "link-waits": Words(
-        "A link waits for your agreement",
+        "A password link needs your agreement",
         "An administrator has made a link that sets the password of somebody on one of your "
         "cases. It does not work until a second person agrees. Speak to the person yourself "
         "first.",
@@ -160,26 +162,26 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "member-link-made": Words(
         "A link was made for somebody on your case",
-        "A link was made that sets the password of somebody on one of your cases. The site says "
-        "for whom and by whom, and lets you stop it.",
+        "A link was made that sets the password of somebody on one of your cases. Sign in to see "
+        "who it is for and who made it. You can also stop the link.",
         _CHANGES,
     ),
     "member-link-used": Words(
         "A password was set for somebody on your case",
-        "A link was used to set the password of somebody on one of your cases. The site says "
+        "A link was used to set the password of somebody on one of your cases. Sign in to see "
         "whose. Check with them that they used it themselves.",
         _CHANGES,
     ),
     "member-contact-changed": Words(
         "The details of somebody on your case were changed",
         "An administrator has changed the name or the email address of somebody on one of your "
-        "cases. The site says whose.",
+        "cases. Sign in to see whose.",
         _CHANGES,
     ),
     "member-let-in": Words(
-        "Somebody on your case was let in again",
-        "An administrator has let in again somebody who was shut out. They have their roles on "
-        "your cases back. If they should not, take the roles away under People on this case.",
+        "The account of somebody on your case was reactivated",
+        "An administrator has reactivated somebody's account. They have their roles on your cases "
+        "back. If they should not, remove the roles under People on each case.",
         _CHANGES,
     ),
     "invited-to-team": Words(
@@ -195,37 +197,37 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "team-incomplete": Words(
         "Part of the standing team is not on your case",
-        "Somebody on the standing team was left out, for example because they are shut out or you "
-        "have yet to agree to them. People on this case says who.",
+        "Somebody on the standing team was left out, for example because their account is "
+        "deactivated or you have not agreed to them yet. Open the case, then People, to see who.",
     ),
     "case-taken-on": Words(
         "One of your cases has a new manager",
-        "One of your cases had no manager, and somebody has taken it on. The site says who. If "
+        "One of your cases had no manager, and somebody has taken it on. Sign in to see who. If "
         "you do not know them, or the earlier manager has not left, tell the data protection "
         "officer now.",
         _CHANGES,
     ),
     "agency-officer-added": Words(
         "Your agency has another records officer",
-        "An administrator has let somebody act as a records officer of your agency. The site says "
+        "An administrator has let somebody act as a records officer of your agency. Sign in to see "
         "who. If you do not know them, tell the partnership's manager now.",
         _CHANGES,
     ),
     "agency-token-made": Words(
         "An API token was made for your agency",
-        "A token was made with which a system can act for your agency. The site says who made it. "
-        "If you did not expect it, revoke it and tell the partnership's manager.",
+        "Somebody has made a token that lets a computer system act for your agency. Sign in to see "
+        "who made it. If you did not expect it, revoke it and tell the partnership's manager.",
         "/api-tokens",
     ),
     "agency-token-ended": Words(
-        "An API token of your agency has ended",
-        "A token of your agency has ended, because the person who made it has left or their "
-        "account was reset. If a system still needs it, make a new one.",
+        "One of your agency's API tokens has stopped working",
+        "One of your agency's API tokens has stopped working, because the person who made it has "
+        "left or their account was reset. If a system still needs it, make a new one.",
         "/api-tokens",
     ),
     "case-referred": Words(
         "An agency has referred a case",
-        "An agency has referred a case to the partnership. Assign this case to a manager yet. Read the "
+        "An agency has referred a case to the partnership. It has no manager yet. Read the "
         "referral under Cases and take it on today: the Panel may have to be notified within 5 "
         "working days.",
         "/cases",
@@ -237,12 +239,13 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "referral-answered": Words(
         "There is news of your referral",
-        "The partnership has decided on a case that you referred. The site says what.",
+        "The partnership has decided on a case that you referred. Sign in to see the decision.",
         "/refer",
     ),
     "referral-reconsidered": Words(
         "The decision on your referral has changed",
-        "The partnership has decided again on a case that you referred. The site says what.",
+        "The partnership has decided again on a case that you referred. Sign in to see the "
+        "decision.",
         "/refer",
     ),
     "referral-notified": Words(
@@ -283,30 +286,30 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "national-review": Words(
         "The Panel has decided on a national review",
-        "One of your cases is part of a national review. Its page shows the review, and where the "
-        "partners agree its scope and methodology.",
+        "One of your cases is part of a national review. Open the case to see the review. The "
+        "partners can agree its scope and methodology there.",
         "/cases",
     ),
     "threshold-decided": Words(
         "The local authority has decided on the threshold",
         "The local authority has decided whether one of your cases meets the threshold for a "
-        "notification. The site has the decision and its reasons.",
+        "notification. Sign in to read the decision and the reasons for it.",
         "/cases",
     ),
     "partners-told": Words(
         "Notice to the safeguarding partners",
-        "The local authority has notified an incident, or is about to. You are told as a "
-        "safeguarding partner. Open the case to read the notification.",
+        "The local authority has notified an incident, or is about to. You are getting this notice "
+        "because you are a safeguarding partner. Open the case to read the notification.",
         "/cases",
     ),
     "case-changed": Words(
         "One of your cases needs your attention",
-        "Something was recorded on one of your cases. The site says what.",
+        "Something was recorded on one of your cases. Sign in to see what it is.",
     ),
     "safety-actions-shared": Words(
         "Immediate safety actions: please read them now",
         "Actions for a child's immediate safety were shared with you ahead of the rapid review. "
-        "Open the case, then its rapid review: they stand first.",
+        "Open the case, then its rapid review. The actions are at the top.",
         "/cases",
     ),
     "safety-action-due": Words(
@@ -317,22 +320,25 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "family-invited": Words(
         "There is a message for you",
-        "We would like to hear from you. Choose Your choices to find out more. You can say no.",
+        "We would like to hear from you. To find out more, go to the page called Your choices. You "
+        "can say no.",
     ),
     "family-chose": Words(
         "A relative has told you something",
-        "A relative has made a choice about taking part, or sent something for the review. Look "
-        "at The family takes part before you next contact them.",
+        "A relative has made a choice about taking part, or sent something for the review. Read "
+        "the page The family takes part before you next contact them.",
         "/cases",
     ),
     "draft-handed-in": Words(
-        "A draft report is handed in", "It now goes through redaction and approval.", "/cases"
+        "A draft report has been uploaded",
+        "The draft now needs to be redacted and approved.",
+        "/cases",
     ),
     "words-to-change": Words(
         "Please change some words in your draft",
         "A redaction officer asks you to change some words in a report, rapid review or letter "
-        "that you wrote or handed in. Open the page where it was handed in, and choose See the "
-        "words to change.",
+        "that you wrote or uploaded. Open the page where you added it, and choose See the words to "
+        "change.",
     ),
     "fact-check-asked": Words(
         "Please check the facts in a draft",
@@ -345,16 +351,16 @@ _TEMPLATES: dict[str, Words] = {
         "/cases",
     ),
     "draft-commented": Words(
-        "An agency has commented on a draft", "The comment waits for the reviewer's answer."
+        "An agency has commented on a draft", "The reviewer needs to answer the comment."
     ),
     "comment-answered": Words(
-        "Your comment on a draft is answered",
+        "Your comment on a draft has been answered",
         "Open the request and choose the draft report. The answer shows once it has been checked.",
     ),
     "terms-to-agree": Words(
-        "Terms of reference wait for your agreement",
-        "A review has new terms of reference. An earlier agreement does not count for them. Open "
-        "the case, read them and give your answer.",
+        "Terms of reference need your agreement",
+        "A review has new terms of reference. If you agreed to an earlier version, you need to "
+        "answer again. Open the case, read them and give your answer.",
         "/cases",
     ),
     "terms-answered": Words(
@@ -365,36 +371,36 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "appointed-as-reviewer": Words(
         "You are appointed as a reviewer",
-        "You are appointed to carry out a review. Its documents reach you as they are approved.",
+        "You are appointed to carry out a review. You will get its documents as they are approved.",
     ),
     "reviewer-was-removed": Words(
         "A reviewer was removed",
-        "The reviewer of one of your cases was removed. The site says why.",
+        "The reviewer of one of your cases was removed. Sign in to see why.",
         "/cases",
     ),
     "reviewer-asked": Words(
         "You have a written request",
-        "Those who oversee your review ask for information or a draft by $due_on. You can read "
-        "the request once it is checked for names.",
+        "The people who oversee your review have asked for information or a draft by $due_on. You "
+        "can read the request once it is checked for names.",
     ),
     "reviewer-answer-due": Words(
-        "A written request is not answered",
+        "A written request has not been answered",
         "The reviewer's answer to a written request is due on $due_on.",
     ),
     "reviewer-answered": Words(
-        "A written request is answered", "The site has the reviewer's answer.", "/cases"
+        "A written request has been answered", "Sign in to read the reviewer's answer.", "/cases"
     ),
     "meeting-arranged": Words(
         "A meeting was arranged or changed",
-        "One of your reviews has a new or changed meeting. The site says when and where.",
+        "One of your reviews has a new or changed meeting. Sign in to see when and where.",
     ),
     "meeting-action-given": Words(
         "You have an action from a meeting",
-        "You own an action from a meeting of a review. It is due on $due_on.",
+        "An action from a review meeting has been assigned to you. It is due on $due_on.",
     ),
     "meeting-action-due": Words(
         "An action from a meeting is due",
-        "An action from a meeting of a review is due on $due_on and is not recorded as done.",
+        "An action from a review meeting is due on $due_on and is not recorded as done.",
     ),
     "recommendation-given": Words(
         "You own a recommendation",
@@ -404,7 +410,7 @@ _TEMPLATES: dict[str, Words] = {
     "recommendation-due": Words(
         "A recommendation is due",
         "A recommendation is due on $due_on and is not recorded as done. Its owner can add an "
-        "update under Recommendations. The manager finds it on the case.",
+        "update under Recommendations. The manager can find it on the case.",
         "/recommendations",
     ),
     "recommendation-updated": Words(
@@ -414,8 +420,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "family-not-told": Words(
         "Can the family be told now?",
-        "It is on record that a family is not to be told yet, and that this is to be looked at "
-        "again on $due_on. Write to them, or record the reason and a new date.",
+        "It was decided not to tell a family yet, and to look at this again on $due_on. Write to "
+        "them, or record the reason and a new date.",
         "/cases",
     ),
     "own-upload-refused": Words(
@@ -439,23 +445,23 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "request-chased": Words(
         "Your agency's return is still awaited",
-        "A safeguarding partnership still waits for your records, or for a nil return. The date "
-        "to answer by is $due_on. The duty to answer is set by law; the date is set by the "
-        "partnership. If you have sent all your files, choose 'That is everything'. If you need "
-        "more time, ask on the request's page.",
+        "A safeguarding partnership is still waiting for your records, or for a nil return. Please "
+        "answer by $due_on. The duty to answer is set by law; the date is set by the partnership. "
+        "If you have sent all your files, choose 'That is everything'. If you need more time, ask "
+        "on the request's page.",
         "/requests",
     ),
     "request-escalated": Words(
         "An agency has not made its return",
-        "The manager of one of your cases asks you to take this up with the agency. Its date to "
-        "answer by is $due_on. That is the partnership's own date, not a statutory one, but the "
-        "rapid review depends on it. The case's page says which agency.",
+        "The manager of one of your cases asks you to take this up with the agency. The agency was "
+        "asked to answer by $due_on. That is the partnership's own date, not a statutory one, but "
+        "the rapid review depends on it. The case's page says which agency.",
         "/cases",
     ),
     "message-for-manager": Words(
         "A reader has written to you",
-        "Somebody who reads the documents of one of your cases has sent a message. They wait for "
-        "an answer. You will find it among the tasks of the case.",
+        "Somebody who reads the documents of one of your cases has sent a message. They are "
+        "waiting for an answer. You will find the message in the case's tasks.",
         "/cases",
     ),
     "review-taken-down": Words(
@@ -477,16 +483,16 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "copies-closed": Words(
         "Redacted copies were closed",
-        "Copies on one of your cases showed words that the case hides, so their recipients can no "
-        "longer open them. The case's log says which. Check who has read them, and ask the second "
-        "reader to approve again those whose sources are kept.",
+        "Copies on one of your cases showed words that must be redacted, so their recipients can "
+        "no longer open them. The case's log says which. Check who has read them, and ask the "
+        "second reader to approve them again if the original documents are still kept.",
         "/cases",
     ),
     "copies-unasked": Words(
         "Check the copies that relatives have",
-        "On one of your cases, an earlier version of Lockgate gave relatives passages that nobody "
-        "was asked about. Their copies are still open. Open the case, then Documents, to read "
-        "them and decide whether to close them.",
+        "On one of your cases, an earlier version of Lockgate shared passages with relatives "
+        "without asking anybody to check them. The relatives can still read their copies. Open the "
+        "case, then Documents, to read them and decide whether to close them.",
         "/cases",
     ),
     "copy-questioned": Words(
@@ -497,26 +503,26 @@ _TEMPLATES: dict[str, Words] = {
         "/cases",
     ),
     "papers-altered": Words(
-        "Check the dates and ages in papers that were sent",
+        "Check the dates and ages in documents that were sent",
         "An earlier version of Lockgate reworded dates or ages in a report, rapid review or letter "
         "without asking, and may have changed its meaning. Open the case, then Documents, then "
-        "Changes to our own papers.",
+        "Compare with the original.",
         "/cases",
     ),
     "export-agreed": Words(
         "Two people agreed to an export",
-        "Two people agreed to take the records of one case, or of all, out of Lockgate. The log "
-        "says who. If you did not expect this, tell your data protection officer now.",
+        "Two people agreed to export the records of one case, or of all cases, from Lockgate. The "
+        "log says who. If you did not expect this, tell your data protection officer now.",
         "/cases",
     ),
     "file-unreadable": Words(
         "A file that you sent cannot be read",
-        "We accepted your file, but it cannot be read, so the review does not have what it says. "
-        "Open the request to see which file it is, and send a corrected version.",
+        "We accepted your file, but it cannot be read, so the review cannot use it. Open the "
+        "request to see which file it is, and send a corrected version.",
     ),
     "deletion-proposed": Words(
         "Deleting a file needs a second person",
-        "Somebody proposes to delete a file that was sent in error. Another manager or partner "
+        "Somebody has asked to delete a file that was sent in error. Another manager or partner "
         "must agree. Open the case and choose Data breaches.",
         "/cases",
     ),
@@ -528,8 +534,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "text-held-back": Words(
         "Something typed on a case is held back",
-        "Something typed on one of your cases holds words that its readers may not have. Open the "
-        "case to see which words to change.",
+        "Something typed on one of your cases contains words that its readers are not allowed to "
+        "see. Open the case to see which words to change.",
         "/cases",
     ),
     "message-answered": Words(
@@ -539,7 +545,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "question-for-agency": Words(
         "There is a message about a request to your agency",
-        "The partnership has asked or answered a question. It does not change your date.",
+        "The partnership has asked or answered a question. This does not change your deadline.",
         "/requests",
     ),
     "question-for-manager": Words(
@@ -560,7 +566,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "upload-receipt": Words(
         "Your upload was accepted",
-        "A file that you uploaded was checked, sealed and accepted. Your receipt is on the site.",
+        "A file that you uploaded was checked, encrypted and accepted. Your receipt is on the "
+        "site.",
     ),
     "upload-locked": Words(
         "Your upload needs its password",
@@ -584,7 +591,7 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "upload-refused": Words(
         "Your upload could not be accepted",
-        "A file that you uploaded was not accepted and is not kept. The site says why and what to "
+        "A file that you uploaded was not accepted and is not kept. Sign in to see why and what to "
         "do next.",
     ),
     "nil-return-receipt": Words(
@@ -598,31 +605,31 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "document-quarantined": Words(
         "A document needs your attention",
-        "A document could not be read safely and is held back. The site says why and what to do.",
+        "A document could not be read safely and is held back. Sign in to see why and what to do.",
         "/redaction/",
     ),
     # Deliveries that an earlier release stored name these two.
     "document-proposed": Words(
         "A document is ready for redaction decisions",
-        "A document has been read and its proposals wait for your decisions.",
+        "Lockgate has read a document. Decide whether to redact or keep each suggestion.",
         "/redaction/",
     ),
     "review-submitted": Words(
-        "A document waits for your approval",
+        "A document needs your approval",
         "A redaction officer has finished a document. A second reader must check it before it is "
         "shared.",
         "/redaction/",
     ),
     "review-waiting": Words(
-        "Documents wait for you",
-        "Documents wait for your redaction decisions or for your approval. You get at most one of "
-        "these emails a day, so look on the site for any that arrive later.",
+        "Documents are waiting for you",
+        "Documents are waiting for you to redact or approve them. You get at most one of these "
+        "emails a day, so look on the site for any that arrive later.",
         "/redaction/",
     ),
     "edition-blocked": Words(
-        "A document was stopped before release",
-        "A redacted document did not pass its last check. Nothing was shared. The site says why; "
-        "please look at it again.",
+        "A redacted copy failed the final check",
+        "A redacted document did not pass the final check. Nothing was shared. Sign in to see why, "
+        "and look at the document again.",
         "/redaction/",
     ),
     "release-opened": Words(
@@ -632,8 +639,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "release-recalled": Words(
         "Documents are no longer available",
-        "Documents that were open to you have been closed. If you have questions, ask the person "
-        "who invited you.",
+        "You can no longer open documents that were shared with you. If you have questions, ask "
+        "the person who invited you.",
         "/library/",
     ),
     "release-correcting": Words(
@@ -648,13 +655,13 @@ _TEMPLATES: dict[str, Words] = {
         "/library/",
     ),
     "release-ended": Words(
-        "A document cannot be read by the person it is for",
-        "A document was approved for somebody whose time to read has ended. Open their release and "
-        "choose a later last day if they are to read it.",
+        "A document was approved for somebody whose access has ended",
+        "They cannot read the document, because their access has ended. If they should read it, "
+        "open their access and choose a later last day.",
         "/library/releases",
     ),
     "decision-to-sign": Words(
-        "A decision waits for your signature",
+        "A decision needs your signature",
         "A rapid review decision is ready for you to read and sign.",
         "/decisions",
     ),
@@ -664,15 +671,16 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "decision-blocked": Words(
         "The text of a decision must be changed",
-        "The text of a decision holds something that identifies a person. The words are marked. "
-        "Change the text; the partners must then sign the new decision. Or ask a second reader to "
-        "pass a false alarm. Until then a review pack with this text will not be sent.",
+        "The text of a decision contains something that identifies a person. The words are "
+        "highlighted. Change the text; the partners must then sign the new decision. If the words "
+        "identify nobody, ask a second reader to pass them. Until then a pack with this text will "
+        "not be sent to the Panel.",
         "/decisions",
     ),
     "words-to-read": Words(
-        "Marked words wait for a second reader",
-        "Words in a decision, letter or answer were marked because they may identify somebody. It "
-        "waits until you pass them, or its author changes them.",
+        "Some words need a second reader's check",
+        "Words in a decision, letter or answer may identify somebody. The text is held back until "
+        "you pass the words, or its author changes them.",
         "/decisions",
     ),
     "pack-on-hold": Words(
@@ -683,25 +691,25 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "register-differs": Words(
         "The signed pack is held back",
-        "The notification and the register of one of your cases disagree. Today says how. The pack "
-        "goes once that is corrected; the deadline does not move.",
+        "The notification and the register of one of your cases disagree. The Today page shows "
+        "how. The pack will be sent once that is corrected; the deadline does not move.",
         "/cases",
     ),
     "annex-gone": Words(
         "The partners must sign a new decision",
-        "An agency corrected or took back a document that was to go to the Panel with a signed "
+        "An agency corrected or withdrew a document that was to go to the Panel with a signed "
         "decision. If the review pack has not reached the Panel yet, it will not be sent. Write a "
         "new decision without that document; the partners must then sign it.",
         "/deliveries/",
     ),
     "panel-answer": Words(
         "The Panel has answered",
-        "The Panel's answer to a rapid review is on record. Read it on the case.",
+        "The Panel's answer to a rapid review has been recorded. Read it on the case.",
         "/cases",
     ),
     "panel-suggests-review": Words(
         "The Panel has answered: a further decision is needed",
-        "The Panel's answer to a rapid review is on record. The partners must consider it and "
+        "The Panel's answer to a rapid review has been recorded. The partners must consider it and "
         "make a further decision.",
         "/cases",
     ),
@@ -717,14 +725,15 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "wrong-child-withdrawn": Words(
         "A file from your agency was about the wrong child",
-        "A file that your agency sent was taken back, and nobody can open it now. This may be a "
+        "A file that your agency sent was withdrawn, and nobody can open it now. This may be a "
         "data breach: tell your data protection officer today. Then send the right file.",
         "/requests",
     ),
     "twin-held": Words(
         "A file is held until you close or release it",
-        "A file is the same as one that was taken back as being about the wrong child, or as one "
-        "inside that. Nobody can open it meanwhile. Decide under Data breaches on the case.",
+        "A file is identical to a file that was withdrawn because it was about the wrong child, or "
+        "to a file inside that one. Nobody can open it until you decide. Decide under Data "
+        "breaches on the case.",
         "/cases",
     ),
     "twin-closed": Words(
@@ -735,7 +744,7 @@ _TEMPLATES: dict[str, Words] = {
     "information-requested": Words(
         "Somebody has asked for information",
         "A request for information was recorded or changed on one of your cases, which may be "
-        "closed. Today shows any documents to prepare, and by when.",
+        "closed. The Today page shows any documents to prepare, and by when.",
     ),
     "clock-reminder-c8": Words(
         "No answer from the Panel is recorded yet",
@@ -744,9 +753,9 @@ _TEMPLATES: dict[str, Words] = {
         "/cases",
     ),
     "clock-reminder-c12": Words(
-        "A review has been public for as long as it must",
+        "A review has been public for the required time",
         "A published review had to stay public until $due_on. You do not need to do anything: it "
-        "stays public until you take it off.",
+        "stays public until you remove it from the public page.",
         "/cases",
     ),
     "clock-reminder": Words(
@@ -767,8 +776,8 @@ _TEMPLATES: dict[str, Words] = {
         "/deliveries/packs",
     ),
     "pack-unheard": Words(
-        "A review pack waits, and nobody at the Panel knows",
-        "A signed review pack is ready for the Panel to collect. Nobody of its secretariat is on "
+        "Nobody at the Panel has been told that a review pack is ready",
+        "A signed review pack is ready for the Panel to collect. Nobody from its secretariat is on "
         "the case, so nobody there was told. Give one of them their role under People on this "
         "case; they are then told by email.",
         "/cases",
@@ -791,14 +800,14 @@ _TEMPLATES: dict[str, Words] = {
         "/board",
     ),
     "pack-rehearsed": Words(
-        "Rehearsal: the review pack was not sent",
+        "Practice site: the review pack was not sent",
         "The review pack was put together and kept here. Nobody at the Panel was sent anything.",
         "/board",
     ),
     "pack-delayed": Words(
-        "The review pack has not left yet",
-        "The review pack could not be sent so far. Lockgate keeps trying. If it is due, open the "
-        "pack on the case, download it, send it another way and record that you did.",
+        "The review pack has not been sent yet",
+        "Lockgate has not been able to send the review pack, and will keep trying. If it is due, "
+        "open the pack on the case, download it, send it another way and record that you did.",
         "/deliveries/",
     ),
     "notice-stuck": Words(
@@ -809,8 +818,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "notice-stopped": Words(
         "A notice will not be sent",
-        "A document was corrected or taken back before it went to a national body. Nothing was "
-        "sent in its place. Open the case, then Correspondence.",
+        "A document was corrected or withdrawn before it went to a national body. Nothing was sent "
+        "in its place. Open the case, then Correspondence.",
         "/cases",
     ),
     "delay-notice-due": Words(
@@ -822,7 +831,8 @@ _TEMPLATES: dict[str, Words] = {
     ),
     "delivery-parked": Words(
         "Something could not be delivered",
-        "A delivery failed several times and needs a person. Nothing was lost.",
+        "Lockgate could not send an email, a notice or the Panel's pack, and has stopped trying. "
+        "Nothing was lost. Sign in to see why and to try again.",
         "/deliveries/",
     ),
 }
@@ -892,7 +902,7 @@ _REASONS = {
     "guest-without-email": "This person gets no emails. Tell them yourself.",
     "contact-empty": "This person has no email address. Ask an administrator to add one.",
     "mail-address": "The email address does not work. Ask an administrator to correct it.",
-    "mail-unavailable": "The mail server does not answer, or asks to come later.",
+    "mail-unavailable": "The mail server is busy or is not responding.",
     "mail-sign-in": "The mail server does not accept Lockgate's sign-in. Tell an administrator.",
     "mail-quota": "The mail server has stopped Lockgate's mailbox from sending. It may be full or "
     "over its daily limit. Tell an administrator.",
@@ -902,27 +912,31 @@ _REASONS = {
     "mail-refused": "The mail server refuses this email. Tell an administrator.",
     "panel-certificate": "The certificate of the Panel's gateway cannot be verified. Tell an "
     "administrator.",
-    "mail-tls": "The mail server offers no encrypted connection, and this does not leave "
-    "without one. Tell an administrator.",
+    "mail-tls": (
+        "The mail server offers no encrypted connection, and Lockgate will not send this without "
+        "one. Tell an administrator."
+    ),
     "smime-certificate": "The certificate that the pack is encrypted to has expired or cannot be "
     "used. Tell an administrator.",
     "panel-address": "The mail server refuses the Panel's address. Tell an administrator.",
     **NOTICE_REASONS,
-    "sent-another-way": "The manager recorded that it went another way.",
-    "text-not-typesettable": "Its text could not be typeset. Tell an administrator.",
-    "out-of-date": "What it says was no longer true when it could have gone.",
-    "panel-unreachable": "The Panel's gateway does not answer.",
-    "panel-busy": "The Panel's gateway asks to come later.",
+    "sent-another-way": "The manager recorded that it was sent another way.",
+    "text-not-typesettable": "Its text could not be laid out as a PDF. Tell an administrator.",
+    "out-of-date": "It was out of date before it could be sent.",
+    "panel-unreachable": "The Panel's gateway is not responding.",
+    "panel-busy": "The Panel's gateway is busy.",
     "panel-refused": "The Panel's gateway refused the pack. Ask the Panel's secretariat why.",
     "receipt-corrupt": "The Panel's receipt could not be verified. Ask the Panel's secretariat.",
     "receipt-mismatch": "The Panel's receipt is about something else. Ask the secretariat.",
-    "receipt-malformed": "The Panel's receipt lacks a part. Ask the Panel's secretariat.",
+    "receipt-malformed": "The Panel's receipt is incomplete. Ask the Panel's secretariat.",
     "pack-annexes-changed": "An annex changed. The pack is being put together again.",
     "decision-blocked": "Its text identifies a person. Change the text; the partners must then "
     "sign a new decision.",
     "register-differs": "The notification and the register disagree. Correct one of them.",
-    "annex-gone": "An agency corrected or took back one of its documents. The partners must sign a "
-    "new decision.",
+    "annex-gone": (
+        "An agency corrected or withdrew one of its documents. The partners must sign a new "
+        "decision."
+    ),
     "decision-replaced": "The partners signed a newer decision. Its pack goes instead.",
     "pack-content": "A part of the pack is not what was signed or approved. Tell an administrator.",
     "carrier-missing": "No gateway is set up for this. Tell an administrator.",

@@ -185,7 +185,7 @@ def on_pack_noted(event: Event, uow: UnitOfWork) -> None:
     body = event.body
     found = uow.find(Pack, id=pack_id(body["decision"], body["version"]))
     if not found:
-        raise Unavailable("pack-not-yet", "The decision's pack has not been heard of yet.")
+        raise Unavailable("pack-not-yet", "The pack for this decision is not ready yet.")
     pack, at = found[0], datetime.fromisoformat(body["at"])
     if pack.state in {PackState.HELD, PackState.RECEIVED}:
         return

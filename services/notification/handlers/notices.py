@@ -37,7 +37,7 @@ from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 _SENDER = Actor("notification", "send-notice")
 _UNSENT = (DeliveryState.WAITING, DeliveryState.PARKED)
 _GONE = "edition-gone"
-_REHEARSAL = "This is a rehearsal. Nothing left the machine.\n\n"
+_REHEARSAL = "This is a practice site. This notice is not sent to any national body.\n\n"
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,7 +74,7 @@ def on_dispatch_closed(event: Event, uow: UnitOfWork) -> None:
     """It went another way or is out of date; raises Unavailable before it is heard of."""
     found = uow.find(Delivery, id=event.body["dispatch"])
     if not found:
-        raise Unavailable("notice-not-yet", "The notice has not been heard of yet.")
+        raise Unavailable("notice-not-yet", "This notice is not ready yet. Try again later.")
     if found[0].state in _UNSENT:
         _stop(found[0], event.body["reason"], uow)
 
@@ -116,9 +116,11 @@ def standing_editions(notice: Notice, uow: UnitOfWork) -> list[PanelEdition]:
     """Raises Refused ``edition-gone``, or Unavailable until the proof of each is heard of."""
     editions = _heard_of(notice, uow)
     if _is_stale(editions, uow):
-        raise Refused(_GONE, "A document of this notice was corrected or taken back.")
+        raise Refused(_GONE, "A document of this notice was corrected or withdrawn.")
     if len(editions) < len(notice.editions):
-        raise Unavailable("edition-not-yet", "A document of this notice is not proved yet.")
+        raise Unavailable(
+            "edition-not-yet", "A document of this notice has not passed the final check yet."
+        )
     return editions
 
 

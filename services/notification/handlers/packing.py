@@ -234,7 +234,7 @@ def carry_assembly(delivery: Delivery, *, packer: Packer) -> None:
     if pack.state is not PackState.WAITING:
         return
     if ready is None:
-        raise Unavailable("pack-annexes-missing", "The pack waits for its annexes.")
+        raise Unavailable("pack-annexes-missing", "The pack is waiting for its annexes.")
     _settle(pack, ready, _seal(pack, ready, reference, packer), packer)
 
 

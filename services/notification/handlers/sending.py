@@ -161,7 +161,7 @@ def _carrier(delivery: Delivery, post: Post) -> Carry:
     try:
         return post.carriers[delivery.kind]
     except KeyError as error:
-        raise Invalid("carrier-missing", "Nothing here can carry this delivery.") from error
+        raise Invalid("carrier-missing", "Lockgate is not set up to send this.") from error
 
 
 def _record_arrival(delivery: Delivery, post: Post) -> None:
@@ -316,7 +316,7 @@ def retry(delivery: str, *, uow: UnitOfWork, clock: Clock) -> None:
     """
     found, now = uow.get(Delivery, delivery), clock.now()
     if found.state not in {DeliveryState.PARKED, DeliveryState.WAITING}:
-        raise Conflict("delivery-over", "This delivery has arrived or was stopped.")
+        raise Conflict("delivery-over", "This has already been sent or stopped.")
     if found.state is DeliveryState.WAITING and found.next_attempt_at <= now + CLAIM:
         return
     say_settled(found, uow)

@@ -66,7 +66,7 @@ async function call(url, options = {}) {
 class Failure extends Error {}
 
 async function explain(response) {
-  if (response.status === 401) return new Failure("You were signed out. Reload the page, sign in and choose the file again to go on.");
+  if (response.status === 401) return new Failure("You were signed out. Reload the page, sign in and choose the file again to continue.");
   const problem = await response.json().catch(() => ({}));
   return new Failure(problem.detail || "The upload was refused. Reload the page and try again.");
 }
@@ -98,13 +98,13 @@ async function patiently(step, say) {
     } catch (error) {
       if (error instanceof Failure) throw error;
       if (error.message === "transfers-busy") {
-        if (turns++ >= TURNS) throw new Failure("Lockgate is still busy with other files. Press the button to go on.");
+        if (turns++ >= TURNS) throw new Failure("Lockgate is still busy with other files. Press the button to continue.");
         failures = 0;
         say("Lockgate is busy with other files. Keep this page open and yours will be sent.");
         await wait((error.seconds || 10) * (0.5 + Math.random())); // not all at the same moment
       } else {
         if (failures >= PATIENCE.length) throw error.reason ? new Failure(error.reason) : error;
-        say(error.reason ? "Lockgate cannot take this right now. Trying again…" : "The connection was cut. Trying again…");
+        say(error.reason ? "Lockgate cannot take this right now. Trying again…" : "The connection was lost. Trying again…");
         await wait(PATIENCE[failures++]);
       }
     }
@@ -273,7 +273,7 @@ function upload(form) {
         arrived.add(file);
         next = (await done.json().catch(() => ({}))).next || next;
       } catch (error) {
-        const text = error instanceof Failure ? error.message : "The connection was lost. Press the button to go on.";
+        const text = error instanceof Failure ? error.message : "The connection was lost. Press the button to continue.";
         failures.push([file.name, text]);
         fail(text);
       }

@@ -159,7 +159,7 @@ def test_an_agency_is_renamed_and_retired(site, manager, case, nursery):
     """Its request shows the new name, and it cannot be asked again."""
     here = ask(site, manager, case, agencies=[nursery]).location
     path, form = f"/agencies/{nursery}", {"name": "Nursery", "kind": "education", "use": "retired"}
-    assert "here already" in manager.send(path, form | {"name": "Agency 1"}).text
+    assert "already exists" in manager.send(path, form | {"name": "Agency 1"}).text
     manager.send(path, form)
     assert "Nursery" in manager.get(here).text
     assert "that are retired" in ask(site, manager, case, agencies=[nursery]).text
@@ -175,7 +175,7 @@ def test_a_sheet_is_imported_once_however_it_was_saved(site, manager):
     for separator, encoding in ((";", "cp1252"), (",", "utf-16"), ("\t", "")):
         text = "\r\n".join(separator.join(map(str, row)) for row in ROWS)
         import_sheet(site, manager, text.encode(encoding, "ignore") if encoding else text)
-        assert "Rows that were here already: 2" in manager.get("/agencies").text
+        assert "Rows that already existed: 2" in manager.get("/agencies").text
     assert site.find(AgencyContact) == contacts
 
 

@@ -253,10 +253,10 @@ def test_a_file_is_taken_back_only_after_a_question(site, page):
     assert f'action="{path}"' not in shown
     assert "govuk-button--warning" not in shown
     assert "You cannot undo this" in officer.get(path).text
-    assert "Choose why the file is taken back" in officer.send(path, {}).text
+    assert "Choose why you are withdrawing the file" in officer.send(path, {}).text
     assert officer.send(path, {"reason": "wrong-document"}).location == page
     words = re.sub("<[^>]*>", " ", officer.get(page).text)
-    assert "Taken back" in words
+    assert "Withdrawn" in words
     assert not re.search(r"quarantined|proved|edition|\b(doc|req|case)-[0-9a-z]{8}", words)
 
 
@@ -341,7 +341,7 @@ def test_either_side_asks_and_the_other_is_told_and_waited_for(site, manager, ca
     assert write(manager, "answer") == (303, [])
     assert "My answer" in officer.get(page).text
     assert write(manager, "question") == (303, ["agency"])
-    assert "A question waits for you" in officer.get("/requests").text
+    assert "You have a question to answer" in officer.get("/requests").text
     assert [one["roles"] for one in notices(site, "question-for-manager")] == [[Role.MANAGER]]
     assert [one["people"] for one in notices(site, "question-for-agency")] == [[officer.person]] * 2
     assert site.officer(1).get(path).status_code == 404
@@ -387,7 +387,7 @@ def test_lists_give_the_true_stage(site, case, page):
             return listing.documents_of(id=document.id, uow=uow, desk=site.desk)[0]
 
     for stage, words in (
-        ("submitted", "Waits for approval"),
+        ("submitted", "Waiting for approval"),
         ("sent-back", "Ready for redaction"),
         ("approved", "Approved: the redacted copy is being made"),
     ):

@@ -78,7 +78,7 @@ def test_the_case_page_shows_documents_by_their_own_name_and_stage(room):
         )
     with room.units() as uow:
         shown = case_page.documents_of(request=document.request, uow=uow, desk=room.desk)[0]
-    assert shown.stage_words == "Taken back: closed to everybody"
+    assert shown.stage_words == "Withdrawn: nobody can open it"
 
 
 def test_an_agency_sees_its_own_requests_only(room):
@@ -118,7 +118,7 @@ def now(c1=ClockState.STOPPED, c5=ClockState.RUNNING, **given):
         (now(requests=2), "Write the rapid review", Place.DECISION),
         (now(requests=2, decision=DecisionState.DRAFT), "Finish the decision", Place.DECISION),
         (now(decision=DecisionState.CHECKING), "The decision is being checked", Place.DECISION),
-        (now(decision=DecisionState.BLOCKED), "Take the identifiers out", Place.DECISION),
+        (now(decision=DecisionState.BLOCKED), "Remove the identifying details", Place.DECISION),
         (
             now(decision=DecisionState.OPEN, seats_missing=(Seat.ICB,)),
             "Waiting for signatures: Integrated care board",
@@ -275,7 +275,7 @@ def test_a_signed_decision_whose_annex_is_gone_must_be_written_anew(room, replac
         room.document(request, b"corrected", replaces=annex.id)
     else:
         room.take_back(annex, WithdrawReason.WRONG_DOCUMENT)
-    said = "Write a new decision: an annex was taken back or replaced"
+    said = "Write a new decision: an annex was withdrawn or replaced"
     assert rows(room)[0].next.words == said
 
 

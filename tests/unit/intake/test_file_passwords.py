@@ -39,7 +39,7 @@ def test_the_file_waits_until_the_right_password_is_entered(site):
         f"/uploads/{upload.id}/password" in site.officer().get(f"/requests/{upload.request}").text
     )
     assert site.officer(1).get(f"/uploads/{upload.id}/password").status_code in {403, 404}
-    assert "Enter the password of the file" in enter(site, upload, "").text
+    assert "Enter the file&#39;s password</a>" in enter(site, upload, "").text
     assert enter(site, upload, leave_locked="yes").status_code == 409
     wrong = enter(site, upload, MARKER)
     assert "does not open the file" in wrong.text
@@ -75,7 +75,7 @@ def test_the_rest_can_go_on_without_a_protected_attachment(site, channel):
         assert upload.state is UploadState.LOCKED
         enter(site, upload, "", leave_locked="yes")
     assert site.get(Upload, upload.id).state is UploadState.ACCEPTED
-    assert "inside it is not read" in site.officer().get(f"/requests/{upload.request}").text
+    assert "inside it has not been read" in site.officer().get(f"/requests/{upload.request}").text
 
 
 BAD = {

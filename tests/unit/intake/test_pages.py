@@ -277,7 +277,7 @@ def test_more_time_and_taking_back(site, manager, case, request_id):
     manager.send(f"/requests/{request_id}/cancel", {}, of=path)
     assert site.get(AgencyRequest, request_id).state is RequestState.CANCELLED
     assert "Withdrawn" in manager.get(f"/cases/{case}/list").text
-    assert "was taken back" in manager.get(f"/requests/{request_id}").text
+    assert "was withdrawn" in manager.get(f"/requests/{request_id}").text
 
 
 def test_an_agency_reads_its_request_and_sends_files_without_scripts(site, request_id, monkeypatch):
@@ -391,7 +391,7 @@ def test_the_wrong_childs_file_is_taken_back_with_one_click(site, case, request_
     site.seen = (Viewing(MANAGER, "read-original", "2026-11-30T09:00:00Z"),)
     officer = site.officer()
     page = f"/requests/{request_id}"
-    assert "take it back" in officer.get(page).text
+    assert "withdraw it" in officer.get(page).text
     path = f"/documents/{document.id}/withdraw"
     assert officer.send(path, {"reason": "wrong-child"}, of=page).status_code == 303
     assert site.get(Document, document.id).state is DocumentState.WITHDRAWN
@@ -482,7 +482,7 @@ def test_other_agencies_and_strangers_find_nothing(site, case, request_id):
     for path in paths:
         answer = other.get(path)
         assert answer.status_code == nowhere.status_code == 404
-    assert "Nothing is asked" in other.get("/requests").text
+    assert "There are no requests" in other.get("/requests").text
 
 
 # --- the decision -----------------------------------------------------------------------------
@@ -678,7 +678,7 @@ def test_a_complete_decision_can_be_written_anew_until_the_panel_has_it(site, ma
     with site.unit() as uow:
         decisions.decision_blocked(version.decision, 1, 2, **site.ports(uow))
     assert "found in 2 places" in manager.get(page).text
-    assert "Take the identifiers out" in manager.get(f"/cases/{case}").text
+    assert "Remove the identifying details" in manager.get(f"/cases/{case}").text
     begun = manager.get(edit).text
     assert CONTENT.rapid_review in begun
     assert 'name="based_on" value="0"' in begun

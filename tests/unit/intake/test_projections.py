@@ -305,4 +305,4 @@ def test_a_destroyed_case_rests(room):
     with room.unit() as uow:
         row = board_row(uow.get(Case, case), uow=uow, desk=room.desk)
     assert (row.clocks, row.late, row.case.state) == ((), (), CaseState.DESTROYED)
-    assert row.next.words == "Nothing: its records were destroyed"
+    assert row.next.words == "Nothing to do: the records were destroyed"

@@ -100,7 +100,7 @@ def test_a_reset_of_a_member_on_no_case_needs_the_second_person(site, manager, f
         uow.add(link)
     assert not find_waiting()
     manager.send("/team", plan_leave(site, LA, 20, 25))
-    assert "Waits for you" in manager.get("/account/changes").text
+    assert "Needs your agreement" in manager.get("/account/changes").text
     assert "standing team" in manager.get(f"/cases/{first}/links/inv-1").text
     manager.send("/team", {"remove": site.find(TeamMember, person=DEPUTY)[0].id})
     assert find_waiting() == {first: {MANAGER}}
@@ -115,7 +115,7 @@ def test_people_who_are_shut_out_are_skipped_and_that_is_said(site, manager, fir
     case = open_case(manager)
     assert list_people(site, case) == TEAM - {READER, ICB}
     assert told(site, "team-incomplete") == [{MANAGER}]
-    assert manager.get(f"/cases/{case}/people").text.count("shut out, so add") == 2
+    assert manager.get(f"/cases/{case}/people").text.count("account deactivated, so add") == 2
     with site.units() as uow:
         for one in (first, case):
             done = Progress.of([one], (), uow)

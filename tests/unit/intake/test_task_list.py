@@ -41,7 +41,7 @@ def test_the_next_duty_leads_through_register_partners_and_team(site):
     happen(site, case, FactKind.AWARE)
     assert upcoming(site, case) == "Notify the Panel: first decide on the threshold"
     site.notify(case)
-    assert upcoming(site, case) == "List the people in the identity register"
+    assert upcoming(site, case) == "Add the people to the register"
     with site.unit() as uow:
         uow.add(RegisterNote(case, 1, "obj-1", ("Child A",), START))
     assert upcoming(site, case) == "Ask agencies for their records"
@@ -77,7 +77,7 @@ def test_a_signed_pack_that_waits_for_an_approval_says_so(site):
     for person in (LA, ICB, POLICE):
         site.sign(version, person)
     for audience, said in (
-        ("REVIEWER", "The signed pack cannot leave: have 1 document approved for the Panel"),
+        ("REVIEWER", "The signed pack cannot be sent: get 1 document approved for the Panel"),
         ("PANEL", "Waiting for the Panel&#39;s receipt"),
     ):
         with site.unit() as uow:
@@ -121,7 +121,7 @@ def test_a_case_that_has_ended_asks_only_to_be_closed(site):
     assert upcoming(site, case) == "Close the case"
     assert "days late" not in page(site, case)
     happen(site, case, FactKind.CASE_CLOSED)
-    assert upcoming(site, case) == "Nothing: the case is closed"
+    assert upcoming(site, case) == "Nothing to do: the case is closed"
 
 
 @pytest.mark.parametrize(("person", "role"), [(MANAGER, Role.MANAGER), (LA, Role.SIGNATORY)])
@@ -143,4 +143,4 @@ def test_every_page_leads_to_help_that_needs_no_sign_in(site):
     shown = page(site, site.open_case(aware_at=START))
     assert shown.index("Due Monday 7 December 2026") < shown.index("govuk-task-list")
     assert 'href="/help"' in shown
-    assert "If you cannot get in" in site.app.test_client().get("/help").text
+    assert "If you cannot sign in" in site.app.test_client().get("/help").text

@@ -211,11 +211,11 @@ def test_a_document_waits_for_the_second_reader_while_a_chosen_recipient_lacks_i
         return shown.stage_words, list_duties(second_reader)
 
     waits = ["Approve redacted documents (1)"]
-    assert tell("submitted", 1) == ("Waits for approval", waits)
-    assert tell("not-wanted", 2) == ("Not to be given to anybody", [])
+    assert tell("submitted", 1) == ("Waiting for approval", waits)
+    assert tell("not-wanted", 2) == ("Not to be shared with anybody", [])
     tell("wanted", 4)
     tell("approved", 3)
-    assert tell("proved", 5) == ("Waits for approval for a recipient who lacks it", waits)
+    assert tell("proved", 5) == ("Waiting for approval for at least one recipient", waits)
     tell("approved", 7)
     tell("wanted", 6)
     assert tell("proved", 8) == ("Redacted and checked", [])
@@ -241,11 +241,11 @@ def test_a_record_waits_for_the_officer_while_a_relatives_passages_are_to_be_cho
         return shown.stage_words, officers_duties, list_duties(second_reader)
 
     choose, approve = ["Choose passages for relatives (1)"], ["Approve redacted documents (1)"]
-    with_officer = ("Waits for a redaction officer to choose passages", choose, [])
+    with_officer = ("Waiting for a redaction officer to choose passages", choose, [])
     tell("submitted", 1)
-    assert tell("wanted", 2, relatives=1) == ("Waits for approval", choose, approve)
+    assert tell("wanted", 2, relatives=1) == ("Waiting for approval", choose, approve)
     assert tell("not-wanted", 3, relatives=1) == with_officer
     tell("approved", 4)
     tell("closed", 5)
     assert tell("not-wanted", 6, relatives=1) == with_officer
-    assert tell("wanted", 7) == ("Waits for approval", [], approve)
+    assert tell("wanted", 7) == ("Waiting for approval", [], approve)

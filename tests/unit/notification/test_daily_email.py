@@ -45,7 +45,7 @@ def test_the_first_email_goes_at_once_and_the_rest_is_one_next_morning(room: Roo
         room.hear("work.counted", person=person, documents=documents)
     assert room.turn() == 1
     [mail] = room.mail.sent
-    assert (mail.to, mail.subject) == ("per-o@example.org", "Documents wait for you")
+    assert (mail.to, mail.subject) == ("per-o@example.org", "Documents are waiting for you")
     assert ask_after(room, 24) == []
 
 

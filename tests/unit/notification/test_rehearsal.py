@@ -24,7 +24,7 @@ from tests.builders.notification.room import CASE, Room
 from tests.builders.notification.site import HERE, Letters
 from tests.platform_kit import fake_verify
 
-SAYS = "This is a rehearsal. Nothing left the machine"
+SAYS = "This is a practice site. Nothing is sent to the Panel"
 
 
 @pytest.mark.parametrize(
@@ -72,7 +72,7 @@ def test_nothing_says_that_the_panel_has_the_pack(room: Room, way):
     site.sign()
     assert all(one.body.startswith(SAYS) for one in room.mail.sent)
     told = {one.subject for one in room.mail.sent if one.to != ADDRESS}
-    assert told == {"Rehearsal: the review pack was not sent"}
+    assert told == {"Practice site: the review pack was not sent"}
     later = MailSite(room, room.mail)
     assert "This was only practice" in later.client("per-manager").get(f"/cases/{CASE}/pack").text
     assert "nothing was sent" in later.client("per-other", Role.PANEL).get("/packs").text

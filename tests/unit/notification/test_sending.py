@@ -74,7 +74,7 @@ def test_who_joins_a_case_late_hears_that_documents_wait(room: Room):
     room.hear("review.waiting", membership="mem-2", person="per-2")
     assert room.turn() == 1
     [mail] = room.mail.sent
-    assert (mail.to, mail.subject) == ("per-2@example.org", "Documents wait for you")
+    assert (mail.to, mail.subject) == ("per-2@example.org", "Documents are waiting for you")
 
 
 def test_an_unknown_address_waits_and_goes_when_it_is_heard_of(room: Room):

@@ -183,7 +183,7 @@ def _moved_names(page: CasePage) -> dict[str, str]:
     """What each moved date was for: the clock, and the agency where it is one's return."""
     agencies = {f"{one.request.id}.{ClockCode.C6}": one.agency for one in page.requests}
     national = any(one.kind is FactKind.NATIONAL_REVIEW for one in page.facts)
-    own = {ClockCode.C10: "National review published"} if national else {}
+    own = {ClockCode.C10: "Publication of the national review"} if national else {}
     return {
         one.id: own.get(ClockCode(one.code), ClockCode(one.code).called)
         + (f", {agencies[one.clock]}" if one.clock in agencies else "")

@@ -26,7 +26,7 @@ from shared.web.guard import guarded, may
 _ROLES = (Role.MANAGER.value, Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value)
 _FIELDS = ("email", "name", "post", "place")
 _WHY_LEFT = {
-    team_leavers.Reason.SHUT_OUT: "They were shut out.",
+    team_leavers.Reason.SHUT_OUT: "Their account was deactivated.",
     team_leavers.Reason.ROLE_LOST: "An administrator took a role from them.",
     team_leavers.Reason.TAKEN_OFF: (
         "They were removed from a case, and have this role on no open case."
@@ -117,7 +117,7 @@ def _add_member(typed: Mapping[str, str], uow: UnitOfWork, front: Front) -> str:
     )
     directory.exists(person, uow=uow)
     if not directory.see_person(person, uow=uow, vault=front.desk.vault).active:
-        raise Conflict("person-inactive", "This person was shut out.")
+        raise Conflict("person-inactive", "This person's account is deactivated.")
     if person == member.deputy_for:
         raise Invalid("person", "Choose somebody else as their deputy")
     members = uow.find(TeamMember)

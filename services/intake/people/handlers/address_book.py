@@ -102,7 +102,7 @@ def change_agency(changed: Agency, *, by: str, uow: UnitOfWork, desk: Desk) -> b
         return False
     renamed = changed.name != before.name
     if renamed and uow.count(Agency, name=changed.name):
-        raise Conflict("agency-exists", "An agency with this name is here already")
+        raise Conflict("agency-exists", "An agency with this name already exists")
     uow.save(changed)
     facts: Facts = {
         "actor": by,

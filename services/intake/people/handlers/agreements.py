@@ -88,7 +88,7 @@ def agree(link: Invitation, *, by: str, uow: UnitOfWork, vault: Vault, clock: Cl
     now = clock.now()
     cases = [case for case, people in waiting(link, now, uow).items() if by in people]
     if not cases:
-        raise Conflict("not-second-person", "This link does not wait for your agreement.")
+        raise Conflict("not-second-person", "This link does not need your agreement.")
     for case in cases:
         agreement = LinkAgreement(new_id("agr"), link.id, case, by, now)
         uow.add(agreement)

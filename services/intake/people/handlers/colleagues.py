@@ -23,8 +23,10 @@ from shared.ports.vault import Vault
 
 _NOT_INVITED = {
     Role.FAMILY.value: "Nobody has an account with this address. Use Invite a family member",
-    Role.PANEL.value: "Nobody has an account with this address. An administrator makes those of "
-    "the Panel",
+    Role.PANEL.value: (
+        "Nobody has an account with this address. Ask an administrator to set up accounts for the "
+        "Panel"
+    ),
 }
 
 

@@ -236,7 +236,7 @@ def set_active(
     Conflict ``own-account`` for shutting out oneself.
     """
     if person_id == by:
-        raise Conflict("own-account", "You cannot shut out yourself.")
+        raise Conflict("own-account", "You cannot deactivate your own account.")
     person = _account(person_id, uow)
     changed = sessions.bump(replace(person, active=active), uow)
     if not active:
@@ -430,7 +430,7 @@ def invite(
     """
     person = _account(person_id, uow)
     if not person.active:
-        raise Conflict("person-inactive", "Let this person in again before inviting them.")
+        raise Conflict("person-inactive", "Reactivate this person's account before inviting them.")
     now, secret = clock.now(), fresh_secret()
     for old in uow.find(Invitation, person=person_id, used_at=None):
         uow.save(replace(old, used_at=now))
@@ -520,14 +520,14 @@ def change_password(
     buckets = {key.digest("throttle", f"password {person_id}"): domain.MAX_FAILURES}
     mark = throttle.reserve(buckets, uow_factory, clock)
     if not passwords.fits(person.password_hash, untrusted_present):
-        raise Refused("password-wrong", "The password you have now is not right.")
+        raise Refused("password-wrong", "Your current password is not right.")
     new_hash, uow = passwords.hash(untrusted_new), uow_factory()
 
     def change() -> None:
         throttle.give_back(uow, buckets, mark)
         stored = uow.get(Person, person_id)
         if stored.password_hash != person.password_hash:
-            raise Refused("password-wrong", "The password you have now is not right.")
+            raise Refused("password-wrong", "Your current password is not right.")
         uow.save(replace(stored, password_hash=new_hash))
         links.stop(clock.now(), uow, vault, by=person_id, person=person_id)
         sessions.end_all(person_id, uow=uow, clock=clock)
@@ -557,7 +557,7 @@ def grant(
     """
     person = _account(person_id, uow)
     if not person.active:
-        raise Conflict("person-inactive", "This person was shut out.")
+        raise Conflict("person-inactive", "This person's account is deactivated.")
     held = uow.find(CaseMembership, case=case, person=person_id, revoked_at=None)
     recorded = domain.check_membership(role, audience, held)
     check_family_label(recorded, labels_of(case, uow))

@@ -79,7 +79,7 @@ def read_out(guest_id: str, *, by: str, uow: UnitOfWork, desk: Desk) -> str:
     """A new code for a manager to read out; raises Conflict ``link-over``."""
     guest, now = uow.get(Guest, guest_id), desk.clock.now()
     if not access_sources.compute_link_access(guest, uow).holds_at(now):
-        raise Conflict("link-over", "This link was stopped or is too old.")
+        raise Conflict("link-over", "This link was stopped or has expired.")
     code, guest = _with_new_code(guest, now, desk)
     uow.save(replace(guest, wrong=0))
     guests.log("guest-code-made", guest, by, desk.vault, channel="telephone")

@@ -18,7 +18,10 @@ from shared.ports.vault import Vault
 def refuse(person: str, uow: UnitOfWork) -> None:
     """Raises Conflict ``person-guest`` for a guest, who never gets an account or another role."""
     if uow.count(Guest, id=person):
-        raise Conflict("person-guest", "This person comes in by a link, for one thing only.")
+        raise Conflict(
+            "person-guest",
+            "This person signs in with a link and a code, and cannot be given other access.",
+        )
 
 
 def log(kind: str, guest: Guest, actor: str, vault: Vault, **more: str | int) -> None:

@@ -69,7 +69,8 @@ def list_manager_steps(uow: UnitOfWork) -> list[SetUpStep]:
         ),
         SetUpStep(
             "Open your first case",
-            "Do this when you hear of a serious incident. It starts the statutory clocks",
+            "Do this when you hear of a serious incident. Lockgate then tracks the statutory "
+            "deadlines",
             "/cases/new",
             bool(on_cases),
         ),

@@ -171,7 +171,7 @@ def confirm_presence(
         person = uow.get(Person, person_id)
         if not is_presence_token(untrusted_code, person, key, clock):
             if "." in untrusted_code:
-                raise Refused("code-failed", "That took too long. Show again that it is you.")
+                raise Refused("code-failed", "That took too long. Confirm again that it is you.")
             person = use_code(person, untrusted_code, vault, key, clock)
         uow.save(person)
         throttle.give_back(uow, buckets, mark)
@@ -246,7 +246,7 @@ def begin_enrolment(
     """The secret to enrol, the same until it is confirmed; raises Conflict ``enrolled``."""
     person = still_proven(person_id, revision, uow)
     if person.totp_on or not person.active:
-        raise Conflict("enrolled", "A second factor is already set up.")
+        raise Conflict("enrolled", "An authenticator app is already set up.")
     if person.sealed_totp:
         secret = vault.open_value(DIRECTORY, TOTP_PURPOSE, person.sealed_totp).decode()
     else:
@@ -280,7 +280,7 @@ def finish_enrolment(
     def enrol() -> SignedIn:
         person = still_proven(person_id, revision, uow)
         if person.totp_on or not person.sealed_totp:
-            raise Conflict("enrolled", "A second factor is already set up.")
+            raise Conflict("enrolled", "An authenticator app is already set up.")
         ready = replace(person, totp_on=True, recovery=digests)
         ready = use_code(ready, untrusted_code, vault, key, clock)
         if ready.recovery != digests or ready.totp_step == person.totp_step:

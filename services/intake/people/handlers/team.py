@@ -93,7 +93,9 @@ def _check_duties(members: Collection[TeamMember]) -> None:
         if one.person != other.person:
             continue
         if one.seat and other.seat and one.seat != other.seat:
-            raise Conflict("seat-held", "One person cannot sign for two seats, even as a deputy.")
+            raise Conflict(
+                "seat-held", "One person cannot sign for two partners, even as a deputy."
+            )
         if {one.role, other.role} == {Role.REDACTION_OFFICER, Role.REDACTION_APPROVER}:
             raise Conflict(
                 "role-conflict", "One person cannot both redact and approve, even as a deputy."

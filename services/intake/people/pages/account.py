@@ -20,7 +20,7 @@ from shared.web.layout import first_page
 
 
 class _ChangePassword(Schema):
-    present = make_secret_field("Enter the password you have now", 1024)
+    present = make_secret_field("Enter your current password", 1024)
     password = make_secret_field("Enter a new password", 1024)
 
 

@@ -183,7 +183,10 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
                 uow.commit()
         except (Invalid, Conflict) as error:
             return make_response(_one_person(desk, person, _failed(form, error)), 422)
-        flash("The roles were changed. They apply from the person's next request.", "success")
+        flash(
+            "The roles were changed. They apply from the next page that the person opens.",
+            "success",
+        )
         return _back(f"/people/{person}")
 
     @pages.post("/people/<person>/active")
@@ -195,7 +198,7 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
                 person, active=active, uow=uow, vault=desk.vault, clock=desk.clock, by=_me()
             )
             uow.commit()
-        flash("The person is let in again." if active else "The person is shut out.", "success")
+        flash("The account is reactivated." if active else "The account is deactivated.", "success")
         return _back(f"/people/{person}")
 
     @pages.post("/people/<person>/sessions/end")
@@ -348,7 +351,7 @@ def _back(path: str) -> Response:
 
 
 _MESSAGES = {
-    "person-exists": ("email", "Somebody with this email address is here already"),
+    "person-exists": ("email", "Somebody already has an account with this email address"),
     "days": ("days", ""),
     "scopes": ("scopes", ""),
 }

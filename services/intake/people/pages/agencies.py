@@ -20,7 +20,7 @@ from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, may, subject
 
 _MAX_IMPORT = 2 << 20
-_TWIN = "An agency with this name is here already"
+_TWIN = "An agency with this name already exists"
 
 
 class _AgencyForm(Schema):
@@ -192,5 +192,5 @@ def _import_sheet(desk: Desk) -> Any:
     with desk.uow_factory() as uow:
         count = agency_import.import_rows(rows, by=subject().person, uow=uow, desk=desk)
         uow.commit()
-    flash(f"Rows imported: {count}. Rows that were here already: {len(rows) - count}.", "success")
+    flash(f"Rows imported: {count}. Rows that already existed: {len(rows) - count}.", "success")
     return redirect("/agencies", 303)

@@ -50,10 +50,12 @@ class ShownGuest:
         if self.paused:
             return "Paused", "grey"
         if not self.lives:
-            return "Stopped" if self.guest.revoked_at else "Link too old", "grey"
+            return "Stopped" if self.guest.revoked_at else "Link expired", "grey"
         if self.guest.waits_since:
             return "Needs a code", "orange"
-        return ("Has come in", "green") if self.guest.entered_at else ("Not in yet", "blue")
+        return (
+            ("Has signed in", "green") if self.guest.entered_at else ("Not signed in yet", "blue")
+        )
 
 
 def shown(guests: Sequence[Guest], uow: UnitOfWork, desk: Desk) -> list[ShownGuest]:

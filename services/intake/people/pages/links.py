@@ -97,7 +97,9 @@ def _add_link(pages: Blueprint, desk: Desk) -> None:
             return bool(agreements.waiting(found, desk.clock.now(), uow))
 
         waits = commit_with_retry(agree, uow)  # the code is used up
-        then = "The link still waits for another case." if waits else "The link works now."
+        then = (
+            "The link still needs agreement for another case." if waits else "The link works now."
+        )
         flash(f"You have agreed. {then}", "success")
         return cast(Response, redirect(CHANGES_PAGE, 303))
 
@@ -122,7 +124,7 @@ def _case_of_link(desk: Desk) -> TargetOf:
 def _living(link: str, uow: UnitOfWork, desk: Desk) -> Invitation:
     found = links.living(desk.clock.now(), uow, id=link)
     if not found:
-        raise Conflict("link-over", "This link was used, stopped or replaced, or is too old.")
+        raise Conflict("link-over", "This link was used, stopped or replaced, or has expired.")
     return found[0]
 
 
@@ -166,4 +168,4 @@ def _page(desk: Desk, case: str, link: str, form: Form) -> str:
 
 def _names(people: set[str], uow: UnitOfWork, desk: Desk) -> dict[str, str]:
     names = directory.names_of(people, uow=uow, vault=desk.vault)
-    return {**names, domain.OPERATOR: "The operator of the machine"}
+    return {**names, domain.OPERATOR: "The person who runs Lockgate"}

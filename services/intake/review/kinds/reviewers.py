@@ -138,7 +138,7 @@ def _check(values: Values, at: Recording) -> None:
     if at.changes and person.id not in on_case(at, Role.REVIEWER):
         errors["person"] = "They have no access to this case. To give it, make a new appointment"
     if not person.active:
-        errors["person"] = "This account is shut out. Choose somebody else"
+        errors["person"] = "This account is deactivated. Choose somebody else"
     if roles - {Role.REVIEWER.value}:
         errors["person"] = "This person has or had another role on the case. Choose somebody else"
     if values["independent"] == "no":
