@@ -99,7 +99,7 @@ def _details(typed: Mapping[str, Any]) -> Details:
 
 
 def _missing_details(given: Details) -> dict[str, str]:
-    missing = {} if given.people else {"people": "Choose who the agency is asked about"}
+    missing = {} if given.people else {"people": "Choose who the request is about"}
     if not given.contact.strip():
         missing["contact"] = "Enter who the agency can contact"
     return missing

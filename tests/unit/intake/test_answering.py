@@ -140,7 +140,7 @@ def test_the_sheet_follows_the_register(site, manager, case, page):
 @pytest.mark.parametrize(
     ("changes", "words"),
     [
-        ({"people": []}, "Choose who the agency is asked about"),
+        ({"people": []}, "Choose who the request is about"),
         ({"people": ["Father"]}, "who are on the register"),
         ({"contact": " "}, "Enter who the agency can contact"),
         ({"forms": ["upl-other"]}, "accepted for this case"),

@@ -113,7 +113,7 @@ def now(c1=ClockState.STOPPED, c5=ClockState.RUNNING, **given):
         (now(), "Ask agencies", Place.REQUESTS),
         (now(requests=2, waiting=1, overdue=1), "Chase 1 overdue return", Place.REQUESTS),
         (now(requests=2, waiting=2), "Waiting for 2 returns", Place.REQUESTS),
-        (now(requests=2, troubled=1, waiting=2), "Look at 1 document", Place.DOCUMENTS),
+        (now(requests=2, troubled=1, waiting=2), "Check 1 document", Place.DOCUMENTS),
         (now(requests=2, to_redact=3), "Redact 3 documents", Place.DOCUMENTS),
         (now(requests=2), "Write the rapid review", Place.DECISION),
         (now(requests=2, decision=DecisionState.DRAFT), "Finish the decision", Place.DECISION),

@@ -75,7 +75,7 @@ def test_the_rest_can_go_on_without_a_protected_attachment(site, channel):
         assert upload.state is UploadState.LOCKED
         enter(site, upload, "", leave_locked="yes")
     assert site.get(Upload, upload.id).state is UploadState.ACCEPTED
-    assert "inside it has not been read" in site.officer().get(f"/requests/{upload.request}").text
+    assert "inside it is not read" in site.officer().get(f"/requests/{upload.request}").text
 
 
 BAD = {
