@@ -5,7 +5,12 @@ from __future__ import annotations
 from services.intake.domain.clocks import ClockCode
 from tests.browser.visitor import Visitor
 
-_STATES = {"Not started": "waits", "In progress": "runs", "Due today": "runs", "Done": "done"}
+_STATES = {
+    "Not yet started": "waits",
+    "In progress": "runs",
+    "Due today": "runs",
+    "Completed": "done",
+}
 _DEEPEST = 3
 """No page of a case lies more links back from it."""
 

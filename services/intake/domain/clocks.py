@@ -66,11 +66,11 @@ _TITLES = {
     ClockCode.C2: "Tell the safeguarding partners",
     ClockCode.C3: "Notify the Secretary of State and Ofsted",
     ClockCode.C4: "Ask agencies for records",
-    ClockCode.C7: "Signing by the partners",
+    ClockCode.C7: "Partners sign",
     ClockCode.C5: "Rapid review to the Panel",
     ClockCode.C6: "Agency return",
-    ClockCode.C10: "Publication of the local review",
-    ClockCode.C8: "Answer from the Panel",
+    ClockCode.C10: "Local review published",
+    ClockCode.C8: "The Panel answers",
     ClockCode.C9: "Send notice of the reviewer",
     ClockCode.C11: "Send copies before publication",
     ClockCode.C12: "The review stays public",
@@ -136,7 +136,7 @@ class ClockView:
     def title(self) -> str:
         """What it is called on this case."""
         national = self.national and self.code is ClockCode.C10
-        return "Publication of the national review" if national else self.code.called
+        return "National review published" if national else self.code.called
 
     @property
     def is_open(self) -> bool:
@@ -234,7 +234,7 @@ def _taken_down(clock: ClockView, times: Timeline, _today: date, _calendar: Cale
         return ""
     down = last.kind is FactKind.TAKEN_DOWN
     what = "Taken down in an emergency" if down else "Published again"
-    return f"{what} on {in_words(local_date(last.happened_at))}. The minimum period still applies."
+    return f"{what} on {in_words(local_date(last.happened_at))}. The period goes on."
 
 
 _F = FactKind
@@ -597,7 +597,7 @@ def headline(clock: ClockView) -> str:
     if clock.due is None and clock.code is ClockCode.C6:
         return "Received before the case was brought in"
     if clock.due is None:
-        return f"{'Paused' if clock.about else 'Not started'}: waiting for {clock.waits_for}"
+        return f"{'Paused' if clock.about else 'Not started'}: waits for {clock.waits_for}"
     day = in_words(clock.due.due_on)
     if clock.ends_at:
         day += f" at {clock.ends_at.astimezone(LONDON):%H:%M}"
@@ -616,7 +616,7 @@ def explain(clock: ClockView) -> Explanation:
     if clock.due is None:
         return Explanation(headline(clock), ())
     due = clock.due
-    said = [f"Counted from {in_words(due.day0)}: the last day is {due.rule} after that date."]
+    said = [f"Day 0 is {in_words(due.day0)}; the last day is {due.rule} after it."]
     if not due.rule.startswith("working day"):
         said = [f"Counted from {in_words(due.day0)}: {due.rule}."]
     said += ["This date is usual practice, not law."] if clock.code in _PRACTICE else []
@@ -642,10 +642,10 @@ def _how_it_ends(clock: ClockView, area: str) -> str:
     if clock.ends_at:
         return "The hours run from when the breach was discovered, through nights and weekends."
     if clock.nature is Nature.PERIOD:
-        return "This is a minimum period, not a deadline."
+        return "This is a period to keep, not a deadline."
     if clock.nature is Nature.EXPECTATION:
         return f"This is an expectation, not a deadline. Calendar: {area}."
-    return f"You have until 23:59 that day, but aim for 17:00. Calendar: {area}."
+    return f"In time until 23:59 that day; the office aim is 17:00. Calendar: {area}."
 
 
 _PRACTICE = frozenset({ClockCode.C4, ClockCode.C7, ClockCode.C8, ClockCode.C9, ClockCode.C16})

@@ -19,6 +19,7 @@ from services.intake.pages import (
     statements,
     typed_answers,
 )
+from services.intake.pages._deadline_words import explain_deadline, name_deadline
 from services.intake.pages.review import (
     _author_lists,
     answers,
@@ -108,6 +109,8 @@ def blueprint(front: Front) -> Blueprint:
     pages = Blueprint("intake", __name__, template_folder="../templates")
     pages.add_app_template_filter(file_size, "file_size")
     pages.add_app_template_global(clock_tag, "clock_tag")
+    pages.add_app_template_global(name_deadline, "name_deadline")
+    pages.add_app_template_global(explain_deadline, "explain_deadline")
     pages.add_app_template_global(drawn, "drawn")
     pages.app_context_processor(_given)
     for room in ROOMS:

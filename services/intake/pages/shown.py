@@ -12,17 +12,17 @@ from services.intake.review.handlers import board
 
 _TAG = Markup('<strong class="govuk-tag govuk-tag--{}">{}</strong>')
 _TAGS = {
-    ClockState.NOT_STARTED: _TAG.format("grey", "Not started"),
+    ClockState.NOT_STARTED: _TAG.format("grey", "Not yet started"),
     ClockState.RUNNING: _TAG.format("blue", "In progress"),
     ClockState.DUE_TODAY: _TAG.format("yellow", "Due today"),
     ClockState.LATE: _TAG.format("red", "Overdue"),
     ClockState.LATE_EXPLAINED: _TAG.format("orange", "Overdue, reason given"),
-    ClockState.STOPPED: _TAG.format("green", "Done"),
+    ClockState.STOPPED: _TAG.format("green", "Completed"),
 }
 
 _WITHDRAWN = _TAG.format("grey", "Withdrawn")
 _NEEDLESS = _TAG.format("grey", "Not needed")
-_DONE_LATE = _TAG.format("orange", "Done late")
+_DONE_LATE = _TAG.format("orange", "Completed late")
 _NO_DEADLINE = {
     Nature.EXPECTATION: _TAG.format("blue", "Expected"),
     Nature.PERIOD: _TAG.format("blue", "Minimum period"),

@@ -185,7 +185,7 @@ def test_each_later_clock_is_started_and_stopped_from_a_page(at):
     at.sends("publication-ended", {})
     are(C12="stopped")
     assert FactKind.PUBLICATION_ENDED in {one["kind"] for one in at.listed("facts")}
-    assert "Done late" not in at.reads()
+    assert "Completed late" not in at.reads()
 
 
 def test_a_pack_without_acknowledgement_is_on_today_after_two_working_days(at):

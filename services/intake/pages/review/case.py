@@ -19,6 +19,7 @@ from services.intake.handlers.chronologies import waiting_for_confirmation
 from services.intake.handlers.deadlines import REASON
 from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.recipients import find_untold
+from services.intake.pages._deadline_words import name_deadline
 from services.intake.pages.review.task_list import address_of, summarise_stage, task_lists
 from services.intake.review.handlers._brought_in_people import list_not_on_register
 from services.intake.review.handlers._duplicate_referrals import DUPLICATE_REFERRAL
@@ -183,9 +184,9 @@ def _moved_names(page: CasePage) -> dict[str, str]:
     """What each moved date was for: the clock, and the agency where it is one's return."""
     agencies = {f"{one.request.id}.{ClockCode.C6}": one.agency for one in page.requests}
     national = any(one.kind is FactKind.NATIONAL_REVIEW for one in page.facts)
-    own = {ClockCode.C10: "Publication of the national review"} if national else {}
+    own = {ClockCode.C10: "National review published"} if national else {}
     return {
-        one.id: own.get(ClockCode(one.code), ClockCode(one.code).called)
+        one.id: name_deadline(own.get(ClockCode(one.code), ClockCode(one.code).called))
         + (f", {agencies[one.clock]}" if one.clock in agencies else "")
         for one in page.moved
     }
