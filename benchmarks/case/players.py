@@ -168,7 +168,7 @@ class Today(Reader):
         for recipient in recipients:
             self.page.locator(f"[name=audience][value='{recipient}']").check()
         with self.page.expect_navigation():
-            self.page.get_by_role("button", name="Give to them", exact=True).click()
+            self.page.get_by_role("button", name="Add recipients", exact=True).click()
         assert "chosen for" in self.page.inner_text("main")
 
     def pass_passages(self, relatives: Sequence[str], which: slice) -> None:

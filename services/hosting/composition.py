@@ -38,6 +38,7 @@ from services.hosting.identity import (
 from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
 from services.intake import queue_names
+from services.intake._page_answers import get_answers
 from services.intake.domain.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
 from services.intake.people.handlers import directory
@@ -50,6 +51,7 @@ from services.redaction.domain.papers import Publisher
 from services.redaction.engine.detection import make_detections
 from services.redaction.engine.logo import load_logo
 from services.redaction.engine.signing import signed_pdf
+from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
 from services.storage.handlers import released, viewings
@@ -57,6 +59,7 @@ from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
 from services.storage.transparency.witnessing import Witness
+from services.storage.web._access import list_access
 from shared.adapters import sandbox_landlock
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.db import scrub
@@ -74,10 +77,12 @@ from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
 from shared.crypto.recipients import Recipient
 from shared.domain.errors import Invalid
+from shared.domain.policy import Target
 from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports._mailings import ReadMailings, refuse_mailings
+from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
@@ -199,12 +204,22 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
         with units["intake"]() as uow:
             return directory.name_of(person, uow=uow, vault=vault)
 
-    storage_service, vault = build_storage(ground, units["storage"], keys, called)
+    def find_sender(document: str) -> Target:  # asked only once intake, made below, is there
+        return intake_answers.find_sender(document)
+
+    storage_service, vault = build_storage(
+        ground, units["storage"], keys, called, find_sender=find_sender
+    )
     sandbox = open_sandbox(settings)
+    viewers = viewers_of(viewings.over(units["storage"]))
+    intake_service = build_intake(ground, units["intake"], vault, sandbox, viewers)
+    intake_answers = get_answers(intake_service)
+    others = OtherServices(
+        find_returns=intake_answers.find_returns,
+        list_access=partial(list_access, units["storage"], clock, called),
+    )
     together = (
-        build_intake(
-            ground, units["intake"], vault, sandbox, viewers_of(viewings.over(units["storage"]))
-        ),
+        intake_service,
         build_redaction(
             ground,
             units["redaction"],
@@ -212,6 +227,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             sandbox,
             released.over(units["storage"], clock, called),
             partial(queue_names.find_names, units["intake"], vault),
+            others,
         ),
         storage_service,
         build_notification(
@@ -232,6 +248,8 @@ def build_storage(
     called: Callable[[str], str],
     *,
     serve_vault: bool = False,
+    find_returns: FindReturns = ask_nobody,
+    find_sender: FindSender = ask_nobody,
 ) -> tuple[Service, StorageVault]:
     """Storage and its vault, with the directory's key made."""
     _settle_folders(ground.settings, units)
@@ -249,6 +267,8 @@ def build_storage(
         serve_vault=serve_vault,
         scrub=partial(scrub, units.engine),
         called=called,
+        find_returns=find_returns,
+        find_sender=find_sender,
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,
         rules=_rules(ground.settings),
@@ -350,6 +370,7 @@ def build_redaction(
     sandbox: Sandbox,
     releases: Releases = nothing_released,
     find_names: QueueNames = find_no_names,
+    others: OtherServices = NOT_CONNECTED,
 ) -> Service:
     """Redaction, with the name model and the operator's own recognisers."""
     model = open_name_model(ground.settings, jobs=2)  # as many as a worker's consumers
@@ -369,6 +390,7 @@ def build_redaction(
         ocr=ground.settings.ocr,
         releases=releases,
         find_names=find_names,
+        others=others,
         publisher=Publisher(
             ground.settings.partnership_name.strip(),
             ground.settings.panel_name,

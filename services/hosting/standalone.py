@@ -29,12 +29,14 @@ from services.hosting.identity import of_service
 from services.hosting.monitoring import list_pack_figures, loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
 from services.intake.people.ports import Desk as PeopleDesk
-from shared.adapters import questions_http
+from services.redaction.web.pages._other_services import OtherServices
+from shared.adapters import _page_facts_http, questions_http
 from shared.adapters.db import reading
 from shared.adapters.service_http import ServiceClient
 from shared.adapters.turn_sql import in_turn
 from shared.adapters.uow_sql import SqlUnits
 from shared.adapters.vault_http import HttpVault
+from shared.contracts.inner_wire import RELAYED_RETURNS, RETURNS
 from shared.domain.errors import Invalid
 from shared.heap import stand
 from shared.observe.log import configure, logger
@@ -111,7 +113,16 @@ def _storage(ground: Ground, units: SqlUnits) -> Service:
     asked = _client(ground, storage.NAME, intake.NAME)
     called = partial(questions_http.name, asked)
     keys = compose.open_keys(ground.settings)
-    return composition.build_storage(ground, units, keys, called, serve_vault=True)[0]
+    service, _vault = composition.build_storage(
+        ground,
+        units,
+        keys,
+        called,
+        serve_vault=True,
+        find_returns=partial(_page_facts_http.find_returns, asked, RETURNS),
+        find_sender=partial(_page_facts_http.find_sender, asked),
+    )
+    return service
 
 
 def _intake(ground: Ground, units: SqlUnits) -> Service:
@@ -125,8 +136,13 @@ def _intake(ground: Ground, units: SqlUnits) -> Service:
 def _redaction(ground: Ground, units: SqlUnits) -> Service:
     vault = vault_of(ground, redaction.NAME)
     sandbox = composition.open_sandbox(ground.settings)
-    releases = partial(questions_http.released, _client(ground, redaction.NAME, storage.NAME))
-    return composition.build_redaction(ground, units, vault, sandbox, releases)
+    asked = _client(ground, redaction.NAME, storage.NAME)
+    releases = partial(questions_http.released, asked)
+    others = OtherServices(
+        find_returns=partial(_page_facts_http.find_returns, asked, RELAYED_RETURNS),
+        list_access=partial(_page_facts_http.list_access, asked),
+    )
+    return composition.build_redaction(ground, units, vault, sandbox, releases, others=others)
 
 
 def _notification(ground: Ground, units: SqlUnits) -> Service:

@@ -6,7 +6,7 @@ from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake import api, inner_api, pages, queue_names
+from services.intake import _page_answers, api, inner_api, pages, queue_names
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
@@ -120,7 +120,10 @@ def build(
     front = Front(units, desk, staff, people, viewers, unlock, sandbox)
     entrance = front_desk(people, identity_provider)
     names = queue_names.blueprint(people)
-    inner = [inner_api.blueprint(people)] if serve_inner else []
+    answers = _page_answers.PageAnswers(front)
+    inner = []
+    if serve_inner:
+        inner = [inner_api.blueprint(people), _page_answers.make_blueprint(answers)]
     application = create_app(
         NAME,
         blueprints=[
@@ -137,6 +140,7 @@ def build(
         api_tokens=entrance.api_tokens,
     )
     log_readings(application, vault)
+    application.extensions[_page_answers.EXTENSION] = answers
     reports_skips = scanner.reports_skips if isinstance(scanner, SkippingScanner) else None
     checkers = Checkers(scanner.scan, inspector(sandbox), reports_skips, unlock)
     return Service(

@@ -65,6 +65,7 @@ from services.redaction.web import (
 )
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import _paper_check, chronology, file_titles
+from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
 from services.redaction.web.wrong_child import close_wrong_files
 from shared.contracts.envelope import Event
 from shared.cores import count_cores
@@ -119,6 +120,7 @@ def build(
     detect_in_requests: Detect | None = None,
     find_names: QueueNames = find_no_names,
     publisher: Publisher = UNNAMED,
+    others: OtherServices = NOT_CONNECTED,
 ) -> Service:
     """The service, ready to be run. ``signing_key`` signs certificates, ``sign_pdf`` editions.
 
@@ -145,7 +147,7 @@ def build(
     application = create_app(
         NAME,
         blueprints=[
-            pages.blueprint(desk, find_names),
+            pages.blueprint(desk, find_names, others),
             file_titles.blueprint(
                 desk, TitleChecker(units, vault, detect_in_requests or detect, prove)
             ),

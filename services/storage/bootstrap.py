@@ -31,6 +31,7 @@ from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publisher, Publishing
 from services.storage.web import (
+    _access,
     api,
     contact,
     export_pages,
@@ -53,6 +54,7 @@ from services.storage.web.seen_desk import SeenDesk
 from shared import chronologies, restore_holds
 from shared.crypto.notes import NoteSigner
 from shared.domain.access_tokens import Verify
+from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
 from shared.ports.blobs import Blobs
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
@@ -104,6 +106,8 @@ def build(
     others: Callable[[], None] = nothing_else,
     rules: Rules | None = None,
     sandbox: Sandbox | None = None,
+    find_returns: FindReturns = ask_nobody,
+    find_sender: FindSender = ask_nobody,
 ) -> tuple[Service, StorageVault]:
     """The service, ready to be run, and the vault for the others.
 
@@ -117,7 +121,8 @@ def build(
     ``others`` wraps anew what else hangs on the root key, when that is rotated. ``scrub_rate``
     is how many stored bytes a second are read again in the background; with 0 none are.
     ``rules`` say how long records are kept. In ``sandbox`` released files are taken apart for
-    reading in a browser; without one they are only downloaded.
+    reading in a browser; without one they are only downloaded. ``find_sender`` asks intake whose a
+    document is, and ``find_returns`` is passed on for a redaction service that runs apart.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
     vault = StorageVault(units, blobs, keys, keyring, log, clock, scrub=scrub)
@@ -134,7 +139,7 @@ def build(
         contact.blueprint(units),
         package_pages.blueprint(desk),
         package_api.blueprint(desk),
-        seen_pages.blueprint(seen, called),
+        seen_pages.blueprint(seen, called, find_sender),
         key_pages.blueprint(key_desk),
         api.keys_blueprint(key_desk),
         scrub_pages.blueprint(scrubber),
@@ -146,6 +151,8 @@ def build(
         blueprints.append(
             vault_api.blueprint(vault, viewings.over(units), released.over(units, clock, called))
         )
+        list_access = partial(_access.list_access, units, clock, called)
+        blueprints.append(_access.make_blueprint(list_access, find_returns))
     if publisher:
         blueprints.append(public_log.blueprint(publisher))
     application = create_app(

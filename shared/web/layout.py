@@ -67,7 +67,6 @@ NAVIGATION: tuple[Item, ...] = (
     Item("Your reviews", "/reviews", frozenset({_R.REVIEWER})),
     Item("Your documents", "/library/", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
     Item("Your choices", "/taking-part", frozenset({_R.FAMILY}), Action.OWN_BUNDLES),
-    Item("Releases", "/library/releases", frozenset({_R.MANAGER})),
     Item("Retention", "/library/retention", frozenset({_R.MANAGER, _R.SIGNATORY, _R.AUDITOR})),
     Item("People", "/people", frozenset({_R.ADMINISTRATOR})),
     Item(
@@ -95,7 +94,7 @@ NAVIGATION: tuple[Item, ...] = (
 )
 
 
-_OCCASIONAL = frozenset({"Dashboard", "Releases", "Retention", "Correspondence", "API tokens"})
+_OCCASIONAL = frozenset({"Dashboard", "Retention", "Correspondence", "API tokens"})
 """These stand under "More" wherever the row is too short for all."""
 
 

@@ -53,9 +53,11 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
     manager.navigate("Cases")
     manager.look("board at the end")
     manager.navigate("Correspondence")
-    manager.navigate("Releases")
-    manager.follow("Manage", "a release")
-    manager.press("Recall now")
+    manager.navigate("Cases")
+    manager.follow(reference)
+    open_tab(manager, "Documents")
+    manager.follow("Change or remove access", "a release")
+    manager.press("Remove access now")
     manager.refuses("reason", says="")
 
 

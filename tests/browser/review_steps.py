@@ -25,7 +25,7 @@ def give_all(person: Visitor, recipients: Iterable[str]) -> None:
     person.page.locator("[name=which][value=shown]").check()
     for recipient in recipients:
         person.page.locator(f"[name=audience][value='{recipient}']").check()
-    person.press("Give to them")
+    person.press("Add recipients")
     person.reads("chosen for")
 
 

@@ -1,9 +1,8 @@
-"""Receipts, who opened a document, and taking it back."""
+"""Receipts, and taking a document back."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request
@@ -14,9 +13,7 @@ from services.intake.domain.requests import NIL_STATEMENT, AgencyRequest, NilRet
 from services.intake.front import Front, actor
 from services.intake.handlers import documents, listing, requests
 from services.intake.handlers.receipts import receipt_of
-from shared.domain.audience import Audience
-from shared.domain.policy import Action, Target
-from shared.domain.purposes import purpose_called
+from shared.domain.policy import Action
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 
@@ -46,8 +43,8 @@ def add(pages: Blueprint, front: Front) -> None:
 
     @pages.get("/documents/<document>/viewings")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
-    def viewings(document: str) -> str:
-        return _viewings(front, document)
+    def viewings(document: str) -> Any:
+        return redirect(f"/library/documents/{document}/seen", 303)
 
     @pages.get("/documents/<document>/withdraw")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
@@ -90,37 +87,6 @@ def _receipt(front: Front, request_id: str) -> str:
             names=front.staff.person_names(people, uow),
             back=f"/requests/{request_id}",
         )
-
-
-def _viewings(front: Front, document: str) -> str:
-    with front.units() as uow:
-        shown = listing.documents_of(id=document, uow=uow, desk=front.desk)[0]
-        found = shown.document
-        # an agency learns nothing of the case's people
-        recipients = may(Action.SEEN_SEE, Target(case=found.case))
-        seen = (
-            documents.who_saw(document, uow=uow, viewers=front.viewers, recipients=recipients)
-            if front.viewers
-            else None
-        )
-        people = _people(seen) if seen else set()
-        names = front.staff.person_names(sorted(people), uow)
-    return render_template(
-        "intake/viewings.html",
-        document=found,
-        name=_name(shown),
-        purpose_called=purpose_called,
-        audiences={one.id: Audience.parse(one.audience) for one in seen.releases} if seen else {},
-        seen=seen,
-        recipients=recipients,
-        names=names,
-        times={one.at: datetime.fromisoformat(one.at) for one in seen.openings} if seen else {},
-        back=_place(found),
-    )
-
-
-def _people(seen: documents.WhoSaw) -> set[str]:
-    return {one.person for one in seen.openings} | {one.person for one in seen.releases}
 
 
 def _question(front: Front, document: str, errors: Mapping[str, str]) -> str:

@@ -35,7 +35,7 @@ HOLD_REASONS: dict[str, str] = {
     "press": "Press interest, recent contact or seriousness",
 }
 LIFT_REASONS: dict[str, str] = {
-    "hold-ended": "What it was set for is over",
+    "hold-ended": "The reason for the hold has ended",
     "hold-mistake": "It was set by mistake",
 }
 DESTRUCTION_REASONS: dict[str, str] = {
@@ -132,7 +132,7 @@ def check_destruction(reason: str, retention: Retention, *, sources: bool = Fals
     if reason not in DESTRUCTION_REASONS:
         raise Invalid("destruction-reason", "Choose a reason from the list.")
     if retention.record is Due.HELD:
-        raise Conflict("case-held", "A legal hold forbids destroying this case.")
+        raise Conflict("case-held", "This case is under a legal hold, so it cannot be destroyed.")
     if reason != RETENTION_OVER:
         return
     if sources and retention.sources not in {Due.MAY_GO, Due.DUE}:

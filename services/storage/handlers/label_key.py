@@ -114,7 +114,7 @@ def write_key(labels: Sequence[Label], unread: Sequence[ReleaseItem]) -> bytes:
             (harmless(label.text), harmless(label.role), name, "; ".join(places))
             for name, places in by_file.items()
         )
-    writer.writerows(("", "", one.name, "Could not be looked through to the end") for one in unread)
+    writer.writerows(("", "", one.name, "Could not be searched completely") for one in unread)
     return out.getvalue().encode("utf-8-sig")  # without the mark Excel misreads accents
 
 

@@ -282,7 +282,7 @@ def change_expiry(
     check_expiry(now, expires_at)
     release = uow.get(Release, release_id)
     if release.state is ReleaseState.RECALLED:
-        raise Conflict("release-recalled", "This release was recalled. Open it again first.")
+        raise Conflict("release-recalled", "This person's access was removed. Restore it first.")
     changed = replace(release, state=ReleaseState.OPEN, expires_at=expires_at)
     uow.save(changed)
     facts = {"expires_at": expires_at.isoformat()}
@@ -305,9 +305,12 @@ def reopen(
     release = uow.get(Release, release_id)
     case_keys.active(uow, release.case)
     if release.state is not ReleaseState.RECALLED:
-        raise Conflict("release-not-recalled", "Only a recalled release is opened again.")
+        raise Conflict("release-not-recalled", "You can only restore access that was removed.")
     if not _is_recipient(release, uow):
-        raise Conflict("recipient-gone", "The recipient no longer has this place in the case.")
+        raise Conflict(
+            "recipient-gone",
+            "This person no longer has this role on the case. Add them to the case first.",
+        )
     case, audience = release.case, release.audience
     wanted = _unless_held(case, audience, release, _wanted(case, audience, uow), uow, clock.now())
     _open(_again(release, expires_at, uow), wanted, actor, uow, log, clock)

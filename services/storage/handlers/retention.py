@@ -159,8 +159,8 @@ def check_sources(case: str, uow: UnitOfWork) -> None:
     if any(is_source(one.kind, one.document) for one in sharing):
         raise Conflict(
             "sources-sealed-together",
-            "Some source documents share their keys with the case. Have the case sealed anew on "
-            "the page Keys, then try again.",
+            "Some source documents share their keys with the case. Ask the administrator to "
+            "encrypt the case again on the Keys page, then try again.",
         )
 
 
@@ -189,7 +189,9 @@ def _proposed(uow: UnitOfWork, case: str, proposal: str) -> CaseDestruction:
     for one in found:
         if one.state is _S.PROPOSED and one.proposal == proposal:
             return one
-    raise Conflict("destruction-changed", "This proposal is no longer waiting. Look again.")
+    raise Conflict(
+        "destruction-changed", "This proposal is no longer waiting for an answer. Reload the page."
+    )
 
 
 def _log(uow: UnitOfWork, log: Log, one: CaseDestruction, kind: str, actor: str) -> None:

@@ -36,7 +36,9 @@ def start(
     for running in uow.find(Job, state=JobState.RUNNING, case=case):
         if running.kind is kind:
             return running
-        raise Conflict("job-running", "Another job works on this case. Wait for it.", case=case)
+        raise Conflict(
+            "job-running", "Another job is running on this case. Wait until it ends.", case=case
+        )
     job = Job(
         id=new_id("job"),
         kind=kind,

@@ -246,7 +246,7 @@ def destroyed(key_set: str) -> Refused:
         )
     return Refused(
         "case-key-destroyed",
-        "The key of this case was destroyed; nothing of it can be read.",
+        "The key of this case was destroyed, so nothing in it can be read.",
         case=key_set,
     )
 

@@ -62,7 +62,9 @@ def decide(
         return
     case = case_of(record.id)
     if known(uow, case).held:
-        raise Conflict("case-held", "A legal hold forbids destroying this case.", case=case)
+        raise Conflict(
+            "case-held", "This case is under a legal hold, so it cannot be destroyed.", case=case
+        )
     require_no_open_request(case, uow)
     if (record.key_id, record.previous) != (decided.key_id, decided.previous):
         raise Conflict("case-key-changed", "The case's keys changed meanwhile. Try again.")

@@ -58,5 +58,5 @@ class Turns:
             )
         except LockgateError as error:
             if is_lost_race(error):
-                raise Unavailable("vault-busy", "Too many write at once. Try again.") from error
+                raise Unavailable("vault-busy", "Lockgate is busy. Try again.") from error
             raise

@@ -395,6 +395,8 @@ class Desk:
                 uow.commit()
         except Conflict as conflict:
             if is_write_conflict(conflict):
-                raise Unavailable("storage-busy", "Somebody else was faster. Try again.") from None
+                raise Unavailable(
+                    "storage-busy", "Somebody else saved at the same time. Try again."
+                ) from None
             raise
         return answer

@@ -104,7 +104,9 @@ class Notes:
         try:
             self.desk.write(work)
         except Conflict as error:
-            raise Unavailable("storage-busy", "Another window was faster. Try again.") from error
+            raise Unavailable(
+                "storage-busy", "This was just changed in another window. Try again."
+            ) from error
         [saved] = self.of(view, item=item.id, page=page)
         return saved
 

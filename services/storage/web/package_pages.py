@@ -65,7 +65,7 @@ def _recipient_pages(pages: Blueprint, desk: Desk) -> None:
             desk.register_key(identity().actor, form.values["key"])
         except Invalid as error:
             return _key_page(desk, {"key": error.message}), 422
-        flash("Your key is kept. Now tell its fingerprint to the manager of the case.", "success")
+        flash("Your key is saved. Now read its fingerprint to the manager of the case.", "success")
         return redirect(url_for("packages.key"), 303)
 
     @pages.get("/key/sender")
@@ -100,14 +100,14 @@ def _manager_pages(pages: Blueprint, desk: Desk) -> None:
             desk.confirm_key(release, form.values["fingerprint"], identity().actor)
         except Invalid as error:
             return _release_key_page(desk, release, {"fingerprint": error.message}), 422
-        flash("From now on everything in this release is encrypted to that key.", "success")
+        flash("Everything shared with this person is now encrypted to their key.", "success")
         return redirect(url_for("library.release_page", release=release), 303)
 
     @pages.post("/releases/<release>/key/remove")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
     def remove_key(release: str) -> Redirect:
         desk.remove_key(release, identity().actor)
-        flash("This release is no longer encrypted to a key.", "success")
+        flash("This person's downloads are no longer encrypted.", "success")
         return redirect(url_for("library.release_page", release=release), 303)
 
 

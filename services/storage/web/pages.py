@@ -16,6 +16,7 @@ from services.storage.handlers import corrections, download_rules
 from services.storage.handlers.reading import ReleaseView
 from services.storage.transparency.publishing import Publisher
 from services.storage.web import reader_pages
+from services.storage.web._access import describe_status
 from services.storage.web.contents import ABOUT_LABELS
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import download, send
@@ -54,6 +55,7 @@ def blueprint(
     pages = Blueprint("library", __name__, template_folder="templates")
     pages.app_context_processor(lambda: {"person_called": cache(called)})  # asked once a page
     pages.add_app_template_filter(audience_called)
+    pages.add_app_template_filter(describe_status)
     pages.add_app_template_filter(kind_called)
     pages.add_app_template_filter(object_called)
     pages.add_app_template_filter(purpose_called)
@@ -110,12 +112,8 @@ def _bundle_pages(pages: Blueprint, desk: Desk) -> None:
 def _release_pages(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/releases")
     @guarded(Action.OWN_ACCOUNT)
-    def releases() -> str:
-        found = desk.releases_of_cases(_manages)
-        cases = [case for case in desk.cases() if _manages(case.id)]
-        return render_template(
-            "library/releases.html", releases=found, reasons=REASONS, cases=cases
-        )
+    def releases() -> Redirect:
+        return redirect(_choose_access_list(desk), 303)
 
     @pages.get("/releases/<release>")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
@@ -129,13 +127,13 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
         if not form.ok:
             return _manage(desk, release, form.errors, form.typed), 422
         desk.recall(release, form.values["reason"], identity().actor)
-        return _done(release, "The release is recalled. It can no longer be read.")
+        return _done(release, "Access is removed. This person can no longer open the documents.")
 
     @pages.post("/releases/<release>/recall-now")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
     def recall_now(release: str) -> Redirect:
         desk.recall(release, EMERGENCY, identity().actor)
-        return _done(release, "The release is recalled. It can no longer be read.")
+        return _done(release, "Access is removed. This person can no longer open the documents.")
 
     @pages.post("/releases/<release>/expiry")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
@@ -145,7 +143,7 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
             desk.change_expiry(release, end_of_day(_last_day(form)), identity().actor)
         except Invalid as error:
             return _manage(desk, release, _day_errors(form, error), form.typed), 422
-        return _done(release, "The last day is changed.")
+        return _done(release, "The last day of access is changed.")
 
     @pages.post("/releases/<release>/reopen")
     @guarded(Action.RELEASE_MANAGE, lambda args: desk.release_target(args["release"]))
@@ -155,7 +153,7 @@ def _release_pages(pages: Blueprint, desk: Desk) -> None:
             desk.reopen(release, end_of_day(_last_day(form)), identity().actor)
         except Invalid as error:
             return _manage(desk, release, _day_errors(form, error), form.typed), 422
-        return _done(release, "The release is open again.")
+        return _done(release, "Access is restored.")
 
 
 def _download_pages(pages: Blueprint, desk: Desk) -> None:
@@ -176,7 +174,7 @@ def _download_pages(pages: Blueprint, desk: Desk) -> None:
             "library/downloads.html",
             case=desk.read(lambda uow: uow.get(CaseFact, case)),
             rules=desk.read(lambda uow: download_rules.of_case(case, uow)),
-            back=url_for("library.releases"),
+            back=_link_access(case),
         )
 
     @pages.post("/cases/<case>/downloads")
@@ -186,8 +184,31 @@ def _download_pages(pages: Blueprint, desk: Desk) -> None:
         desk.write(
             lambda uow: download_rules.set_for_case(case, kinds, actor, uow=uow, log=desk.log)
         )
-        flash("Who may download is saved.", "success")
-        return redirect(url_for("library.releases"), 303)
+        flash("Your choice of who can download is saved.", "success")
+        return redirect(url_for("library.case_downloads", case=case), 303)
+
+
+def _choose_access_list(desk: Desk) -> str:
+    """Return where a manager goes who asks for the access to her cases without naming one."""
+    # The email about a copy that came after somebody's last day leads here, and names no case.
+    came_too_late = [
+        (item.added_at, view.release.case)
+        for view in desk.releases_of_cases(_manages)
+        for item in view.items
+        if item.added_at >= view.release.expires_at
+    ]
+    if came_too_late:
+        _added_at, case = max(came_too_late)
+        return _link_access(case)
+    managed = [case.id for case in desk.cases() if _manages(case.id)]
+    if len(managed) == 1:
+        return _link_access(managed[0])
+    return "/cases" if managed else "/"
+
+
+def _link_access(case: str) -> str:
+    """Return the address of "Who has access" on the page "Redaction and sharing"."""
+    return f"/redaction/cases/{case}/board#access"
 
 
 def _manages(case: str) -> bool:
@@ -209,7 +230,7 @@ def _manage(
         choices=MANAGER_REASONS,
         errors=errors or {},
         typed=typed or {},
-        back=url_for("library.releases"),
+        back=_link_access(view.release.case),
     )
 
 
@@ -267,7 +288,7 @@ def _log_pages(
     def log_export() -> Response:
         form = read_form(QuestionSchema())
         if not form.ok:
-            raise Invalid("log-question", "The question cannot be read.")
+            raise Invalid("log-question", "Check what you searched for, then try again.")
         found = desk.by_names(to_question(form.values), called)
         if found.errors:
             raise Invalid("log-question", next(iter(found.errors.values())))

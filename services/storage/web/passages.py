@@ -137,7 +137,7 @@ class Passages:
         if not selected.strip():
             raise Invalid("passage-words", "Select or type the words to mark.")
         if not at:
-            said = "These words do not stand together on this page. Select them in its text."
+            said = "These words are not together on this page. Select them in the text."
             raise Invalid("passage-words", said)
         if len(at) > MOST_WORDS:
             raise Invalid("passage-words", f"A passage must be {MOST_WORDS} words or fewer.")
@@ -167,7 +167,7 @@ class Passages:
             try:
                 desk.write(lambda uow: uow.save(changed))
             except Conflict as error:
-                said = "Another window was faster. Try again."
+                said = "This was just changed in another window. Try again."
                 raise Unavailable("storage-busy", said) from error
         return self._describe(view, [self._get(view, passage)], quotes=False)[0]
 

@@ -188,7 +188,7 @@ class RetentionDesk:
         key_set = _part(case, part)
         found = self.vault.turns.read(lambda uow: uow.find(CaseDestruction, id=key_set))
         if not found or not found[0].certificate:
-            raise Invalid("certificate-missing", "There is no certificate of this.")
+            raise Invalid("certificate-missing", "There is no destruction certificate.")
         return found[0].certificate
 
     def today(self) -> date:
@@ -233,7 +233,7 @@ class RetentionDesk:
 def _part(case: str, part: str) -> str:
     """The key set of a part; raises Invalid ``destruction-part``."""
     if part not in PARTS:
-        raise Invalid("destruction-part", "Choose what is to be destroyed.")
+        raise Invalid("destruction-part", "Choose what to destroy.")
     return sources_of(case) if part == "sources" else case
 
 

@@ -57,7 +57,7 @@ class LiftSchema(Schema):
 class ProposeSchema(Schema):
     """What of a case is to be destroyed, and why."""
 
-    reason = _choice(DESTRUCTION_REASONS, "Choose why it is to be destroyed.")
+    reason = _choice(DESTRUCTION_REASONS, "Choose why it should be destroyed.")
     part = fields.String(load_default="case", validate=validate.OneOf(list(PARTS)))
 
 

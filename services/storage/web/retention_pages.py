@@ -99,7 +99,7 @@ def _keeping(pages: Blueprint, desk: RetentionDesk) -> None:
         def work(values: dict[str, Any]) -> None:
             desk.hold(case, values["reason"], identity().actor, held=True)
 
-        said = "The legal hold is set. Nothing of this case can be destroyed."
+        said = "The legal hold is set. Nothing in this case can be destroyed."
         return _take(desk, case, HoldSchema(), work, "reason", said)
 
     @pages.post("/cases/<case>/retention/lift")
@@ -118,7 +118,7 @@ def _destroying(pages: Blueprint, desk: RetentionDesk) -> None:
         def work(values: dict[str, Any]) -> None:
             desk.propose(case, values["reason"], identity().actor, values["part"])
 
-        said = "Proposed. Nothing is destroyed until another person confirms it."
+        said = "Your proposal is saved. Nothing is destroyed until another person confirms it."
         place = "sources" if request.form.get("part") == "sources" else "destroy"
         return _take(desk, case, ProposeSchema(), work, place, said)
 

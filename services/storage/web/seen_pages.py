@@ -1,26 +1,37 @@
-"""Who saw a document: one page and one download, for auditors and managers."""
+"""The page "Who opened a document", and its signed download.
+
+Auditors and managers search a case's openings. An agency sees those of its own file, but nothing
+that tells with whom the case was shared.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from typing import Any
 
-from flask import Blueprint, Response, render_template, request
+from flask import Blueprint, Response, g, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as Redirect
 
+from services.storage.domain.records import CaseFact
 from services.storage.handlers.seen import PERSON, Sought
+from services.storage.web._access import list_shared
 from services.storage.web.downloads import download
 from services.storage.web.schemas import SoughtSchema, to_sought
 from services.storage.web.seen_desk import SeenDesk
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
+from shared.ports._page_facts import FindSender, ask_nobody
+from shared.ports.vault import RELEASE_READ
 from shared.web.forms import read_form
 from shared.web.guard import guarded, identity, may
 
 MOST_SHOWN = 500
 
 
-def blueprint(desk: SeenDesk, called: Callable[[str], str] = str) -> Blueprint:
-    """The pages; ``called`` names people."""
+def blueprint(
+    desk: SeenDesk, called: Callable[[str], str] = str, find_sender: FindSender = ask_nobody
+) -> Blueprint:
+    """The page's routes. ``called`` names people, and ``find_sender`` asks whose a document is."""
     pages = Blueprint("seen", __name__, template_folder="templates")
 
     def target(args: Mapping[str, Any]) -> Target:
@@ -28,9 +39,21 @@ def blueprint(desk: SeenDesk, called: Callable[[str], str] = str) -> Blueprint:
 
     @pages.get("/seen")
     @guarded(Action.OWN_ACCOUNT)
-    def cases() -> str:
-        allowed = [one for one in desk.cases() if may(Action.SEEN_SEE, Target(case=one.id))]
-        return render_template("library/seen_cases.html", cases=allowed)
+    def cases() -> Redirect:
+        allowed = [case.id for case in _list_allowed(desk)]
+        if not allowed:
+            return redirect("/", 303)
+        chosen = request.args.get("case", "")
+        newest = allowed[-1]
+        return redirect(url_for("seen.page", case=chosen if chosen in allowed else newest), 303)
+
+    @pages.get("/documents/<document>/seen")
+    @guarded(Action.DOCUMENT_WITHDRAW, lambda args: find_sender(args["document"]))
+    def document_page(document: str) -> str | Redirect:
+        sender: Target = g.target
+        if may(Action.SEEN_SEE, Target(case=sender.case)):
+            return redirect(url_for("seen.page", case=sender.case, document=document), 303)
+        return _render_for_agency(desk, document, sender)
 
     @pages.get("/cases/<case>/seen")
     @guarded(Action.SEEN_SEE, target)
@@ -43,8 +66,15 @@ def blueprint(desk: SeenDesk, called: Callable[[str], str] = str) -> Blueprint:
         narrowed = asked and not lines
         others = desk.who_saw(Sought(case, form.values["document"])) if narrowed else []
         people = {one: called(one) for one in actors if one.startswith(PERSON)}
+        shows_access = asked and may(Action.RELEASE_MANAGE, Target(case=case))
         shown = render_template(
             "library/seen.html",
+            searches=True,
+            cases=_list_allowed(desk),
+            shared_with=list_shared(desk.units, desk.clock, case, form.values["document"])
+            if shows_access
+            else [],
+            back=f"/redaction/cases/{case}/board",
             case=case,
             reference=desk.reference(case),
             documents=documents,
@@ -63,11 +93,33 @@ def blueprint(desk: SeenDesk, called: Callable[[str], str] = str) -> Blueprint:
     def export(case: str) -> Response:
         form = read_form(SoughtSchema())
         if not form.ok or not form.values["document"] or _unknown(form.values, *desk.choices(case)):
-            raise Invalid("seen-question", "The question cannot be read.")
+            raise Invalid(
+                "seen-question", "Choose a document and check your search, then try again."
+            )
         sought = to_sought(case, form.values)
         return download(desk.export(sought, identity().actor), "who-saw.zip")
 
     return pages
+
+
+def _list_allowed(desk: SeenDesk) -> list[CaseFact]:
+    return [case for case in desk.cases() if may(Action.SEEN_SEE, Target(case=case.id))]
+
+
+def _render_for_agency(desk: SeenDesk, document: str, sender: Target) -> str:
+    openings = desk.who_saw(Sought(sender.case, document, services=True))
+    # A recipient's opening would tell the agency who takes part in the review.
+    by_staff = [line for line in openings if line.facts.get("purpose") != RELEASE_READ]
+    documents, _people = desk.choices(sender.case)
+    return render_template(
+        "library/seen.html",
+        searches=False,
+        reference=desk.reference(sender.case),
+        document_name=documents.get(document, ""),
+        lines=by_staff,
+        count=len(by_staff),
+        back=f"/requests/{sender.request}" if sender.request else "/requests",
+    )
 
 
 def _unknown(

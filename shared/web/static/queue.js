@@ -10,11 +10,3 @@ for (const section of document.querySelectorAll("[data-names]:has([data-name])")
     }
   });
 }
-
-// The front desk knows the requests too. Without an answer the link to them stays.
-for (const place of document.querySelectorAll("#requests[data-fetched]")) {
-  fetch(place.querySelector("a").href).then(async (answer) => {
-    const requests = new DOMParser().parseFromString(await answer.text(), "text/html").getElementById("requests");
-    if (requests) place.replaceWith(requests);
-  });
-}

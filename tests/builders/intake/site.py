@@ -17,11 +17,13 @@ from typing import Any
 import argon2
 
 from services.intake import bootstrap
+from services.intake._page_answers import get_answers
 from services.intake.handlers.desk import Viewing
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.policy import Role
+from shared.ports._page_facts import Returns
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.web.settings import WebSettings
 from tests.builders.intake.room import Room
@@ -112,6 +114,10 @@ class Site(Room):
         """The records officer of an agency."""
         agency = self.agencies[number]
         return self.browser(f"per-{agency}", Role.AGENCY_OFFICER, agency=agency)
+
+    def find_returns(self, case: str) -> Returns:
+        """What intake tells the page "Redaction and sharing" about a case."""
+        return get_answers(self.service).find_returns(case)
 
     def work(self) -> None:
         """Hand every event intake listens to, once, to its consumer."""

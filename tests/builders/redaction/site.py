@@ -10,6 +10,7 @@ from flask.testing import FlaskClient
 
 from services.redaction.bootstrap import RECORDS, build
 from services.redaction.domain.papers import UNNAMED, Publisher
+from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.policy import Role
@@ -37,6 +38,8 @@ class Site(Room):
     publisher: Publisher = UNNAMED
     sandbox: ProcessSandbox = SANDBOX
     released: dict[str, Released] = field(default_factory=dict)
+    others: OtherServices = NOT_CONNECTED
+    """Looked up for each question, so that a test can replace it."""
 
     def __post_init__(self) -> None:
         super().__post_init__()
@@ -52,6 +55,10 @@ class Site(Room):
             verify=fake_verify,
             releases=lambda _case, person, _audience: self.released.get(person),
             publisher=self.publisher,
+            others=OtherServices(
+                find_returns=lambda case: self.others.find_returns(case),  # noqa: PLW0108
+                list_access=lambda case: self.others.list_access(case),  # noqa: PLW0108
+            ),
             **more,
         )
         self.consumers = dict(self.service.consumers)
@@ -76,10 +83,10 @@ class Site(Room):
         )  # fmt: skip
         return mint(claims, fake_sign("intake"))
 
-    def browser(self, person: str) -> Browser:
-        """Somebody signed in."""
+    def browser(self, person: str, *roles: Role) -> Browser:
+        """Somebody signed in, with ``roles`` that hold on every case."""
         client = self.app.test_client()
-        client.set_cookie("lockgate-access", self.token(person))
+        client.set_cookie("lockgate-access", self.token(person, *roles))
         return Browser(client)
 
 

@@ -3,7 +3,8 @@
 UNOPENED = {
     "It only redirects": """
         / /api-tokens /board /cases/find /session/leave /session/refresh
-        /cases/<case>/returns /cases/<case>/all-documents
+        /cases/<case>/returns /cases/<case>/all-documents /cases/<case>/documents /cases/<case>/list
+        /documents/<document>/viewings /library/releases /library/seen
         /cases/<case>/correspondence /cases/<case>/seats /cases/<case>/signatories
         /cases/<case>/publication-plan /cases/<case>/reasons-sent
         /cases/<case>/publication-copies /cases/<case>/publication

@@ -96,7 +96,7 @@ def test_nobody_has_been_told_until_a_link_is_sent(site, manager, case, nursery)
     assert "2 agencies were asked" in manager.get(here).text
     assert NOBODY in manager.get(here).text
     assert manager.get(f"/cases/{case}").text.count(NOBODY) == 1
-    assert manager.get(f"/cases/{case}/list").text.count(NOBODY) == 1
+    assert [row.answer for row in site.find_returns(case).requests].count(NOBODY) == 1
     manager.send(f"{here}/link", {"name": "Zoë", "email": ZOE["email"], "keep": "yes"}, of=here)
     assert NOBODY not in manager.get(here).text
     assert ZOE["email"] in manager.get(f"/agencies/{nursery}").text

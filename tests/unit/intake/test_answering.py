@@ -234,14 +234,14 @@ def test_the_receipt_is_a_page_and_names_the_file_to_its_agency_only(site, manag
         assert words in receipt
     assert officer.get(f"/documents/{document.id}/receipt").json["signature"]
     assert f"{CHILD} notes.pdf" in manager.get(page).text
-    of_document = (f"/documents/{document.id}/{end}" for end in ("viewings", "withdraw"))
-    for path in (f"/cases/{case}/documents", f"{page}/receipt", *of_document):
-        shown = manager.get(path).text
+    pages = [
+        manager.get(path).text for path in (f"{page}/receipt", f"/documents/{document.id}/withdraw")
+    ]
+    for shown in (*pages, repr(site.find_returns(case))):
         assert "A-01 Agency return" in shown
         assert CHILD not in shown
-    read = f"/redaction/documents/{document.id}/read"
-    assert read in manager.get(f"/cases/{case}/documents").text
-    assert read not in officer.get(page).text
+    assert site.find_returns(case).documents[0].is_readable
+    assert f"/redaction/documents/{document.id}/read" not in officer.get(page).text
 
 
 def test_a_file_is_taken_back_only_after_a_question(site, page):
@@ -268,9 +268,9 @@ def test_the_partnerships_own_paper_is_listed_and_taken_back(site, manager, case
     site.append(begun.id, 0, b"%PDF")
     site.finish(begun.id)
     site.work()
-    shown = manager.get(f"/cases/{case}/documents").text
-    assert "S-01 Partnership paper" in shown
-    assert "/requests/" not in shown
+    [shown] = site.find_returns(case).documents
+    assert shown.called == "S-01 Partnership paper"
+    assert not shown.request
     answer = manager.send(f"/documents/{begun.document}/withdraw", {"reason": "sent-twice"})
     assert answer.location == f"/cases/{case}/rapid-review"
 
@@ -317,7 +317,7 @@ def test_a_manager_adds_a_return_that_came_by_email(site, manager, case, page):
     assert (document.agency, document.person) == (site.agencies[0], MANAGER)
     assert document.channel is Channel.EMAIL
     assert "Came by email" in site.officer().get(page).text
-    assert "Came by email" in manager.get(f"/cases/{case}/documents").text
+    assert "came by email" in site.find_returns(case).documents[0].details
     assert f"{page}/complete-for-agency" in manager.get(page).text
     manager.send(f"{page}/complete-for-agency", {}, of=page)
     assert asked(site).state is RequestState.ANSWERED

@@ -104,8 +104,9 @@ def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site
     assert site.officer().api("GET", "/requests").json == []
     for place in ("/uploads/{id}", "/requests/{request}", "/documents/{document}"):
         assert site.officer().api("GET", place.format_map(upload)).status_code == 404
-    for page in (f"/requests/{upload['request']}", f"/cases/{case}/list", "/dashboard", "/today"):
+    for page in (f"/requests/{upload['request']}", "/dashboard", "/today"):
         assert manager.get(page).status_code == 200
+    assert len(site.find_returns(case).documents) == 2
 
 
 def test_a_brought_in_twin_of_a_wrong_childs_file_is_held(site, manager):
@@ -158,9 +159,9 @@ def test_a_case_passes_to_another_area_only_with_their_acceptance(site, manager)
 
 
 def test_the_old_lists_lead_to_one(site, manager):
-    """A partner has no board."""
+    """Managers and partners are sent to the same page."""
     case = bring_in(manager, NOTIFIED).json["id"]
     site.appoint_all(case)
-    for old in (f"/cases/{case}/returns", f"/cases/{case}/all-documents"):
-        assert manager.get(old).location == f"/redaction/cases/{case}/board"
-        assert site.browser(LA, Role.SIGNATORY).get(old).location == f"/cases/{case}/list"
+    for old in ("returns", "all-documents", "documents", "list"):
+        for person in (manager, site.browser(LA, Role.SIGNATORY)):
+            assert person.get(f"/cases/{case}/{old}").location == f"/redaction/cases/{case}/board"

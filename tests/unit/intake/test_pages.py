@@ -17,13 +17,11 @@ from services.intake.domain.documents import (
     DocumentState,
     EditionNote,
     EditionState,
-    ReleaseNote,
 )
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers import deadlines
 from services.intake.handlers.deadlines import open_reference
-from services.intake.handlers.desk import Viewing
 from services.intake.pages import shown
 from services.intake.people.domain import IDLE
 from services.intake.people.handlers.sign_in import TOTP_PURPOSE
@@ -31,7 +29,6 @@ from services.intake.people.records import Person
 from services.intake.review.handlers import board, decisions
 from shared.adapters.uow_sql import SqlUnitOfWork
 from shared.domain.policy import Role
-from shared.ports.vault import RELEASE_READ
 from shared.web.tokens import ACCESS_LIFE
 from tests.builders.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, POLICE, START
 from tests.platform_kit import lose_race
@@ -225,7 +222,7 @@ def test_agencies_are_asked_in_one_form(site, manager, case):
     found = site.find(AgencyRequest, case=case)
     assert {one.period_from for one in found} == {date(2020, 1, 1)}
     assert "Agency 1" not in manager.get(path).text
-    page = manager.get(f"/cases/{case}/list").text
+    page = repr(site.find_returns(case))
     assert "Agency 1" in page
     assert CHILD not in page
 
@@ -273,10 +270,10 @@ def test_more_time_and_taking_back(site, manager, case, request_id):
     typed = boxes("until", "18", "12", "2026")
     assert manager.send(path, typed).status_code == 422
     assert manager.send(path, {**typed, "reason": "Closed"}).status_code == 303
-    assert "Friday 18 December 2026" in manager.get(f"/cases/{case}/list").text
+    assert "Friday 18 December 2026" in site.find_returns(case).requests[0].due
     manager.send(f"/requests/{request_id}/cancel", {}, of=path)
     assert site.get(AgencyRequest, request_id).state is RequestState.CANCELLED
-    assert "Withdrawn" in manager.get(f"/cases/{case}/list").text
+    assert site.find_returns(case).requests[0].answer == "Withdrawn"
     assert "was withdrawn" in manager.get(f"/requests/{request_id}").text
 
 
@@ -388,38 +385,18 @@ def test_a_refused_file_is_explained_to_the_agency(site, request_id):
 def test_the_wrong_childs_file_is_taken_back_with_one_click(site, case, request_id):
     """One button on the page: quarantined, and who opened it is a click away."""
     document = site.document(request_id)
-    site.seen = (Viewing(MANAGER, "read-original", "2026-11-30T09:00:00Z"),)
     officer = site.officer()
     page = f"/requests/{request_id}"
     assert "withdraw it" in officer.get(page).text
     path = f"/documents/{document.id}/withdraw"
     assert officer.send(path, {"reason": "wrong-child"}, of=page).status_code == 303
     assert site.get(Document, document.id).state is DocumentState.WITHDRAWN
-    seen = officer.get(f"/documents/{document.id}/viewings").text
-    assert "Name of per-manager" in seen
-    assert "read original" in seen
+    seen = officer.get(f"/documents/{document.id}/viewings")
+    assert seen.location == f"/library/documents/{document.id}/seen"
     assert officer.send(path, {"reason": "because"}, of=page).status_code == 422
 
 
-def test_an_agency_does_not_learn_who_was_given_a_release(site, manager, request_id):
-    """Releases, and who read one, are for managers; the agency sees who else opened its file."""
-    document = site.document(request_id)
-    site.take_back(document)
-    site.add_person("per-father")
-    with site.unit() as uow:
-        note = ReleaseNote("rel-1", document.case, "per-father", "FAMILY:Father B", 1, START, START)
-        uow.add(note)
-    site.seen = (Viewing("per-father", RELEASE_READ, START.isoformat()),)
-    path = f"/documents/{document.id}/viewings"
-    shown = site.officer().get(path).text
-    assert "Nobody who works on the case has opened it" in shown
-    assert "Ask the manager of the case" in shown
-    for words in ("per-father", "Father B", "To read what was shared"):
-        assert words not in shown
-        assert words in manager.get(path).text
-
-
-def test_managers_see_whom_proved_editions_are_for(site, manager, case, request_id):
+def test_managers_see_whom_proved_editions_are_for(site, case, request_id):
     """Each once, without those that were withdrawn; family members are named to no one else."""
     document = site.document(request_id)
     told = {"FAMILY:Father B": "proved", "PANEL": "proved", "REVIEWER": "withdrawn"}
@@ -427,7 +404,7 @@ def test_managers_see_whom_proved_editions_are_for(site, manager, case, request_
         for number, (audience, state) in enumerate([*told.items(), ("PANEL", "proved")]):
             key, now = f"edition-{number}", START
             uow.add(EditionNote(key, case, document.id, audience, EditionState(state), now))
-    assert "For: Father B, National Panel<" in manager.get(f"/cases/{case}/list").text
+    assert site.find_returns(case).documents[0].recipients == "Father B, National Panel"
     assert "Father B" not in site.officer().get(f"/requests/{request_id}").text
 
 
@@ -727,31 +704,17 @@ def test_a_clock_that_no_longer_runs_has_no_date(site, manager, case):
     assert "Rapid review to the Panel: 21 December 2026 became no date" in shown
 
 
-def test_the_case_page_says_which_reference_is_which_file(site, manager, case, request_id):
-    """Redaction and the log know documents by reference; who opened one is a click away."""
-    document = site.document(request_id)
-    page, seen = (
-        manager.get(f"/cases/{case}/list").text,
-        f"/documents/{document.id}/viewings",
-    )
-    assert ">A-01 Agency return</a>" in page
-    assert f'href="{seen}"' in page
-    assert manager.get(seen).status_code == 200
-    site.appoint_all(case)
-    assert seen not in site.browser(LA, Role.SIGNATORY).get(f"/cases/{case}/list").text
-
-
-def test_the_documents_of_a_case_refresh_by_themselves(site, manager, case, request_id):
-    """The fragment says what is on the way, then what came in and where it stands."""
-    path = f"/cases/{case}/documents"
-    assert "No document has come in yet" in manager.get(path).text
+def test_other_services_are_told_what_a_case_has_received(site, case, request_id):
+    """First what is on the way, then what came in and its status, without the file's name."""
+    assert site.find_returns(case).documents == ()
     upload = site.send(request_id, b"x")
-    assert "1 file is on the way in" in manager.get(path).text
+    assert site.find_returns(case).arriving == 1
     site.check(upload)
-    shown = manager.get(path).text
-    assert "A-01 Agency return" in shown
-    assert CHILD not in shown
-    assert "Waiting to be read" in shown
+    returns = site.find_returns(case)
+    [document] = returns.documents
+    assert (document.called, document.status) == ("A-01 Agency return", "Waiting to be read")
+    assert returns.arriving == 0
+    assert CHILD not in repr(returns)
 
 
 def test_a_long_board_has_pages_and_a_way_to_find_a_case(site, manager, monkeypatch):

@@ -20,13 +20,11 @@ from services.intake.domain.documents import Document
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.inspection.client import inspect
 from shared.adapters.scanner_clamd import ClamdScanner
-from shared.domain.policy import Role
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.ports.source import BytesSource
 from shared.settings import load_settings
 from tests.build_once import SANDBOX
 from tests.builders.intake import site as intake
-from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site
 from tests.server_processes.clamd import MARKER, Clamd
 from tests.servers import started
@@ -129,8 +127,8 @@ def test_an_engine_that_cuts_members_silently_is_noted_on_the_document(site_with
         archive = site.get(Document, checked(site, zipped(LARGE + MARKER), "zip").document)
         short = site.get(Document, checked(site, b"an ordinary letter", "txt").document)
     assert (archive.findings, short.findings) == ((NOTE,), ())
-    page = site.browser(MANAGER, Role.MANAGER).get(f"/cases/{archive.case}/list").text
-    assert "antivirus check may be incomplete" in page
+    details = {row.id: row.details for row in site.find_returns(archive.case).documents}
+    assert "antivirus check may be incomplete" in details[archive.id]
 
 
 @pytest.mark.server

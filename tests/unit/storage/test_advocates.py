@@ -59,5 +59,5 @@ def test_the_manager_is_told_why_her_release_is_closed(room: Room):
     room.hear("membership.granted", membership="mem-3", **manager)
     pair.desk.recall(pair.his, "safety", "per-m")
     page = Site(room).client("per-m").get(f"/releases/{pair.hers}").text
-    assert "It opens again with the relative" in page
-    assert "Open again" not in page
+    assert "The advocate gets access again when the relative" in page
+    assert "Restore access" not in page

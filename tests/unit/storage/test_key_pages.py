@@ -81,7 +81,7 @@ def test_one_job_at_a_time_works_on_a_case(site: Site):
     post(client, "/keys", "/keys/jobs", kind="rotate-case", case="case-1")
     answer = post(client, "/keys", "/keys/jobs", kind="reseal", case="case-1")
     assert answer.status_code == 409
-    assert "Another job works on this case" in answer.text
+    assert "Another job is running on this case" in answer.text
 
 
 def test_a_destroyed_case_and_an_outstanding_copy_are_shown(site: Site):

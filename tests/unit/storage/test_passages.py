@@ -97,7 +97,7 @@ def test_words_that_cannot_be_marked_are_explained_and_kept(site: Site):
     """Nothing, words from another page, and too many."""
     reviewer = Recipient(site, "per-reviewer")
     whole = reviewer.api(f"/files/{reviewer.item}/pages/2").json["text"]
-    for words, why in (("", "Select or type"), ("quarrel", "stand together"), (whole, "300 words")):
+    for words, why in (("", "Select or type"), ("quarrel", "not together"), (whole, "300 words")):
         form = f"{reviewer.document}/pages/2/passages"
         refused = reviewer.post(form, reviewer.bundle, quotation=words, text="my thought")
         assert (refused.status_code, why in refused.text) == (422, True), why

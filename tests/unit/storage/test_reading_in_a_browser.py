@@ -70,7 +70,7 @@ def test_a_relatives_first_page_leads_straight_to_the_letter(site: Site):
     address, words = first_link(first)
     assert words == "Letter to the family"
     assert "key" not in said(first)
-    assert "key of your own" in site.client("per-reviewer").get("/").text
+    assert "encrypted downloads" in site.client("per-reviewer").get("/").text
     page = mother.get(address).text
     assert "[Child A] mattered." in said(page)
     assert f'<p class="govuk-body">{LONG.replace("<b>", "&lt;b&gt;")}</p>' in page
@@ -164,7 +164,6 @@ def test_the_pages_of_the_library_say_no_jargon_and_no_long_id(site: Site):
         mother.get("/"),
         mother.get(f"/bundles/{release}"),
         mother.get(first_link(mother.get("/").text)[0]),
-        manager.get("/releases"),
         manager.get(f"/releases/{release}"),
         auditor.get("/log"),
     ]

@@ -314,7 +314,7 @@ def test_the_pages_lead_two_people_to_a_certificate(site: Site):
             "today or in the past",
         ),
         (f"{PAGE}/hold", {}, 422, "Choose why the records are held."),
-        ("/cases/case-1/destruction", {}, 422, "Choose why it is to be destroyed."),
+        ("/cases/case-1/destruction", {}, 422, "Choose why it should be destroyed."),
         ("/cases/case-1/destruction", {"reason": "retention-over"}, 409, "is not over"),
     ],
 )
@@ -430,14 +430,14 @@ def test_one_button_recalls_at_once_and_stops_a_download(site: Site):
     parts = under_way.iter_encoded()
     assert next(parts)
     manager = site.client(A)
-    assert "Emergency recall" in manager.get(page).text
+    assert "Remove access in an emergency" in manager.get(page).text
     assert post(manager, page, f"{page}/recall-now").status_code == 303
     with pytest.raises(Refused, match="release-closed"):
         list(parts)
     assert reader.get(f"/bundles/{release.id}").status_code == 403
     told = [body["reason"] for kind, body in site.room.sent() if kind == "release.recalled"]
     assert told == ["emergency"]
-    assert "Emergency recall" not in manager.get(page).text
+    assert "Remove access in an emergency" not in manager.get(page).text
 
 
 def test_an_open_information_request_stops_destruction(full: Room):

@@ -21,9 +21,9 @@ from services.storage.handlers import viewings
 from services.storage.handlers.seen import shows
 from shared.crypto.receipts import verify_receipt
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.errors import Invalid
-from shared.domain.policy import Role
-from shared.ports.vault import Actor
+from shared.domain.errors import Invalid, Unavailable
+from shared.domain.policy import Role, Target
+from shared.ports.vault import RELEASE_READ, Actor
 from tests.builders.storage.room import Room, context
 from tests.builders.storage.room import service as made
 from tests.platform_kit import fake_sign
@@ -66,14 +66,14 @@ class Place:
         actor = Actor(person, "review", pages)
         self.room.vault.open(f"{document}.original", context(document=document), actor)
 
-    def client(self, person: str = "", *roles: Role) -> FlaskClient:
+    def client(self, person: str = "", *roles: Role, agency: str = "") -> FlaskClient:
         """A browser in which this person is signed in."""
         client = self.app.test_client()
         if person:
             now = int(self.room.clock.now().timestamp())
             claims = AccessClaims(
                 TokenKind.SESSION, "intake", person, "lockgate", now, now + 300, session="ses-1",
-                roles=tuple(role.value for role in roles),
+                roles=tuple(role.value for role in roles), agency=agency,
             )  # fmt: skip
             client.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
         return client
@@ -90,9 +90,19 @@ class Place:
         return [line["actor"] for line in reversed(given.json)]
 
 
+def _find_sender(document: str) -> Target:
+    """Answer as intake does. Agency 1 sent document 7, and nothing is known of document 9."""
+    if document == "doc-8":
+        raise Unavailable("intake-unavailable", "The intake does not answer.")
+    if document == "doc-9":
+        raise Invalid("document-missing", "There is no such document.")
+    agency = "agency-1" if document == "doc-7" else "agency-2"
+    return Target(case="case-1", agency=agency, request="request-1")
+
+
 def application(room: Room) -> Flask:
     """The service's application."""
-    service, _ = made(room)
+    service, _ = made(room, find_sender=_find_sender)
     return service.web
 
 
@@ -206,16 +216,48 @@ def test_the_download_is_signed_and_on_the_log(place: Place, tmp_path: Path):
     assert entry["facts"]["sha256"] == fields["seen.json"]
 
 
+def test_an_agency_sees_who_opened_its_file_but_no_recipient(place: Place):
+    """Who read a shared copy, and the search of the whole case, are for managers and auditors."""
+    place.room.vault.open(
+        "doc-7.original", context(document="doc-7"), Actor("per-father", RELEASE_READ)
+    )
+    officer = place.client("per-officer", Role.AGENCY_OFFICER, agency="agency-1")
+    shown = officer.get("/documents/doc-7/seen").text.partition("<main")[2]
+    for words in ("per-a", "per-e", "Lockgate itself", "Ask the manager of the case"):
+        assert words in shown
+    for words in ("per-father", "per-f<", "per-manager", "doc-6", "<form", "Log entry"):
+        assert words not in shown
+    manager = place.client("per-manager", Role.MANAGER)
+    assert "per-father" in manager.get("/documents/doc-7/seen", follow_redirects=True).text
+    assert officer.get(PAGE).status_code == 404
+
+
+@pytest.mark.parametrize("role", list(Role))
+def test_only_its_own_agency_gets_at_a_files_openings(place: Place, role: Role):
+    """No other role of that agency does, and nobody gets at another agency's file."""
+    client = place.client("per-else", role, agency="agency-1")
+    expected = 200 if role is Role.AGENCY_OFFICER else 404
+    assert client.get("/documents/doc-7/seen").status_code == expected
+    assert client.get("/documents/doc-6/seen").status_code == 404
+    assert client.get("/documents/doc-9/seen").status_code == 404
+
+
+def test_an_agency_sees_nothing_while_intake_does_not_say_whose_a_file_is(place: Place):
+    """The page fails closed."""
+    officer = place.client("per-officer", Role.AGENCY_OFFICER, agency="agency-1")
+    assert officer.get("/documents/doc-8/seen").status_code == 503
+
+
 def test_only_auditors_and_the_cases_managers_may_ask(place: Place):
     """A manager of the case may; of another case, an officer, an administrator may not."""
     manager = place.client("per-manager", Role.MANAGER)
     assert manager.get(PAGE).status_code == 200
     assert manager.get(API, query_string={"document": "doc-7"}).status_code == 200
-    assert b"CSPR-2026-001" in manager.get("/seen").data
+    assert manager.get("/seen").location == PAGE
     others = (Role.MANAGER, Role.ADMINISTRATOR, Role.REVIEWER, Role.SIGNATORY)
     for role in others:
         client = place.client("per-else", role)
         assert client.get(PAGE).status_code == 404
         assert client.get(API).status_code == 404
-        assert b"CSPR-2026-001" not in client.get("/seen").data
+        assert client.get("/seen?case=case-1").location == "/"
     assert place.client().get(API).status_code == 401

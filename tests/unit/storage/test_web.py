@@ -7,6 +7,7 @@ import io
 import json
 import zipfile
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -15,6 +16,7 @@ import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.storage.domain.records import (
+    CaseFact,
     LogLeaf,
     ReleaseState,
     StoredObject,
@@ -30,6 +32,7 @@ from services.storage.web.downloads import download
 from shared.crypto.notes import NoteVerifier, SignatureType, verify_checkpoint
 from shared.domain.errors import Refused
 from shared.domain.policy import Role
+from shared.web.projection import MembershipFact
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import HERE, Site, form_token, items_of, openings, post, release_of
 
@@ -218,12 +221,25 @@ def test_a_manager_sees_and_recalls(site: Site):
     """The manager of the case finds the release, gives a reason, and it is shut."""
     release = release_of(site.room, "per-1")
     client = site.client("per-manager", Role.MANAGER)
-    assert release.id in client.get("/releases").text
+    assert client.get("/releases").location == "/redaction/cases/case-1/board#access"
     page = f"/releases/{release.id}"
     answer = post(client, page, f"{page}/recall", reason="wrong-recipient")
     assert answer.status_code == 303
     assert release_of(site.room, "per-1").state is ReleaseState.RECALLED
     assert site.client("per-1").get(f"/bundles/{release.id}").status_code == 403
+
+
+def test_the_email_about_ended_access_leads_to_its_case(site: Site):
+    """A manager of several cases chooses among them, unless a copy came too late in one."""
+    with site.room.units() as uow:
+        uow.add(CaseFact("case-2", "CSPR-2026-002"))
+        uow.add(replace(uow.get(MembershipFact, "mem-3"), id="mem-9", case="case-2"))
+        uow.commit()
+    assert site.client("per-manager").get("/releases").location == "/cases"
+    site.room.clock.move(days=40)
+    site.room.hear("edition.proved", **site.room.edition("ed-4", document="doc-4"))
+    answer = site.client("per-manager").get("/releases")
+    assert answer.location == "/redaction/cases/case-1/board#access"
 
 
 def test_a_recall_without_a_reason_is_asked_again(site: Site):
@@ -276,11 +292,11 @@ def test_nothing_of_a_destroyed_case_is_offered_to_be_opened_again(site: Site):
     client = site.client("per-manager", Role.MANAGER)
     pages = [f"/releases/{release_of(site.room, person).id}" for person in ("per-1", "per-2")]
     post(client, pages[0], f"{pages[0]}/recall", reason="safety")
-    assert "Open it again" in client.get(pages[0]).text
+    assert "Restore access" in client.get(pages[0]).text
     site.vault.destroy_case("case-1", "per-a", "per-b")
     for page in pages:
         text = client.get(page).text
-        assert "The case was destroyed. This release cannot be opened again." in text
+        assert "The case was destroyed. Access cannot be restored." in text
         assert "<form" not in text.partition("<main")[2]
 
 
@@ -290,7 +306,7 @@ def test_only_the_cases_manager_manages(site: Site, person: str):
     release = release_of(site.room, "per-1")
     client = site.client(person, Role.MANAGER)
     assert client.get(f"/releases/{release.id}").status_code == 404
-    assert release.id not in client.get("/releases").text
+    assert "case-1" not in client.get("/releases").location
     token = form_token(site.client("per-manager"), f"/releases/{release.id}")
     answer = client.post(
         f"/releases/{release.id}/recall",
@@ -342,7 +358,7 @@ def test_times_limit_the_answer(site: Site):
 
 
 def test_the_auditor_sees_how_the_witnesses_stand(opened: Room, tmp_path: Path):
-    """Who has cosigned how much; that one saw another log is a warning, never a detail."""
+    """Who has cosigned how much; that one saw a different log is a warning, never a detail."""
     key = Ed25519PrivateKey.generate().public_key()
     witness = Witness(
         NoteVerifier("w.example", key, SignatureType.COSIGNATURE), "https://w.example"
@@ -357,7 +373,7 @@ def test_the_auditor_sees_how_the_witnesses_stand(opened: Room, tmp_path: Path):
         (tmp_path / "witnesses.json").write_bytes(standings_to_json([stands]))
         page = auditor.get("/log").text
         assert ("w.example" in page, "1234" in page, "2 March 2026" in page) == (True, True, True)
-        assert ("saw another log" in page) == warned
+        assert ("saw a different log" in page) == warned
 
 
 def test_the_export_is_csv_and_on_record(site: Site):
@@ -453,7 +469,7 @@ def test_nobody_signed_in_sees_nothing(site: Site):
 def test_the_administrator_sees_what_checking_the_store_found(site: Site, opened: Room):
     """Lost objects are listed by id, for administrators and auditors and for nobody else."""
     client = site.client("per-admin", Role.ADMINISTRATOR)
-    assert "No fault is known" in client.get("/store").text
+    assert "No faults have been found" in client.get("/store").text
     with opened.units() as uow:
         [row] = uow.find(StoredObject, limit=1, order_by="id")
     del opened.blobs.kept[row.blob]

@@ -1,4 +1,4 @@
-"""The pages of a case: its tasks, returns, documents, clocks and record."""
+"""The pages of a case: its tasks, clocks and record."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from flask import Blueprint, redirect, render_template
 from werkzeug import Response
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.cases import CaseState
 from services.intake.domain.clocks import ClockCode
 from services.intake.domain.facts import FACTS, FactKind
 from services.intake.domain.next_step import Status, Task, tasks
 from services.intake.domain.requests import AgencyRequest
 from services.intake.front import Front, actor, is_case_staff
-from services.intake.handlers.case_records import Recording, holding
+from services.intake.handlers.case_records import Recording
 from services.intake.handlers.chronologies import waiting_for_confirmation
 from services.intake.handlers.deadlines import REASON
 from services.intake.handlers.national import linked, reviews_of
@@ -32,7 +32,7 @@ from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
-from shared.web.paging import page_number, pagination
+from shared.web.paging import page_number
 
 
 def add(pages: Blueprint, front: Front) -> None:
@@ -47,20 +47,11 @@ def add(pages: Blueprint, front: Front) -> None:
 
     @pages.get("/cases/<case>/returns")
     @pages.get("/cases/<case>/all-documents")
-    @guarded(Action.CASE_SEE, target=front.of_case)
-    def go_to_documents(case: str) -> Response:
-        with front.units() as uow:
-            is_open = uow.get(Case, case).state is CaseState.OPEN
-        has_board = is_open and may(Action.REGISTER_SEE, Target(case=case))
-        return redirect(
-            f"/redaction/cases/{case}/board" if has_board else f"/cases/{case}/list", 303
-        )
-
+    @pages.get("/cases/<case>/documents")
     @pages.get("/cases/<case>/list")
     @guarded(Action.CASE_SEE, target=front.of_case)
-    def show_documents(case: str) -> str:
-        """For partners and auditors, who have no board. The board takes its returns from here."""
-        return _render_part(front, cache, case, "review/case_documents.html")
+    def go_to_documents(case: str) -> Response:
+        return redirect(f"/redaction/cases/{case}/board", 303)
 
     @pages.get("/cases/<case>/clocks")
     @guarded(Action.CASE_SEE, target=front.of_case)
@@ -71,13 +62,6 @@ def add(pages: Blueprint, front: Front) -> None:
     @guarded(Action.CASE_SEE, target=front.of_case)
     def show_record(case: str) -> str:
         return _render_part(front, cache, case, "review/case_facts.html")
-
-    @pages.get("/cases/<case>/documents")
-    @guarded(Action.CASE_SEE, target=front.of_case)
-    def case_documents(case: str) -> str:
-        with front.units() as uow:
-            page = cache.read(case, page_number(), uow)
-        return render_template("intake/_documents.html", page=page, document_ways=_ways)
 
 
 def _load_heading(cases: CaseList, row: BoardRow) -> dict[str, Any]:
@@ -142,7 +126,6 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
         uow = cases.uow
         page = cache.read(case, page_number(), uow)
         heading = _load_heading(cases, page.row)
-        escalated = {one.about for one in holding("escalation", case, uow)}
         managers, seats = front.staff.managers(case, uow), front.staff.signatories(case, uow)
         recorders = [one.recorded_by for one in page.facts]
         its_cases = linked(case, uow)
@@ -154,7 +137,6 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
         template,
         **heading,
         page=page,
-        document_ways=_ways,
         moved_names=_moved_names(page),
         facts=(
             FACTS
@@ -171,13 +153,8 @@ def _render_part(front: Front, cache: CasePageCache, case: str, template: str) -
         recorders=names,
         managers=[names[one] for one in managers],
         seats=[(seat.called, names[person]) for person, seat in seats],
-        escalated=escalated,
         back=f"/cases/{case}",
     )
-
-
-def _ways(page: CasePage) -> dict[str, Any]:
-    return pagination(f"/cases/{page.row.case.id}/list", page.number, page.pages)
 
 
 def _moved_names(page: CasePage) -> dict[str, str]:

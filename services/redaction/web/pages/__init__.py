@@ -26,14 +26,17 @@ from services.redaction.web.pages import (
     who,
     words,
 )
+from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
 from shared.ports.queue_names import QueueNames, find_no_names
 
 
-def blueprint(desk: Desk, find_names: QueueNames = find_no_names) -> Blueprint:
+def blueprint(
+    desk: Desk, find_names: QueueNames = find_no_names, others: OtherServices = NOT_CONNECTED
+) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("redaction", __name__, template_folder="../../templates")
     queue.add(pages, desk)
-    board.add(pages, desk, find_names)
+    board.add(pages, desk, find_names, others)
     register.add(pages, desk)
     people.add(pages, desk)
     words.add(pages, desk)

@@ -1,7 +1,11 @@
-"""The board of a case: documents by recipients, where both recipients and work are given out."""
+"""The page "Redaction and sharing": a case's returns, its documents, and who has access to them.
+
+Everybody who may see the case may open it. Each part asks the policy for its own action.
+"""
 
 from __future__ import annotations
 
+import math
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, fields
@@ -10,7 +14,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 
 from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.records import UNDER_REVIEW, Review
+from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Review
 from services.redaction.handlers.approving import allocation
 from services.redaction.handlers.approving._unasked_copies import list_unasked_copies
 from services.redaction.handlers.approving.board import (
@@ -28,11 +32,13 @@ from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import queue
 from services.redaction.web.pages._held_back import explain_held_back
+from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices, load_part
 from services.redaction.web.pages.named import audience_named, documents_named
 from shared.domain.audience import Audience, name_audiences
 from shared.domain.document_names import sender_of
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
+from shared.ports._page_facts import Returns
 from shared.ports.queue_names import QueueNames
 from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, identity, may
@@ -43,16 +49,23 @@ _ROLES: dict[str, str] = {
     Role.REDACTION_OFFICER: "Officer",
     Role.REDACTION_APPROVER: "Second reader",
 }
-_BY_RECIPIENT = {CHOSEN: "chosen", LACKING: "chosen, not released", NOT_CHOSEN: "not chosen"}
+_BY_RECIPIENT = {CHOSEN: "chosen", LACKING: "chosen, not shared yet", NOT_CHOSEN: "not chosen"}
 
 
-def add(pages: Blueprint, desk: Desk, find_names: QueueNames) -> None:
+def add(
+    pages: Blueprint, desk: Desk, find_names: QueueNames, others: OtherServices = NOT_CONNECTED
+) -> None:
     """The page and its form. The form's address holds the filter, to come back to."""
 
+    def find_case(args: Mapping[str, Any]) -> Target:
+        """An auditor may see any case, so one that does not exist must be refused here."""
+        with desk.units() as uow:
+            return Target(case=uow.get(CaseRegister, args["case"]).id)
+
     @pages.get("/cases/<case>/board")
-    @guarded(Action.REGISTER_SEE, get_case_target)
+    @guarded(Action.CASE_SEE, find_case)
     def board_page(case: str) -> str:
-        return _render(desk, case, find_names, {})
+        return _render(desk, case, find_names, others, {})
 
     @pages.post("/cases/<case>/board")
     @guarded(Action.REDACTION_ALLOCATE, get_case_target)
@@ -61,7 +74,7 @@ def add(pages: Blueprint, desk: Desk, find_names: QueueNames) -> None:
         is_all = sent.get("which") == "shown"
         documents = sent.get("shown", "").split() if is_all else sent.getlist("document")
         if errors := _check_form(documents):
-            return _render(desk, case, find_names, errors), 422
+            return _render(desk, case, find_names, others, errors), 422
         try:
             if sent["do"] == "assign":
                 _assign(desk, case, documents)
@@ -69,7 +82,7 @@ def add(pages: Blueprint, desk: Desk, find_names: QueueNames) -> None:
                 return question
         except (Invalid, Conflict) as error:
             status = 409 if isinstance(error, Conflict) else 422
-            return _render(desk, case, find_names, {"": error.message}), status
+            return _render(desk, case, find_names, others, {"": error.message}), status
         return redirect(_make_address(case, page=page_number()), 303)
 
 
@@ -78,7 +91,7 @@ def _check_form(documents: Sequence[str]) -> dict[str, str]:
     if not documents:
         errors["which"] = "Tick at least one document, or choose all that the list shows"
     if action == "assign" and not request.form.get("to"):
-        errors["to"] = "Choose who is to do the work"
+        errors["to"] = "Choose who to assign the documents to"
     elif action in {"give", "remove"} and not request.form.getlist("audience"):
         errors["audience"] = "Choose at least one recipient"
     elif action not in {"assign", "give", "remove"}:
@@ -98,8 +111,8 @@ def _assign(desk: Desk, case: str, documents: Sequence[str]) -> None:
             case, documents, to, person=identity().actor, uow=uow, vault=desk.vault
         )
         uow.commit()
-    done = "given out" if to else "taken back"
-    flash(f"The work on {_count_documents(documents)} was {done}.", "success")
+    done = "assigned" if to else "unassigned"
+    flash(f"You have {done} {_count_documents(documents)}.", "success")
 
 
 def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> str | None:
@@ -118,7 +131,7 @@ def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> s
             uow.commit()
     called = documents_named(desk, case)
     also = ", ".join(sorted({called[one.document] for one in twins}))
-    warning = also and f"They can still read the same pages in {also}. Take them off that too."
+    warning = also and f"They can still read the same pages in {also}. Remove them from that too."
     if not is_agreed:
         readers = defaultdict(set)
         for one in held:
@@ -137,10 +150,12 @@ def _choose(desk: Desk, case: str, documents: Sequence[str], *, give: bool) -> s
     if warning:
         said.append(warning)
     if chosen.skipped:
-        said.append(f"{_count_documents(chosen.skipped)} cannot go to some of them, and will not.")
+        said.append(
+            f"{_count_documents(chosen.skipped)} cannot be shared with some of these recipients."
+        )
     if chosen.for_later:
         later = name_audiences(chosen.for_later)
-        said.append(f"For {later}, this also holds for agencies' documents that arrive later.")
+        said.append(f"For {later}, this also applies to agencies' documents that arrive later.")
     flash(" ".join(said), "success")
     return None
 
@@ -155,7 +170,63 @@ def _make_address(case: str, page: int = 1) -> str:
     return url_for("redaction.board_page", case=case, page=page if page > 1 else None, **asked)
 
 
-def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, str]) -> str:
+def _render(
+    desk: Desk, case: str, find_names: QueueNames, others: OtherServices, errors: Mapping[str, str]
+) -> str:
+    target = Target(case=case)
+    with desk.units() as uow:
+        record = uow.get(CaseRegister, case)
+    returns = load_part(others.find_returns, case)
+    is_destroyed = returns is not None and returns.is_destroyed
+    manages_access = may(Action.RELEASE_MANAGE, target)
+    shows_redaction = may(Action.REGISTER_SEE, target) and not is_destroyed
+    if shows_redaction:
+        documents = _describe_redaction(desk, case, find_names, returns, errors)
+    else:
+        documents = _list_received(case, returns)
+    return render_template(
+        "redaction/board.html",
+        record=record,
+        returns=returns,
+        access=load_part(others.list_access, case) if manages_access else None,
+        shows_redaction=shows_redaction,
+        manages=may(Action.CASE_MANAGE, target),
+        manages_access=manages_access,
+        manages_requests=may(Action.REQUEST_ISSUE, target) and not is_destroyed,
+        reads_returns=may(Action.RETURN_READ, target),
+        sees_escalations=may(Action.DECISION_SEE, target),
+        sees_openings=may(Action.SEEN_SEE, target),
+        audience_named=audience_named,
+        errors=errors,
+        **documents,
+    )
+
+
+def _list_received(case: str, returns: Returns | None) -> dict[str, Any]:
+    """Return one page of the plain list, for those who may not see the redaction work."""
+    documents = returns.documents if returns else ()
+    number, pages = _choose_page(len(documents))
+    address = url_for("redaction.board_page", case=case)
+    return {
+        "documents": documents[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
+        "ways": pagination(address, number, pages) if pages > 1 else None,
+    }
+
+
+def _choose_page(rows: int) -> tuple[int, int]:
+    """Return the number of the page to show, and how many pages there are."""
+    pages = max(1, math.ceil(rows / ROWS_AT_ONCE))
+    return min(max(page_number(), 1), pages), pages
+
+
+def _describe_redaction(
+    desk: Desk,
+    case: str,
+    find_names: QueueNames,
+    returns: Returns | None,
+    errors: Mapping[str, str],
+) -> dict[str, Any]:
+    """Return the context of the totals, the table of documents by recipient, and its form."""
     me, role, asked = identity().actor, queue.find_role(case), _read_filter()
     board = load_board(case, desk.units, desk.vault, with_typed=bool(role))
     work = [one.work for one in board.rows]
@@ -163,38 +234,34 @@ def _render(desk: Desk, case: str, find_names: QueueNames, errors: Mapping[str, 
     names = find_names(case, with_files=True)
     rows = [one for one in board.rows if asked.matches(one, names)]
     rows.sort(key=lambda one: _rank(one, me, role))
-    pages = max(1, -(-len(rows) // ROWS_AT_ONCE))
-    number = min(max(page_number(), 1), pages)
+    number, pages = _choose_page(len(rows))
     manages = may(Action.CASE_MANAGE, Target(case=case))
-    return render_template(
-        "redaction/board.html",
-        case=summary,
-        role=role,
-        manages=manages,
-        following=_link_next(desk, work, role),
-        unasked=_count_unasked(desk, case) if manages else 0,
-        board=board,
-        rows=rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
-        matching=len(rows),
-        shown=[one.id for one in rows if one.work.stage is not Stage.CLOSED],
-        ways=pagination(_make_address(case), number, pages) if pages > 1 else None,
-        here=_make_address(case, number),
-        asked=Form(typed=asdict(asked)),
-        is_filtered=asked != BoardFilter(),
-        names=names,
+    return {
+        "case": summary,
+        "role": role,
+        "following": _link_next(desk, work, role),
+        "unasked": _count_unasked(desk, case) if manages else 0,
+        "board": board,
+        "rows": rows[(number - 1) * ROWS_AT_ONCE : number * ROWS_AT_ONCE],
+        "received": {document.id: document for document in returns.documents} if returns else {},
+        "matching": len(rows),
+        "shown": [row.id for row in rows if row.work.stage is not Stage.CLOSED],
+        "ways": pagination(_make_address(case), number, pages) if pages > 1 else None,
+        "here": _make_address(case, number),
+        "asked": Form(typed=asdict(asked)),
+        "is_filtered": asked != BoardFilter(),
+        "names": names,
         **_list_choices(board, me),
         **_add_up(board),
-        stages=queue.STAGES,
-        describe_state=queue.describe_state,
-        audience_named=audience_named,
-        refusal=explain_held_back,
-        ticked=request.form.getlist("document"),
-        form=Form(
+        "stages": queue.STAGES,
+        "describe_state": queue.describe_state,
+        "refusal": explain_held_back,
+        "ticked": request.form.getlist("document"),
+        "form": Form(
             typed={**request.form.to_dict(), "audience": request.form.getlist("audience")},
             errors=errors,
         ),
-        errors=errors,
-    )
+    }
 
 
 def _link_next(desk: Desk, work: Sequence[Work], role: str) -> str:

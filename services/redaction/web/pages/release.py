@@ -46,9 +46,9 @@ RISKS_SHOWN = 100
 """How many are asked about at a time; the next follow when these are answered."""
 RISKS = {
     RiskKind.HANDWRITING: "A page has handwriting",
-    RiskKind.UNREAD_LINES: "A page shows lines that no machine could read",
+    RiskKind.UNREAD_LINES: "A page shows lines that Lockgate could not read",
     RiskKind.REGISTERED_KEPT: "A name or detail on the register was kept",
-    RiskKind.COMBINATION: "A rare fact, a place and a time stand close together",
+    RiskKind.COMBINATION: "A rare fact, a place and a time appear close together",
     RiskKind.BIRTH_DATE: "An exact age beside a day gives the date of birth away",
     RiskKind.EXACT_DATES: "Exact dates are kept",
     RiskKind.SIBLINGS: "How many brothers and sisters there are, or who came first",
@@ -57,7 +57,7 @@ RISKS = {
     RiskKind.QUOTE: "The press or a public post is mentioned, and can be searched for",
     RiskKind.NAME_KEPT: "A name was kept",
     RiskKind.PLACE_KEPT: "A place was kept",
-    RiskKind.TRAIT_KEPT: "Something that sets a person apart was kept",
+    RiskKind.TRAIT_KEPT: "A detail that could identify somebody was kept",
     RiskKind.NUMBER_KEPT: "Numbers or contacts were kept",
     RiskKind.REPORTED: "What a child, a neighbour or another relative said",
     RiskKind.WITHHELD_ELSEWHERE: "A withheld passage is repeated",
@@ -71,7 +71,7 @@ RISKS = {
     RiskKind.NAME_FOUND_LATER: "This may be a name or number, and no officer was asked about it",
     RiskKind.OTHER_PERSON: "This mentions another private person",
     RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
-    RiskKind.SUBJECT_UNKNOWN: "It is not clear whom this is about",
+    RiskKind.SUBJECT_UNKNOWN: "It is not clear who this is about",
     RiskKind.MUST_CHANGE: "The day of a birth, a death or the incident must be reworded",
     RiskKind.CHILD: "This may be more than a child's ordinary care",
 }
@@ -104,7 +104,7 @@ ANSWERS = (
     (str(Answer.PUBLISHED), "It is public already"),
     (str(Answer.NOBODY), "It identifies nobody here"),
 )
-PAGE_ANSWERS = ((str(Answer.CONFIRMED), "I have read it, and it may go like this"),)
+PAGE_ANSWERS = ((str(Answer.CONFIRMED), "I have read it, and it can be shared like this"),)
 _IN_WORDS = dict(ANSWERS + CONFIRMATIONS + DISCLOSURES + PAGE_ANSWERS)
 
 
@@ -167,7 +167,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         form = save_answers(desk, document, audiences)
         if not form.ok:
             return _page(desk, document, form), 409 if "" in form.errors else 422
-        flash("Your answers are on the record.", "success")
+        flash("Your answers are saved.", "success")
         where = url_for(
             "redaction.release_page", document=document, audience=[str(one) for one in audiences]
         )
@@ -252,7 +252,7 @@ def _answer_group(
         if reason == _WITHHOLD:
             withheld.append(one)
         elif len(note) > MAX_NOTE:
-            errors[f"note-{own}"] = f"A note may have up to {MAX_NOTE} characters"
+            errors[f"note-{own}"] = f"The note must be {MAX_NOTE} characters or fewer"
         elif reason in dict(DISCLOSURES):
             given.append(Answered(one.risk.id, reason, note, one.open_for))
         elif own == key and key in request.form.getlist("asked"):
@@ -281,7 +281,7 @@ def _to_withhold(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str
     if whom and typed.get(why) not in REASONS:
         errors[why] = "Choose why the passage is withheld"
     elif typed.get(why) and not whom:
-        errors[name] = "Choose whom to withhold the passage from"
+        errors[name] = "Choose who to withhold the passage from"
     return [Chosen(whom, typed.get(why, ""), one.risk.item, *at) for at in one.risk.places if whom]
 
 
@@ -301,7 +301,7 @@ def _answer(one: AskedRisk, typed: Mapping[str, Any], errors: dict[str, str]) ->
     }:
         errors[f"reason-{key}"] = f"Choose a reason: {RISKS[one.risk.kind].lower()}"
     elif len(note) > MAX_NOTE:
-        errors[f"note-{key}"] = f"A note may have up to {MAX_NOTE} characters"
+        errors[f"note-{key}"] = f"The note must be {MAX_NOTE} characters or fewer"
     return [Answered(one.risk.id, reason, note, one.open_for)]
 
 

@@ -232,11 +232,13 @@ def test_filters_paging_and_choosing_all_that_a_filter_shows(site: Site, monkeyp
     page = officer.get(health)
     assert (listed(page), listed(officer.get(f"{health}&page=9"))) == (["a", "b"], ["c"])
     assert "0 of 5 documents finished, 0 of 5 pages" in said(page)
-    assert re.search(r"officers: 4 , with \d+ marks to decide and 4 pages to see", said(page))
+    assert re.search(
+        r"officers: 4 , with \d+ suggestions to decide and 4 pages to look at", said(page)
+    )
     assert jargon_in(page) == []
     [shown] = re.findall(r'name="shown" value="([^"]*)"', page)
     page = officer.post(health, health, do="give", which="shown", shown=shown, audience=MOTHER)
-    assert "Mother : 0 released of 3 chosen" in said(page)
+    assert "Mother : 0 of 3 documents shared" in said(page)
     assert "3 documents in this filter" in page
     for query, found in {
         f"recipient=not-chosen:{MOTHER}": "de",
@@ -263,9 +265,7 @@ def test_a_typed_title_is_for_the_redactors_and_the_board_for_the_cases_staff(si
     assert re.search(r'<a [^>]*href="([^"]+)"', page.partition("<h1")[2])[1].endswith("/people")
     managers = site.browser(MANAGER).get(BOARD)
     assert listed(managers) == ["a"]
-    assert not re.search(
-        "visits|/documents/a(?!/read|/viewings)|/people", managers.partition("<h1")[2]
-    )
+    assert not re.search("visits|/documents/a(?!/read)|/people", managers.partition("<h1")[2])
     join(site, "per-r", "reviewer")
     site.browser("per-r").get(BOARD, 404)
     choose(site, "a", "REVIEWER", 404, by="per-r")

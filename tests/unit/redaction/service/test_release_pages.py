@@ -61,7 +61,7 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     notes = {name.replace("reason", "note"): "Said by Becky" for name in names}
     given = dict.fromkeys(names, "already-public")
     text = approver.post(there, there, **given, **notes)
-    assert "Your answers are on the record" in text
+    assert "Your answers are saved" in text
     assert text.count("It is public already</strong>. Said by Becky") == 1
     site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
@@ -90,8 +90,8 @@ def test_an_officer_sees_the_list_and_cannot_answer_it(site: Site):
     assert "somebody else must answer" in page
     assert not ANSWER.findall(page)
     officer.post(PATH, there, 404)
-    assert "Choose whom the document may go to" in officer.get(f"{PATH}/release")
-    assert "no promise" in officer.get(f"{PATH}/release?audience=REVIEWER")
+    assert "Choose a recipient to see what remains visible" in officer.get(f"{PATH}/release")
+    assert "It can miss things" in officer.get(f"{PATH}/release?audience=REVIEWER")
 
 
 def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(site: Site):
@@ -104,7 +104,7 @@ def test_copies_that_differ_and_values_decided_two_ways_are_shown_with_links(sit
     site.decide_here("doc-2", ProposalState.OPEN)  # submitting decided the copy too
     approver = site.browser(APPROVER)
     page = approver.get(PATH)
-    assert "the copies differ" in page
+    assert "it is redacted differently" in page
     assert "not decided yet in" in page
     assert "“Carol”" in approver.get(f"{PATH}/approval"), "which word it is about"
     assert "Document 1, page 2" in page, "the copy came first and has the first number"

@@ -101,10 +101,11 @@ def test_the_queue_shows_title_agency_pages_progress_deadline_and_who_has_it(sit
     for page in ("/", BOARD):
         assert "Rapid review to the Panel: due 4 March 2026 In 2 days" in said(officer.get(page))
     assert "H-03 Health return DOCX" in waiting
-    assert f"1 Waiting for decisions {decided} of 3 decided, 0 of 1 page seen Nobody" in waiting
+    progress = f"{decided} of 3 decided, 0 of 1 page looked at"
+    assert f"1 Waiting for decisions {progress} Unassigned" in waiting
     assert 'data-name="agy-1"' in officer.get(BOARD)
     officer.get(PATH)
-    assert "seen Nobody Last opened by: You" in queue(officer)[0]
+    assert "looked at Unassigned Last opened by: You" in queue(officer)[0]
     assert f'data-name="{OFFICER}">Officer 1' in approver.get(BOARD)
     site.again(replace(due, sequence=2, body={**due.body, "due_on": ""}))
     site.again(due)

@@ -64,7 +64,7 @@ def test_the_second_reader_withholds_one_passage_and_answers_for_the_other(make_
     )
     form[f"reason-{rang}"] = "known-to-recipient"
     half = {f"why-{rang}": "informant"}
-    assert "Choose whom to withhold" in approver.post(RELEASE, RELEASE, 422, **form, **half)
+    assert "Choose who to withhold" in approver.post(RELEASE, RELEASE, 422, **form, **half)
     assert not passages(site)
 
     assert "Approve for" in approver.post(RELEASE, RELEASE, **form)
