@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from contextlib import closing
 from functools import partial
 from pathlib import Path
@@ -15,11 +16,20 @@ from shared.contracts.inner_wire import ACCESS, RELAYED_RETURNS, RETURNS, SENDER
 from shared.domain.errors import Invalid, Unavailable
 from shared.domain.policy import Role, Target
 from shared.web.tokens import service_token
+from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site as Intake
 from tests.builders.storage.room import Room, service
 from tests.platform_kit import fake_sign, served
 
 pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def intake(tmp_path: Path) -> Iterator[Intake]:
+    """An intake service with a database of its own."""
+    (tmp_path / "intake").mkdir()
+    with closing(Intake(tmp_path / "intake")) as site:
+        yield site
 
 
 def connect_to_storage(address: str, room: Room) -> closing[ServiceClient]:
@@ -28,13 +38,11 @@ def connect_to_storage(address: str, room: Room) -> closing[ServiceClient]:
     return closing(ServiceClient(address, token, asked="storage"))
 
 
-def test_intakes_answers_reach_storage_and_redaction_unchanged(room: Room, tmp_path: Path):
+def test_intakes_answers_reach_storage_and_redaction_unchanged(room: Room, intake: Intake):
     """Storage passes the returns on, and a person is not answered on those routes."""
-    (tmp_path / "intake").mkdir()
-    intake = Intake(tmp_path / "intake")
     intake.app.register_blueprint(make_blueprint(get_answers(intake.service)))
     case = intake.open_case()
-    request = intake.issue(case)[0].id
+    request = intake.ask(case)[0]
     document = intake.document(request)
     token = partial(service_token, "storage", "intake", intake.receipt_key.sign, intake.clock)
     with (
@@ -51,9 +59,9 @@ def test_intakes_answers_reach_storage_and_redaction_unchanged(room: Room, tmp_p
     assert relayed == intake.find_returns(case)
     assert [row.id for row in relayed.documents] == [document.id]
     assert sender == Target(case=case, agency=document.agency, request=request)
-    auditor = intake.browser("per-auditor", Role.AUDITOR)
+    manager = intake.browser(MANAGER, Role.MANAGER)
     for path in (f"{RETURNS}?case={case}", f"{SENDER}?document={document.id}"):
-        assert auditor.get(path).status_code == 403
+        assert manager.api("GET", path.removeprefix("/api/v1")).status_code == 403
 
 
 def test_storage_says_who_has_access_while_intake_is_away(room: Room):

@@ -242,6 +242,19 @@ def test_only_its_own_agency_gets_at_a_files_openings(place: Place, role: Role):
     assert client.get("/documents/doc-9/seen").status_code == 404
 
 
+@pytest.mark.parametrize(("bound_to", "status"), [("request-1", 200), ("request-2", 404)])
+def test_a_guest_gets_only_at_the_files_of_her_request(place: Place, bound_to: str, status: int):
+    """An officer who came by a link has no access to her agency's other requests."""
+    now = int(place.room.clock.now().timestamp())
+    claims = AccessClaims(
+        TokenKind.GUEST, "intake", "per-guest", "lockgate", now, now + 300, session="ses-1",
+        roles=(Role.AGENCY_OFFICER.value,), agency="agency-1", scopes=(bound_to,),
+    )  # fmt: skip
+    guest = place.app.test_client()
+    guest.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
+    assert guest.get("/documents/doc-7/seen").status_code == status
+
+
 def test_an_agency_sees_nothing_while_intake_does_not_say_whose_a_file_is(place: Place):
     """The page fails closed."""
     officer = place.client("per-officer", Role.AGENCY_OFFICER, agency="agency-1")

@@ -61,7 +61,7 @@ WORDS_OF_PART = {
     "reading an original": '/chronology">Open the integrated chronology',
     "redaction work": 'name="audience"',
     "register": "/register",
-    "relatives' labels": "Father B",
+    "a relative with access": "Father B",
     "who has access": "Joseph Marsh",
     "last day": "1 February 2027",
     "changing access": "/library/releases/release-1",
@@ -69,7 +69,7 @@ WORDS_OF_PART = {
     "who opened": "/seen",
 }
 FOR_ALL = {"returns", "details of a document"}
-FOR_REDACTORS = FOR_ALL | {"redaction work", "register", "relatives' labels"}
+FOR_REDACTORS = FOR_ALL | {"redaction work", "register"}
 PARTS_OF_ROLE = {
     Role.MANAGER: set(WORDS_OF_PART),
     Role.REDACTION_OFFICER: FOR_REDACTORS,
@@ -125,7 +125,7 @@ def test_a_service_that_does_not_answer_costs_only_its_part(site, question, miss
     assert missing in page
     assert remaining in page
     assert 'name="audience"' in page
-    assert "Nobody has access" not in page
+    assert "Nobody has been given access" not in page
 
 
 def test_a_destroyed_case_lists_its_documents_and_offers_no_work(site: Site):
