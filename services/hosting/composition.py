@@ -38,9 +38,9 @@ from services.hosting.identity import (
 from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
 from services.intake import queue_names
-from services.intake._page_answers import get_answers
 from services.intake.domain.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
+from services.intake.pages._page_answers import get_answers
 from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN

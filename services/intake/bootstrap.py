@@ -6,7 +6,7 @@ from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake import _page_answers, api, inner_api, pages, queue_names
+from services.intake import api, inner_api, pages, queue_names
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
@@ -18,6 +18,7 @@ from services.intake.handlers.chronologies import on_chronology_read
 from services.intake.handlers.desk import Desk, Partnership, Viewers
 from services.intake.handlers.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
+from services.intake.pages import _page_answers
 from services.intake.people.desk import front_desk
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk

@@ -17,8 +17,8 @@ from typing import Any
 import argon2
 
 from services.intake import bootstrap
-from services.intake._page_answers import get_answers
 from services.intake.handlers.desk import Viewing
+from services.intake.pages._page_answers import get_answers
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint

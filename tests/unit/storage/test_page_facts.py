@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from services.intake._page_answers import get_answers, make_blueprint
+from services.intake.pages._page_answers import get_answers, make_blueprint
 from shared.adapters import _page_facts_http as questions
 from shared.adapters.service_http import ServiceClient
 from shared.contracts.inner_wire import ACCESS, RELAYED_RETURNS, RETURNS, SENDER
