@@ -324,7 +324,7 @@ _INPUTS = {
         redaction/TableChangeSchema change forms into key names person row version words
         redaction/TableConfirmationSchema change key reason row rows sentences version
         redaction/_parts from to words
-        redaction/board words
+        redaction/_board_documents words
         redaction/document bottom left right top
         storage/BundleSearchSchema within words
         storage/ConfirmSchema proposal reference
