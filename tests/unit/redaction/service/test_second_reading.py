@@ -158,7 +158,7 @@ def test_approving_answers_the_questions_remembers_recipients_and_leads_on(site:
     assert "Second reading of Document 2" in page
     assert ticked(page) == ["REVIEWER"]
     site.answer("doc-2", *BOTH)
-    assert "<title>Documents" in send(approver, second, "approve", audience=BOTH)
+    assert "<title>Redaction and sharing" in send(approver, second, "approve", audience=BOTH)
 
 
 def test_a_note_reaches_the_officer_and_the_second_reader_sees_what_changed(site: Site):
