@@ -33,7 +33,7 @@ _ANSWERS = {
     RequestState.OPEN: "Waiting",
     RequestState.ANSWERED: "Records received",
     RequestState.NIL: "Nil return signed",
-    RequestState.CANCELLED: "Taken back",
+    RequestState.CANCELLED: "Withdrawn",
 }
 
 
