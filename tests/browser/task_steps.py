@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.intake.domain.clocks import ClockCode
+from services.intake.pages._deadline_words import name_deadline
 from tests.browser.visitor import Visitor
 
 _STATES = {
@@ -76,7 +77,7 @@ def clocks_are(manager: Visitor, **states: str) -> None:
     for key in manager.page.locator("#clocks ~ dl dt").all_inner_texts():
         title, tag = key.splitlines()
         shown[title] = _STATES.get(tag, tag)
-    assert {code: shown.get(ClockCode(code).called) for code in states} == states
+    assert {code: shown.get(name_deadline(ClockCode(code).called)) for code in states} == states
 
 
 def returns_are(manager: Visitor, *, running: int, done: int) -> None:

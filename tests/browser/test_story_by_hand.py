@@ -87,7 +87,7 @@ def _prepare(people: Cast) -> tuple[str, str]:
     for task, step in (
         ("Record the notification", partial(start_steps.notify, reference=reference)),
         ("Threshold decision", start_steps.weigh_threshold),
-        ("Identity register", desk_steps.fill_register),
+        ("Register of people and places", desk_steps.fill_register),
         ("People on this case", desk_steps.add_people),
         ("Who signs", desk_steps.appoint_partners),
         ("Ask agencies for records", desk_steps.ask_agencies),

@@ -39,7 +39,9 @@ SECTIONS: dict[str, dict[str, Entry]] = {
         "notify": Entry("Record the notification", "/cases/{}/facts/sin-sent"),
     },
     "Gather records": {
-        "register": Entry("Identity register", "/redaction/cases/{}/register", Action.REGISTER_SEE),
+        "register": Entry(
+            "Register of people and places", "/redaction/cases/{}/register", Action.REGISTER_SEE
+        ),
         "ask": Entry("Ask agencies for records", "/cases/{}/requests/new"),
         "seats": Entry("Who signs", "/cases/{}/people#partners"),
         "tell": Entry("Tell the safeguarding partners", "/cases/{}/partners-told"),

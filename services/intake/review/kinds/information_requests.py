@@ -64,7 +64,7 @@ _WHO = Field("requester", "Who asked?", missing="Enter who asked")
 _WHAT = Field("wanted", "What did they ask for?", FieldType.TEXT, "Enter what they asked for")
 _WHOSE = Field(
     "audience",
-    "Who are they on the identity register?",
+    "Who are they on the register?",
     FieldType.CHOICE,
     "Choose who they are on the register",
     "They will read this person's details, so check their identity first.",
@@ -122,7 +122,7 @@ def _check_extension(_: InformationRequest, values: Values, at: Recording) -> No
 def _check_answer(asked: InformationRequest, values: Values, _: Recording) -> None:
     answer, errors = values["answer"], {}
     if answer == GIVEN and not asked.is_foi and asked.audience == PUBLIC:
-        errors["answer"] = "Add them to the identity register and change the request first"
+        errors["answer"] = "Add them to the register and change the request first"
     if answer == NOT_AUTHORITY and not asked.is_foi:
         errors["answer"] = "Choose another answer: this one is only for freedom of information"
     if values["exemptions"] and (not asked.is_foi or answer in {NOT_HELD, NOT_AUTHORITY}):

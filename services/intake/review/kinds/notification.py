@@ -179,7 +179,7 @@ KINDS = (
         "child",
         "The children",
         f"Add each child or care leaver whom the notification is about. {_LATER} You can then add "
-        "them to the identity register from Prepare the notification.",
+        "them to the register from Prepare the notification.",
         form.CHILD,
         offers=partial(_offer_referred, "child"),
         writes=Action.CASE_MANAGE,
