@@ -52,7 +52,7 @@ Counted by `python -m benchmarks.case_counts` on commit {commit}: {machine}.
 An officer and a second reader work a case for five recipients in Chromium, at 1,280 by 1,440
 pixels, without the name model. They take out all that is proposed, and give each question its first
 answer.
-Nobody uses **Take out clear matches**, which decides marks unseen. On 0.3.0 the officer uses
+Nobody uses **Redact clear matches**, which decides marks unseen. On 0.3.0 the officer uses
 **Take out everywhere**, or **Take out all** where that takes other words too, and every document is
 for everybody.
 

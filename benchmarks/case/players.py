@@ -59,7 +59,7 @@ _APPROVAL = _WAIT.format(
             .filter((name) => !one(`[name="${name}"]:checked`))""",
 )
 _UNDECIDED = "Waiting for decisions"
-_DOUBTS = ("not sure about this one", "fits more than one person", "Is this ")
+_DOUBTS = ("not sure about this suggestion", "fits more than one person", "Is this ")
 
 
 class Reader:
@@ -143,7 +143,7 @@ class Today(Reader):
         for screen in self.take_steps(_TABLE):
             assert not screen["refused"], screen
             if key not in screen["keys"]:
-                assert "Nothing here waits" in screen["card"], screen
+                assert "You have nothing to do here" in screen["card"], screen
                 return
             self.press(key, purpose, *["doubtful"] * ("is not sure" in screen["card"]))
 

@@ -22,12 +22,12 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
     page = officer.page
     page.wait_for_selector("#workbench[data-ready]")
     page.get_by_label("Words to find").fill("chip shop")
-    page.get_by_role("button", name="Whole case").click()
+    page.get_by_role("button", name="Search case").click()
     page.get_by_text("2 places in 2 documents.").wait_for()
     page.get_by_role("button", name="Tick all").click()
     officer.look("case search")
-    page.get_by_role("button", name="Take out those ticked").click()
-    page.get_by_text("Taken out: 2 places.").wait_for()
+    page.get_by_role("button", name="Redact ticked places").click()
+    page.get_by_text("Redacted: 2 places.").wait_for()
     assert other.index("chip shop") in [p.start for p in site.proposals("doc-2") if p.decided_by]
 
     page.get_by_label("Words to find").fill(TOLD)

@@ -49,7 +49,7 @@ def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(s
     press(officer, "Enter")
     go_to(officer, "Holmfirth")
     card = press(officer, "k")
-    while "Nothing here waits" not in card:
+    while "You have nothing to do here" not in card:
         card = press(officer, "t")
     assert officer.page.evaluate("window.stayed")
 
@@ -58,7 +58,7 @@ def test_both_readers_go_through_the_table_with_one_key_a_row_and_no_page_load(s
     second.look("a Keep to agree")
     assert "Why may they?" in press(second, "c"), "the usual key agrees to no Keep"
     card = press(second, "1")
-    while "Nothing here waits" not in card:
+    while "You have nothing to do here" not in card:
         card = press(second, "c")
     second.reads("0 to decide, 0 to confirm")
     assert [str(one) for one in site.states("two")] == ["accepted", "accepted", "rejected"]
@@ -83,7 +83,7 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     press(officer, "t")
     press(officer, "k")
     press(officer, "u")
-    assert "No word is left" in press(officer, "a")
+    assert "There are no words to check" in press(officer, "a")
     assert officer.page.evaluate("window.stayed")
     site.work()
     assert [str(one) for one in site.states("three")] == ["accepted"] * 2
@@ -106,7 +106,7 @@ def test_an_undo_says_what_stays_and_the_second_reader_is_shown_it(served):
     assert "ask them to send it back" in officer.page.inner_text("p[role=status]")
     officer.look("not all undone")
     second = served.visit(APPROVER, "/documents/one/approval")
-    second.reads("Stays taken out unless you send it back")
+    second.reads("Stays redacted unless you send it back")
     second.look("undone since it was sent on")
 
 
@@ -119,7 +119,7 @@ def test_a_mark_that_changes_no_copy_stops_nobody_until_the_public_is_chosen(ser
     officer = served.visit(OFFICER, f"/cases/{CASE}/people")
     officer.reads("2 to decide")
     press(officer, "t")
-    assert "Nothing here waits" in press(officer, "t")
+    assert "You have nothing to do here" in press(officer, "t")
     officer.page.get_by_role("link", name="beekeeper").click()
     officer.reads("Hidden from the public only")
     officer.look("a row that needs no decision")
@@ -133,9 +133,9 @@ def test_a_mark_that_changes_no_copy_stops_nobody_until_the_public_is_chosen(ser
     officer.page.locator("#workbench-sent[open]").wait_for()
 
     second = served.visit(APPROVER, f"/cases/{CASE}/people")
-    second.reads("2 take-outs to confirm")
+    second.reads("2 redactions to confirm")
     second.look("take-outs to confirm together")
-    assert "Nothing here waits" in press(second, "c")
+    assert "You have nothing to do here" in press(second, "c")
 
     site.hear("deadline.changed", clock="foi-1.C14", code="C14", due_on="2030-01-01")
     second.page.goto("/redaction/documents/one/approval")

@@ -148,6 +148,6 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     site.submit("doc-0")
     page.goto("/redaction/documents/doc-0/approval")
     approver.reads("Rd 1: take out the teaching assistant.")
-    approver.reads("Now taken out")
+    approver.reads("Now redacted")
     approver.look("second look")
     assert served.faults == []

@@ -26,7 +26,7 @@ def test_an_officer_sees_where_a_name_comes_from(served):
     page = officer.page
     settle(page)
     page.locator("#workbench-card", has_text="Found as a name in Document 4.").wait_for()
-    assert "by rules alone" in page.inner_text("#workbench")
+    assert "with its rules only" in page.inner_text("#workbench")
     officer.look("found elsewhere")
 
     served.visit(OFFICER, "/").look("queue with a late name")

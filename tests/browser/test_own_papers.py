@@ -45,7 +45,7 @@ def test_a_letter_is_changed_only_where_the_officer_chose(lockgate, browser):
         return [one["id"] for one in listed if one["state"] == "proposed"]
 
     officer.page.goto(f"/redaction/documents/{wait_for('its reading', list_read)[0]}")
-    officer.follow("Check this paper", "checking a paper")
+    officer.follow("Check this document", "checking a paper")
     first_day = officer.page.locator(
         "[data-line]", has=officer.page.locator("h3", has_text="3 June")
     )

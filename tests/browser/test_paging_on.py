@@ -61,7 +61,7 @@ def test_a_case_is_paged_through_and_what_comes_back_is_visited(served):
     assert page.evaluate("document.activeElement.id") == "workbench-pages"
     assert "pigeons" not in page.content()
     keys(page, ".")
-    assert "Taken out in the whole case" in page.inner_text("#workbench-card")
+    assert "Redacted everywhere" in page.inner_text("#workbench-card")
     assert offered(page, "k").inner_text().startswith("Keep here only")
     officer.look("decided for the case")
     decide_all(page, keyboard=True)
@@ -101,7 +101,7 @@ def _visit_what_came_back(officer, site):
     officer.reads("It was changed to match a decision")
     decide_all(page, keyboard=True)
     send_on(page, keyboard=True)
-    officer.reads("3 documents wait for the second reader.")
+    officer.reads("3 documents are waiting for the second reader.")
     officer.look("the end of the case")
 
 
@@ -110,7 +110,7 @@ def _mend_a_copy(officer, site):
     page = officer.page
     find(page, "wash house")
     keys(page, "t")
-    officer.reads("“wash house” is taken out here and readable in Document 1, page 1.")
+    officer.reads("“wash house” is redacted here and readable in Document 1, page 1.")
     officer.look("copies differ")
     keys(page, "Escape")
     decide_all(page, keyboard=True)

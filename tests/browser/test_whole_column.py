@@ -20,7 +20,7 @@ def test_a_column_is_taken_out_and_put_back_by_keyboard(site, opened):
     page = opened(pdf_ruled_table(TABLE, (60, 180, 380, 520))).page
     marks = page.locator("#workbench-pages [data-mark][data-state=accepted]")
     find(page, "baker")
-    assert "Take out the column" in offered(page, "C").inner_text()
+    assert "Redact the column" in offered(page, "C").inner_text()
     for key, count in (("Shift+C", 2), ("u", 0), ("r", 2)):
         keys(page, key)
         saved(page)

@@ -114,7 +114,7 @@ def test_a_registered_name_is_kept_only_once_that_is_confirmed(site, opened):
     saved(page)
     assert site.states("doc-1") == [ProposalState.REJECTED]
     officer.follow("Use forms instead")
-    officer.press("Take out in the whole case")
+    officer.press("Redact everywhere")
     officer.press("Keep")
     officer.look("keeping a registered name by form")
     assert site.states("doc-1") == [ProposalState.ACCEPTED]
@@ -214,7 +214,7 @@ def test_without_javascript_the_forms_do_the_work(site, opened):
     """And nothing of the workbench shows."""
     officer = opened(NOTE, java_script_enabled=False)
     assert not officer.page.locator(".workbench-only:visible").count()
-    officer.press("Take out all")
+    officer.press("Redact all")
     officer.press("Send to the second reader")
     assert rows(site, Review)[0].state is ReviewState.SUBMITTED
 

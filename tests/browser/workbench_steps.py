@@ -141,7 +141,7 @@ def send_on(page: Page, *, keyboard: bool = False) -> None:
 def go_to_board(officer: Visitor) -> None:
     """After sending on: from the end of the case, or from the next document."""
     if officer.page.get_by_role("heading", name=SENT).is_visible():
-        officer.follow("Go to the board")
+        officer.follow("Go to Redaction and sharing")
     else:
         officer.back()
 

@@ -258,7 +258,7 @@ def test_undo_says_what_stays_taken_out_in_a_document_that_was_sent_on_since(cas
 
     assert "[Person 1]" in case.read("note", "reviewer")
     assert re.search(
-        "Stays taken out unless you send it back.*Crabtree", read_approval_page(case, "note")
+        "Stays redacted unless you send it back.*Crabtree", read_approval_page(case, "note")
     )
     case.ask_about("note", "approver", "DELETE", "/submission")
     case.settle()

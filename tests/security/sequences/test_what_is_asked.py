@@ -84,7 +84,7 @@ def test_a_mark_that_no_chosen_recipient_loses_waits_for_nobody(case):
     assert count_left(case, "note") == (0, 0)
     assert "0 to decide, 0 to confirm" in read_table(case)
     assert "Hidden from the public only" in read_table(case, words="beekeeper")
-    assert "0 proposals are open" in read_page(
+    assert "0 suggestions to decide" in read_page(
         case, "officer", f"/documents/{case.make_id('note')}?view=forms"
     )
     send_on(case, "note")
@@ -234,7 +234,7 @@ def test_a_keep_that_was_agreed_for_the_public_is_asked_only_in_a_new_sentence(c
     case.upload("note", KEPT)
     give_to_public(case, "note")
     case.send_row("officer", "keep", "Crabtree")
-    assert "holds for the public too" in read_table(case, "approver")
+    assert "applies to the public too" in read_table(case, "approver")
     press_in_table(case, "It identifies nobody")
     case.upload("later", "The child was left with Edith Crabtree overnight.")
 

@@ -58,8 +58,8 @@ def _describe_place(
         is_here = (mark.item, mark.start, mark.end) == (place.item, place.start, place.end)
         if is_here and mark.state is ProposalState.ACCEPTED:
             if why is Why.UNDO_WAITS:
-                return make_change("Stays taken out unless you send it back", hides=True)
-            return make_change(f"Now taken out as {mark.label}", hides=True)
+                return make_change("Stays redacted unless you send it back", hides=True)
+            return make_change(f"Now redacted as {mark.label}", hides=True)
     for passage in passages:
         if (passage.item, passage.start, passage.end) == (place.item, place.start, place.end):
             return make_change("Withheld again", hides=True)

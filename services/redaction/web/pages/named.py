@@ -35,7 +35,7 @@ SPOT_NAMES: dict[str, str] = {
 _FOUND = {
     BY_HAND: "added by a person",
     BY_SENDER: "the sender hid it",
-    **dict.fromkeys(SPREAD, "taken out elsewhere in the case"),
+    **dict.fromkeys(SPREAD, "redacted elsewhere in the case"),
     "register": "matches the register",
     BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",

@@ -119,7 +119,7 @@ class WordsSchema(Schema):
     """Words to take out everywhere in the document."""
 
     words = fields.String(
-        required=True, validate=validate.Length(1, 200, error="Enter the words to take out")
+        required=True, validate=validate.Length(1, 200, error="Enter the words to redact")
     )
     category = fields.String(
         required=True, validate=validate.OneOf([str(c) for c in Category], error="Choose a kind")
@@ -233,7 +233,7 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
         with desk.units() as uow:
             if secrets := find_new_secrets(made, uow):
                 flash(
-                    f"Taken out: {describe_reach(made.case, secrets, uow, made.closed or ())}",
+                    f"Redacted: {describe_reach(made.case, secrets, uow, made.closed or ())}",
                     "success",
                 )
         return _back(document, request.form.get("proposal"))
@@ -242,7 +242,7 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
     def accept_rest(document: str) -> Redirect:
         changed = desk.accept_rest(document)
-        flash(f"{changed} {'proposal' if changed == 1 else 'proposals'} accepted.", "success")
+        flash(f"{changed} {'suggestion' if changed == 1 else 'suggestions'} redacted.", "success")
         return _back(document)
 
 
@@ -316,7 +316,7 @@ def wanted_for() -> tuple[ProposalState, str]:
     try:
         return ProposalState(what), how
     except ValueError as error:
-        raise Invalid("decision-unknown", "Choose accept, reject or undo.") from error
+        raise Invalid("decision-unknown", "Choose redact, keep or undo.") from error
 
 
 def _adding(pages: Blueprint, desk: Desk) -> None:
@@ -338,7 +338,7 @@ def _adding(pages: Blueprint, desk: Desk) -> None:
                 field = "label" if error.code == "label-identifies" else "words"
                 form = Form({}, form.typed, {field: error.message})
             else:
-                flash(f"Taken out in {found} {'place' if found == 1 else 'places'}.", "success")
+                flash(f"Redacted in {found} {'place' if found == 1 else 'places'}.", "success")
                 return _back(document)
         return _page(desk, document, form), 422
 
@@ -379,7 +379,7 @@ def _covering(pages: Blueprint, desk: Desk) -> None:
             flash("The whole page is withheld.", "success")
         else:
             desk.check_page(document, item, page)
-            flash("The page is marked as looked at.", "success")
+            flash("The page is recorded as checked.", "success")
         return _back(document)
 
 

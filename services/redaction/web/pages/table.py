@@ -49,16 +49,16 @@ SECTIONS = {
     Section.PICTURES: "Repeated pictures",
 }
 _DONE = {
-    "take-out": "The last row is taken out in the whole case.",
+    "take-out": "The last row is redacted everywhere.",
     "hide": "The last row is hidden from everybody.",
     "keep": "The last row will be kept once the second reader agrees.",
-    "label": "The last row is taken out in the whole case, with its label and role.",
+    "label": "The last row is redacted everywhere, with its label and role.",
     "merge": "The two rows are one now.",
     "identify": "Those places have that person's label now.",
     "split": "They have a row each now.",
     "agree": "The last row is confirmed.",
-    "agree-take-outs": "The take-outs are confirmed.",
-    "disagree": "The last row is out, and goes back to the officer.",
+    "agree-take-outs": "The redactions are confirmed.",
+    "disagree": "The last row is redacted, and goes back to the officer.",
 }
 _STAYS = frozenset({"split", "undo"})
 _FIELDS = {

@@ -20,9 +20,9 @@ from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, may
 
 _DONE = {
-    "take-out-word": "The last word is taken out in the whole case, and gets a row in the table. "
+    "take-out-word": "The last word is redacted everywhere, and gets a row in the table. "
     "Where it may be an everyday word, another row asks.",
-    "pass-words": "Passed, for later documents too.",
+    "pass-words": "Saved as not a name, for later documents too.",
 }
 
 

@@ -102,11 +102,11 @@ export class Questions {
       { class: "approval-card__words", role: "group", "aria-label": "What the question is about", tabindex: "0", "data-key": "words" },
       question.given.map((given) => this.#drawGiven(question, given)),
       question.source && el("p", {}, el("strong", {}, `${question.source}.`)),
-      type === "page" && [el("p", {}, `No machine can check this. Read all of it for names and details. Your answer holds for ${whom}.`), makePictures(question, compare)],
+      type === "page" && [el("p", {}, `No machine can check this. Read all of it for names and details. Your answer applies to ${whom}.`), makePictures(question, compare)],
       type !== "page" && file && el("p", {}, `${lead} ${whom}: ${file}, all of it`),
       readings.flatMap(([readers, found]) => [el("h3", {}, `${lead} ${readers}`), el("ul", {}, found.map(drawPlace))]),
-      more > 0 && el("p", {}, `And ${counted(more, "more place")}, marked in the document.`),
-      repeats > 0 && el("p", {}, `Your answer also holds for ${counted(repeats, "other place")} with the same words in this document.`),
+      more > 0 && el("p", {}, `And ${counted(more, "more place")}, highlighted in the document.`),
+      repeats > 0 && el("p", {}, `Your answer also applies to ${counted(repeats, "other place")} with the same words in this document.`),
       type === "requester" && el("p", {}, `${whom} has made a subject access request. Weigh their right to what is about them against other people’s privacy and safety.`),
     );
   }
@@ -134,13 +134,13 @@ export class Questions {
     const buttons = numbered.map(([words, run, attributes], at) => makeButton(words, `${at + 1}`, run, attributes));
     if (question.type === "passage") buttons.push(makeButton("Withhold from some, or for another reason", "W", () => this.#askWhom(question), { "data-withhold": true }));
     const rest = this.#listRest(question);
-    const all = rest.length > 1 && makeCheckbox("for-all", `Give all ${rest.length} open questions of this kind the same answer`, { "aria-keyshortcuts": "A" });
+    const all = rest.length > 1 && makeCheckbox("for-all", `Give all ${rest.length} unanswered questions of this kind the same answer`, { "aria-keyshortcuts": "A" });
     this.#keys = { ...Object.fromEntries(buttons.map((button) => [button.dataset.key.toLowerCase(), button])), ...(all && { a: all.firstChild }) };
     const note = el("input", { class: "govuk-input", id: "answer-note", maxlength: 500, value: question.open ? "" : question.given[0]?.note });
     const link = (words, key, onclick) => el("button", { type: "button", class: "workbench-link", "data-key": key, "aria-keyshortcuts": key, onclick }, words);
     return [
       all && el("div", { class: "govuk-checkboxes--small" }, all),
-      el("div", { class: "approval-card__answers", role: "group", "aria-label": question.type === "repeat" ? "Is it the same?" : "Why it may stand" }, buttons),
+      el("div", { class: "approval-card__answers", role: "group", "aria-label": question.type === "repeat" ? "Is it the same?" : "Why recipients may read it" }, buttons),
       el("div", { class: "approval-card__foot" }, el("label", { for: "answer-note" }, "Note (optional)"), note, link("Send back about this", "B", this.#page.sendBack), link("Close", "Escape", this.#page.close)),
     ].filter(Boolean);
   }

@@ -9,10 +9,10 @@ import { alike, decision, marksOf, REMOVED, shownState, UNREAD } from "./model.j
 export const STATES = {
   open: "To decide",
   needless: "No decision needed",
-  accepted: "Taken out",
+  accepted: "Redacted",
   rejected: "Kept",
   covered: "Covered",
-  left: "Left to be seen",
+  left: "Left visible",
   checked: "Checked",
   unvisited: "To look at",
   visited: "Looked at",
@@ -32,7 +32,7 @@ export async function withhold(bench, range) {
 // The answers for a name that fits several people: for this place, or for all with the same words.
 function offerCandidates(bench, thing, all) {
   const identify = (marks, entry) => () =>
-    bench.decide(`Taken out${entry && ` as ${entry}`}: ${counted(marks.length, "place")}.`, { op: "identify", marks: decision(marks).marks, entry });
+    bench.decide(`Redacted${entry && ` as ${entry}`}: ${counted(marks.length, "place")}.`, { op: "identify", marks: decision(marks).marks, entry });
   const answers = (entry, words, one, every) => [[`${one}`, words, identify([thing], entry)], all.length > 1 && [`${every}`, `${words}: all ${all.length}`, identify(all, entry)]];
   const { candidates } = thing;
   return [...candidates.flatMap((entry, at) => answers(entry, entry, at + 1, candidates.length + at + 1)), ...answers("", "Cannot tell", "t", "a")];
@@ -55,12 +55,12 @@ function describeReaders(view, thing) {
   if (exact.length && !broad.length) {
     const only = `from ${joinNames(hidden)} only.`;
     if (state === "needless") return `Hidden ${only} Every chosen recipient reads it.`;
-    return state === "accepted" ? `Hidden ${only}` : `Taking it out hides it ${only}`;
+    return state === "accepted" ? `Hidden ${only}` : `Redacting it hides it ${only}`;
   }
   const less = category === "date" ? "a month, season or count of days" : "it less exactly";
   const parts = [exact.length && `${joinNames(exact)} will still read it`, broad.length && `${joinNames(broad)} will read ${less}`].filter(Boolean);
   if (state === "needless") return "Every chosen recipient reads it as it is written.";
-  return parts.length > 0 && `Once it is taken out, ${parts.join("; ")}.`;
+  return parts.length > 0 && `Once it is redacted, ${parts.join("; ")}.`;
 }
 
 const isHiddenBySender = (view, { item, start, end }) =>
@@ -77,13 +77,13 @@ function spreads({ case_wide: { categories, in_place, keeps } }, { id, category,
 function describeDecision(marks, state, { scope, everywhere }) {
   const places = `${STATES[state]}: ${counted(marks.length, "place")}.`;
   if (scope !== "case" && !everywhere) return places;
-  return state === "accepted" ? "Taken out in the whole case." : `${places} The rest of the case follows once the second reader agrees.`;
+  return state === "accepted" ? "Redacted everywhere." : `${places} It is kept in the rest of the case once the second reader agrees.`;
 }
 
 const BIRTH_ANSWERS = {
   open: ["To decide", "If it is, its day is hidden here. If it is not, it is treated like any other date."],
-  birth: ["A birth", "Its day is hidden here. To hide that day wherever it stands, ask the manager to put it on the register."],
-  accepted: ["Taken out", "Until you say, it is written as [date]."],
+  birth: ["A birth", "Its day is hidden here. To hide that day wherever it appears, ask the manager to put it on the register."],
+  accepted: ["Redacted", "Until you answer, it is written as [date]."],
   rejected: ["Not a birth", "You said that it is not, so it is treated like any other date."],
 };
 
@@ -91,7 +91,7 @@ const BIRTH_ANSWERS = {
 function askIfBirth(bench, thing, all, otherActions) {
   const [state, fact] = BIRTH_ANSWERS[thing.is_birth ? "birth" : thing.state];
   const answer = (said, wanted, marks = [thing]) => () => bench.decide(said, decision(marks, wanted, { scope: "here" }));
-  const confirm = () => bench.decide("Taken out as a date of birth.", { op: "confirm-birth", marks: { [thing.id]: thing.state } });
+  const confirm = () => bench.decide("Redacted as a date of birth.", { op: "confirm-birth", marks: { [thing.id]: thing.state } });
   return {
     title: bench.textOf(thing),
     state,
@@ -100,8 +100,8 @@ function askIfBirth(bench, thing, all, otherActions) {
     actions: [
       !thing.is_birth && ["1", "Yes, a birth", confirm],
       thing.state !== "rejected" && ["2", "No, another date", answer("Treated like any other date.", "rejected")],
-      thing.state !== "accepted" && ["t", "Cannot tell", answer("Taken out.", "accepted")],
-      all.length > 1 && ["a", `Take out all ${all.length}`, answer(`Taken out: ${counted(all.length, "place")}.`, "accepted", all)],
+      thing.state !== "accepted" && ["t", "Cannot tell", answer("Redacted.", "accepted")],
+      all.length > 1 && ["a", `Redact all ${all.length}`, answer(`Redacted: ${counted(all.length, "place")}.`, "accepted", all)],
       ...otherActions,
     ],
     also: { k: "2", ...(all.length === 1 && { a: "t" }) },
@@ -121,7 +121,7 @@ function mark(bench, thing) {
   const sayWho = async () => {
     const answer = await askWho(view, bench.textOf(thing), same.length > 1);
     const marks = (answer?.all ? same : [thing]).map((one) => one.id);
-    if (answer) bench.decide(`Taken out as ${answer.label}.`, { op: "label", marks, label: answer.label, everywhere: false, ask_first: true });
+    if (answer) bench.decide(`Redacted as ${answer.label}.`, { op: "label", marks, label: answer.label, everywhere: false, ask_first: true });
   };
   const thisIs = ["person", "staff"].includes(thing.category) && ["i", "This is…", sayWho];
   const confirmKeeping = (marks, reach) => async () => {
@@ -132,11 +132,11 @@ function mark(bench, thing) {
   const keep = thing.state !== "rejected" && ["k", `Keep${only}`, confirmKeeping([thing])];
   const guess = thing.handwritten && "These words are a machine’s guess at handwriting.";
   const move = thing.handwritten && ["m", "Move or resize", () => bench.selecting.boxMark(thing)];
-  const takeOut = thing.state !== "accepted" && ["t", `Take out${only}`, decide([thing], "accepted")];
+  const takeOut = thing.state !== "accepted" && ["t", `Redact${only}`, decide([thing], "accepted")];
   if (thing.added_by === "sender") {
     return {
       title: bench.textOf(thing),
-      facts: [`This was ${thing.label}.`, "If it is kept, the marks inside it still hold, and the second reader must say why it may stand."],
+      facts: [`This was ${thing.label}.`, "If it is kept, the redactions inside it still apply, and the second reader must say why recipients may read it."],
       actions: [takeOut, keep],
       also: { a: "t" },
     };
@@ -172,32 +172,32 @@ function mark(bench, thing) {
   const more = all.length > taken.length;
   return {
     title: bench.textOf(thing),
-    state: `${STATES[shownState(thing)]}${thing.by_case ? " in the whole case" : ""}`,
+    state: `${STATES[shownState(thing)]}${thing.by_case ? " everywhere" : ""}`,
     asks: known.length > 0,
     facts: [
-      known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer holds for this name in the whole case. If not:`,
+      known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer applies to this name in the whole case. If not:`,
       thing.label.toLowerCase() === kind.toLowerCase() || !thing.label ? `${kind}.` : `${kind}, written as [${thing.label}].`,
       thing.found_in && `Found as ${thing.category === "case-number" ? "an identifier" : "a name"} in ${thing.found_in}.`,
       guess,
       readers,
-      hidden && "It lies in what the sender hid, which nobody reads unless you keep that too.",
-      thing.doubt && !known.length && thing.state === "open" && "Lockgate is not sure about this one.",
-      thing.keep_waits && "Keeping this in the whole case waits for the second reader.",
-      all.length > sameWords.length && `${more ? "“All”" : "Taking out"} also takes ${listOthers(all)}.`,
+      hidden && "This is inside something that the sender hid. Nobody reads it unless you keep that too.",
+      thing.doubt && !known.length && thing.state === "open" && "Lockgate is not sure about this suggestion.",
+      thing.keep_waits && "The second reader must agree before this is kept everywhere.",
+      all.length > sameWords.length && `${more ? `“Redact all ${all.length}”` : "Redacting this"} also redacts ${listOthers(all)}.`,
     ],
     actions: [
-      ...known.map(({ label }, at) => [`${at + 1}`, `It is ${label}`, () => bench.decide(`Taken out as ${label}.`, labelling({ label, everywhere: true }))]),
-      outForCase ? ["t", "Take out in the whole case", decide(taken, "accepted", FOR_CASE)] : takeOut,
-      keptForCase ? ["k", "Keep in the whole case", confirmKeeping(sameWords, FOR_CASE)] : keep,
-      outForCase && ["T", "Take out here only", takeOut[2]],
+      ...known.map(({ label }, at) => [`${at + 1}`, `It is ${label}`, () => bench.decide(`Redacted as ${label}.`, labelling({ label, everywhere: true }))]),
+      outForCase ? ["t", "Redact everywhere", decide(taken, "accepted", FOR_CASE)] : takeOut,
+      keptForCase ? ["k", "Keep everywhere", confirmKeeping(sameWords, FOR_CASE)] : keep,
+      outForCase && ["T", "Redact here only", takeOut[2]],
       keptForCase && ["K", "Keep here only", keep[2]],
-      more && ["a", `Take out all ${all.length}`, decide(all, "accepted", outForCase ? FOR_CASE : undefined)],
-      !outForCase && (thing.added_by || (!thing.registered && spreads(view, thing, "accepted"))) && ["e", "Take out in the whole case", decide(same, "accepted", { ...FOR_CASE, everywhere: Boolean(thing.added_by) })],
+      more && ["a", `Redact all ${all.length}`, decide(all, "accepted", outForCase ? FOR_CASE : undefined)],
+      !outForCase && (thing.added_by || (!thing.registered && spreads(view, thing, "accepted"))) && ["e", "Redact everywhere", decide(same, "accepted", { ...FOR_CASE, everywhere: Boolean(thing.added_by) })],
       thisIs,
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
       readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
       move,
-      ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Taken out as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
+      ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Redacted as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
     // With nothing else of its kind left, the key for all does what the usual one does.
     also: { T: "t", K: "k", ...(outForCase && { e: "t" }), ...(all.length && { a: "t" }) },
@@ -206,16 +206,16 @@ function mark(bench, thing) {
 
 function words(bench, thing) {
   const { item, start, end } = thing;
-  const take = (everywhere) => () => bench.create(everywhere ? "Taken out in the whole case." : "Taken out.", { op: "select", item, start, end, everywhere, ask_first: everywhere });
+  const take = (everywhere) => () => bench.create(everywhere ? "Redacted everywhere." : "Redacted.", { op: "select", item, start, end, everywhere, ask_first: everywhere });
   return {
     title: bench.textOf(thing),
     state: "Selected",
     facts: [bench.view.pages[thing.sheet].handwritten && "Words read from handwriting are a machine’s guess.", "To select more, hold Shift and click or use the arrow keys."],
     actions: [
-      ["t", "Take out", take(false)],
-      ["e", "Take out in the whole case", take(true)],
+      ["t", "Redact", take(false)],
+      ["e", "Redact everywhere", take(true)],
       ["w", "Withhold from…", () => withhold(bench, thing)],
-      ...offerPeople(bench, thing, (label) => bench.create(`Taken out as ${label}.`, { op: "select", item, start, end, label, category: "person" })),
+      ...offerPeople(bench, thing, (label) => bench.create(`Redacted as ${label}.`, { op: "select", item, start, end, label, category: "person" })),
     ],
   };
 }
@@ -251,7 +251,7 @@ function box(bench, thing) {
     state: "Covered",
     facts: [
       label && `Label: ${label}.`,
-      replaces ? "It takes the place of a mark: whoever may read those words sees what is under it." : thing.entry && `A recipient who may read ${label}’s details sees what is under it.`,
+      replaces ? "It replaces a redaction of words: whoever may read those words sees what is under it." : thing.entry && `A recipient who may read ${label}’s details sees what is under it.`,
       "Drag it to move it, or its edge to change its size. Or use the arrow keys, with Shift for its size.",
     ],
     actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })], ["l", "Change label", relabel], ...offerPeople(bench, thing, give)],
@@ -274,9 +274,9 @@ function check(bench, { item, page, state, sheet }) {
   return {
     title: `Page ${page} has handwriting`,
     state: state === "open" ? "To confirm" : "Confirmed",
-    facts: ["A machine misses names in handwriting. Read every line yourself, and draw a box over what identifies anybody.", passed && `Confirming leaves ${passed}, outlined in blue, to be seen.`],
+    facts: ["A machine misses names in handwriting. Read every line yourself, and draw a box over what identifies anybody.", passed && `Confirming leaves ${passed}, outlined in blue, visible.`],
     // Neither T nor A does anything here: whoever presses them mark after mark must stop and read.
-    actions: [state === "open" && ["c", "Confirm this page", confirm(`Page ${page} is confirmed${passed ? `, with ${passed} left to be seen` : ""}.`)], ["P", ...cover.slice(1)]],
+    actions: [state === "open" && ["c", "Confirm this page", confirm(`Page ${page} is confirmed${passed ? `, with ${passed} left visible` : ""}.`)], ["P", ...cover.slice(1)]],
   };
 }
 
@@ -311,8 +311,8 @@ function fault(bench, thing) {
   const changes = [shown.length && decision(shown, "accepted", { scope: "here" }), !held && { op: "select", item, start, end }].filter(Boolean);
   return {
     title: thing.words,
-    facts: [thing.why, shown.some((one) => one.state === "rejected") && "They were kept.", changes.length ? thing.advice : `${thing.advice} They are taken out now.`],
-    actions: [changes.length && ["t", "Take out", change("Taken out.", ...changes)], ["w", "Withhold from…", () => withhold(bench, thing)], done],
+    facts: [thing.why, shown.some((one) => one.state === "rejected") && "They were kept.", changes.length ? thing.advice : `${thing.advice} They are redacted now.`],
+    actions: [changes.length && ["t", "Redact", change("Redacted.", ...changes)], ["w", "Withhold from…", () => withhold(bench, thing)], done],
   };
 }
 

@@ -7,7 +7,7 @@ export function offerColumn(bench, { type, item, sheet, start, end }) {
   if (!cells.some(([from, to]) => from <= start && end <= to)) return false;
   const takeOut = () => {
     bench.choose(null, { reveal: false });
-    bench.perform("The column is taken out.", { op: "column", item, start });
+    bench.perform("The column is redacted.", { op: "column", item, start });
   };
-  return ["C", "Take out the column", takeOut];
+  return ["C", "Redact the column", takeOut];
 }

@@ -60,7 +60,7 @@ export class Differences {
     const reopens = one.sent_on && (one.hidden_here || one.may_keep) && "That document was sent on: changing it opens it again.";
     return {
       facts: [one.said, reopens, this.list.length > 1 && `${this.list.length - 1} more after this.`].filter(Boolean),
-      actions: [["d", "Take out in both", () => decide("accepted", "Taken out in both.")], one.may_keep && ["D", "Keep in both", keep]].filter(Boolean),
+      actions: [["d", "Redact in both", () => decide("accepted", "Redacted in both.")], one.may_keep && ["D", "Keep in both", keep]].filter(Boolean),
     };
   }
 

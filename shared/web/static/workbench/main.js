@@ -28,7 +28,7 @@ function goToConfirm() {
 
 function takeOutSure() {
   const sure = bench.view.open.filter((thing) => thing.type === "mark" && !thing.doubt);
-  bench.decide(`Taken out: ${counted(sure.length, "place")}.`, decision(sure, "accepted"));
+  bench.decide(`Redacted: ${counted(sure.length, "place")}.`, decision(sure, "accepted"));
   part("pages").focus({ preventScroll: true });
 }
 

@@ -66,7 +66,7 @@ export class PicturePage extends Page {
   showCopy(address) {
     if (address === this.#copy?.getAttribute("src")) return;
     this.#copy?.remove();
-    const onerror = ({ target }) => (target.alt = "The recipient’s page cannot be shown just now. These are its marks.");
+    const onerror = ({ target }) => (target.alt = "The recipient’s page cannot be shown just now. These are its redactions.");
     this.#copy = address && el("img", { class: "workbench-copy", alt: true, loading: "lazy", src: address, onerror });
     if (address) this.element.append(this.#copy);
   }

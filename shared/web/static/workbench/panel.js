@@ -27,10 +27,10 @@ function show(holder, looks, children) {
 }
 
 function resting({ view, guide, paging }) {
-  if (view.loading) return { title: "Loading the marks", facts: ["This is a long document. You can start to read."], actions: [] };
+  if (view.loading) return { title: "Loading the suggestions", facts: ["This is a long document. You can start to read."], actions: [] };
   if (!view.may_decide) return { title: "Nothing can be changed now", facts: ["This document is no longer open for decisions."], actions: [] };
-  if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen. The next document that waits will take its place."], actions: [["o", "Send it on", () => paging.send()]] };
-  return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click a mark to change it."], actions: [] };
+  if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen. When you send it, the next document to redact opens."], actions: [["o", "Send it on", () => paging.send()]] };
+  return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click highlighted words to change a decision."], actions: [] };
 }
 
 export function showCard(bench) {
@@ -59,7 +59,7 @@ function standing(view, values, wanted) {
   if (wanted && !count[wanted]) return null;
   if (count.open && !wanted) return ["open", `${count.open} to decide`];
   if (count.needless && !count.accepted && !count.rejected && !wanted) return ["needless", STATES.needless];
-  if (count.rejected && count.accepted && !wanted) return ["rejected", `${count.accepted} out, ${count.rejected} kept`];
+  if (count.rejected && count.accepted && !wanted) return ["rejected", `${count.accepted} redacted, ${count.rejected} kept`];
   const state = wanted || (count.accepted ? "accepted" : "rejected");
   return [state, `${count[state]} ${STATES[state].toLowerCase()}`];
 }
@@ -136,7 +136,7 @@ export function showList(bench) {
   refill(list, lines);
   const sure = bench.view.open.filter((thing) => thing.type === "mark" && !thing.doubt).length;
   part("rest").hidden = !sure || !bench.view.may_decide;
-  part("rest").textContent = `Take out ${counted(sure, "clear match", "clear matches")}`;
+  part("rest").textContent = `Redact ${counted(sure, "clear match", "clear matches")}`;
 }
 
 /** Scrolls the list, and nothing else, to what is chosen. */

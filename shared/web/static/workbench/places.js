@@ -12,7 +12,7 @@ export class Places {
   constructor(bench) {
     this.bench = bench;
     part("case").addEventListener("click", () => this.#search(part("words").value.trim()));
-    part("doubts").querySelector("button").addEventListener("click", () => this.#open("Places that may give a secret away", "/places", {}));
+    part("doubts").querySelector("button").addEventListener("click", () => this.#open("Places that may give away something withheld", "/places", {}));
     part("places-all").addEventListener("click", () => part("places-list").querySelectorAll("input").forEach((box) => (box.checked = true)));
     part("places-take").addEventListener("click", () => this.#takeOut(false));
     part("places-list").addEventListener("keydown", (event) => {
@@ -65,7 +65,7 @@ export class Places {
     write(part("places-status"), places.length ? `${found.more ? "The first " : ""}${counted(places.length, "place")} in ${documents}.` : "Nothing was found.");
     part("places-list").replaceChildren(
       ...places.flatMap((place, at) => {
-        const name = place.item !== places[at - 1]?.item && el("h3", { class: "govuk-heading-s" }, place.name, ticks && !place.open && " (sent on: only a decision for the whole case reaches it)");
+        const name = place.item !== places[at - 1]?.item && el("h3", { class: "govuk-heading-s" }, place.name, ticks && !place.open && " (with the second reader or approved: only “Redact everywhere” changes it)");
         return [name, this.#row(place, at, ticks)].filter(Boolean);
       }),
     );
@@ -93,20 +93,20 @@ export class Places {
     const ticked = [...part("places-list").querySelectorAll(":checked")].map((box) => this.#places[box.value]);
     const open = this.#places.filter((one) => one.open);
     const chosen = everywhere ? [open.find((one) => one.document === here) ?? open[0]] : ticked;
-    if (!chosen.length) return write(part("places-status"), "Tick the places to take out.");
+    if (!chosen.length) return write(part("places-status"), "Tick the places to redact.");
     const changesIn = (id) => chosen.filter((one) => one.document === id).map(({ item, start, end }) => ({ op: "select", item, start, end, everywhere, ask_first: everywhere && !this.#warned }));
     for (const id of new Set(chosen.map((one) => one.document).filter((one) => one !== here))) {
       const changes = changesIn(id).map((change) => ({ ...change, key: newKey() }));
       const done = await this.#ask(`/../${id}/changes`, { changes, workbench: false });
       const refused = done?.results.find((result) => result.error);
       this.#warned = refused?.error.code === "change-withdraws";
-      if (refused) write(part("places-status"), this.#warned ? `${refused.error.message} Press the button again to go on.` : `Not all were taken out. ${refused.error.message}`);
+      if (refused) write(part("places-status"), this.#warned ? `${refused.error.message} Press the button again to go on.` : `Not all were redacted. ${refused.error.message}`);
       if (!done || refused) return;
       if (done.results[0].reach) this.tellReach(done.results[0].reach);
     }
     part("places").close();
     if (changesIn(here).length) this.bench.changes.perform(...changesIn(here));
-    this.bench.say(everywhere ? "Taken out in the whole case." : `Taken out: ${counted(chosen.length, "place")}.`);
+    this.bench.say(everywhere ? "Redacted everywhere." : `Redacted: ${counted(chosen.length, "place")}.`);
   }
 
   async #ask(path, body) {

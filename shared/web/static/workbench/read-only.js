@@ -9,7 +9,7 @@ import { Viewer } from "./viewer.js";
 
 const SCREEN = 0.9; // the share of a screen by which Next goes on
 const BAND = 8; // points
-const SAID = { box: "This is covered.", spot: "This was left to be seen." };
+const SAID = { box: "This is covered.", spot: "This was left visible." };
 
 const findSheet = (pages, { start }) => Math.max(0, pages.findIndex((page) => page.start <= start && start < page.end));
 

@@ -177,7 +177,7 @@ export class Selecting {
 
   #moveBox(box, { x0, y0, x1, y1 }, how) {
     if (x0 === box.x0 && y0 === box.y0 && x1 === box.x1 && y1 === box.y1) return this.#show(box.id ? box : this.bench.view.things.get(box.mark));
-    if (!box.id) return this.bench.create("The mark was moved.", { op: "box", ...box, x0, y0, x1, y1 });
+    if (!box.id) return this.bench.create("The redaction was moved.", { op: "box", ...box, x0, y0, x1, y1 });
     this.bench.create("The box was changed.", { op: "move-box", box: box.id, x0, y0, x1, y1 }, how);
   }
 
@@ -200,7 +200,7 @@ export class Selecting {
   /** Puts a frame in the middle of what can be seen of the page. */
   startFrame() {
     const { sheet } = this.viewer;
-    if (!(sheet.shown instanceof PicturePage)) return this.bench.say("This page is text. Select words to take them out.");
+    if (!(sheet.shown instanceof PicturePage)) return this.bench.say("This page is text. Select words to redact them.");
     const { top, bottom } = this.viewer.window;
     const { width, height } = sheet.page;
     const y = Math.min(sheet.shown.pointAt({ clientX: 0, clientY: top + (bottom - top) / 3 })[1], height * 0.92);

@@ -243,10 +243,10 @@ def test_the_workbench_says_of_each_file_that_the_rules_worked_alone(site):
     site.consumers["document.accepted"].keywords["detect"] = DETECT
     upload(site, a=LISTED)
     for view in ("workbench", "forms"):
-        assert "by rules alone" in site.browser(OFFICER).get(f"/documents/a?view={view}")
+        assert "with its rules only" in site.browser(OFFICER).get(f"/documents/a?view={view}")
     site.add_name("Father", "Derek")
     site.work()
-    assert "by rules alone" not in site.browser(OFFICER).get("/documents/a")
+    assert "with its rules only" not in site.browser(OFFICER).get("/documents/a")
     assert read_view(site, "a")["items"][0]["by_model"] is True
 
 

@@ -261,7 +261,7 @@ def test_the_page_leads_each_reader_through_the_rows_without_javascript(table):
             )  # fmt: skip
             page = html.fromstring(browser.get(answer.location.removeprefix("/redaction")))
             pressed += 1
-        assert "Nothing here waits for you" in page.text_content()
+        assert "You have nothing to do here" in page.text_content()
         return pressed
 
     assert (press(OFFICER, "t"), press(APPROVER, "c")) == (3, 4)

@@ -117,7 +117,7 @@ def test_words_hidden_in_one_copy_are_hidden_in_the_other_at_every_place(bench):
     assert list_differences(first) == []
     site.add_words("doc-2", "Golden Anchor")
     [one] = list_differences(first)
-    assert one["said"] == "“Golden Anchor” is taken out here and readable in Document 3, page 1."
+    assert one["said"] == "“Golden Anchor” is redacted here and readable in Document 3, page 1."
     assert (one["sent_on"], one["may_keep"]) == (True, False)
     [refused] = first.send({"op": "alike", "difference": one["id"], "state": "rejected"})
     assert refused["error"]["code"] == "difference-not-kept"
@@ -137,7 +137,7 @@ def test_a_name_kept_here_can_be_kept_in_the_copy(bench):
     assert list_differences(second) == []
     first.decide(first.marks("Edith"), "rejected")
     [one] = list_differences(first)
-    assert one["said"] == "“Edith” is readable here and taken out in Document 3, page 1."
+    assert one["said"] == "“Edith” is readable here and redacted in Document 3, page 1."
     first.do("alike", difference=one["id"], state="rejected")
     assert second.states("Edith") == ["rejected"]
     assert list_differences(first) == []
@@ -156,5 +156,5 @@ def test_the_next_document_is_named_and_at_the_end_what_is_left(bench):
     site.through("doc-1")
     assert bench.ask("GET", "/next").json["document"] == "doc-2"
     site.submit("doc-2")
-    left = "1 document waits for the second reader."
+    left = "1 document is waiting for the second reader."
     assert bench.ask("GET", "/next").json == {"document": None, "left": left}

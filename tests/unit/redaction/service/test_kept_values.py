@@ -83,7 +83,7 @@ def test_the_page_asks_it_for_the_panel(site: Site):
     keep(site, "Tilly Doyle")
     page = site.browser(APPROVER).post(PATH, f"{PATH}/approval", 200, audience="PANEL")
     assert "A name or detail on the register was kept" in page
-    assert "There is no question" not in page
+    assert "Lockgate has no questions" not in page
 
 
 def test_nobody_is_asked_about_what_they_may_read_or_will_not_get(site: Site):

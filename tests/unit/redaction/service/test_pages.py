@@ -52,7 +52,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     site.accept("doc-1", hospital_letter())
     officer, path = site.browser(OFFICER), "/documents/doc-1"
     page = officer.get(path)
-    assert "Take out in the whole case" in page
+    assert "Redact everywhere" in page
     first = site.proposals("doc-1")[0]
     officer.post(path, f"{path}/decide", decision="accepted:one", proposal=first.id)
     officer.post(path, f"{path}/decide", decision="accepted:value", proposal=first.id)
@@ -66,7 +66,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     assert "Enter a label" in officer.post(
         path, f"{path}/words", 422, **{**words, "words": "the", "label": "9"}
     )
-    assert "Taken out in" in officer.post(path, f"{path}/words", words="skull fracture", **words)
+    assert "Redacted in" in officer.post(path, f"{path}/words", words="skull fracture", **words)
     officer.post(path, f"{path}/accept-rest")
     preview = officer.get(f"{path}/preview")
     assert "Independent reviewer" in preview
@@ -81,7 +81,7 @@ def test_a_letter_is_decided_submitted_and_approved_through_the_pages(site: Site
     text = approver.post(path, f"{path}/approve", audience=["REVIEWER", "FAMILY:Mother"])
     assert "2 copies are being built" in text
     site.work()
-    assert approver.get(path).count("Checked and released") == 2
+    assert approver.get(path).count("Checked and shared") == 2
     assert "approved before" in approver.post(path, f"{path}/approve", audience=["REVIEWER"])
     assert "open for decisions again" in approver.post(path, f"{path}/send-back")
 
@@ -102,17 +102,17 @@ def test_the_last_open_proposal_of_a_long_document_is_a_click_away(site: Site, d
     site.accept("doc-1", data)
     officer, path = site.browser(OFFICER), "/documents/doc-1"
     first, *_, last = sorted(site.proposals("doc-1"), key=lambda one: one.start)
-    assert f'#{first.id}">Go to the next one' in officer.get(path)
+    assert f'#{first.id}">Go to the next suggestion' in officer.get(path)
     rest = [one.id for one in site.proposals("doc-1") if one.id != last.id]
     officer.post(path, f"{path}/decide", decision="accepted:one", proposal=rest)
     page = officer.get(path)
     assert f'id="{last.id}"' not in page
-    [way] = re.findall(r'href="([^"]+)">Go to the next one', page)
+    [way] = re.findall(r'href="([^"]+)">Go to the next suggestion', page)
     there, _, anchor = html.unescape(way).partition("#")
     assert anchor == last.id
     assert f'id="{last.id}"' in officer.get(there)
     officer.post(path, f"{path}/accept-rest")
-    assert "Go to the next one" not in officer.get(path)
+    assert "Go to the next suggestion" not in officer.get(path)
 
 
 def test_a_family_member_who_is_not_on_the_register_is_refused(site: Site):
@@ -153,14 +153,14 @@ def test_a_scan_is_shown_covered_and_looked_at(site: Site):
     if item.unread_pages:
         checked = f"{path}/items/{item.id}/pages/1/checked"
         assert "withheld" in officer.post(path, checked, withhold="yes")
-        assert "looked at" in officer.post(path, checked)
+        assert "recorded as checked" in officer.post(path, checked)
 
 
 def test_a_note_that_stands_on_no_page_is_shown_on_one_more_page(site: Site):
     """What an edition could carry, a person can read and decide."""
     site.accept("doc-1", pdf_changed(police_report(), "annotation", "Seen with Rebecca Ashworth"))
     page = site.browser(OFFICER).get("/documents/doc-1?page=2")
-    assert "Text that stands on no page" in page
+    assert "Text that is not on a page" in page
     assert "Ashworth" in page
 
 

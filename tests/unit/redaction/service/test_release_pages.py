@@ -134,7 +134,7 @@ def test_regions_without_words_are_covered_or_left_with_one_click(site: Site):
     with site.units() as uow:
         first, _ = uow.find(SpotRecord, order_by="id")
     page = officer.post(PATH, f"{PATH}/spots", spot=first.id, decision="left")
-    assert "left to be seen" in page
+    assert "left visible" in page
     officer.post(PATH, f"{PATH}/spots", 422, spot=first.id, decision="burn")
     page = officer.post(PATH, f"{PATH}/spots?page=2", every="yes", decision="covered")
     assert "A logo" in page
@@ -227,7 +227,7 @@ def test_decisions_and_boxes_carry_forward_to_a_new_version_on_the_page(site: Si
         site.draw("doc-1", site.items("doc-1")[0].id, page=page)
     site.accept("doc-1", b"two", version=2)
     page = site.browser(OFFICER).get(PATH)
-    assert "0 proposals are open, of 2" in page
+    assert "0 suggestions to decide, of 2" in page
     assert "Remove the box without a label" in page
     assert "Draw the box again on page 2" in page
 
@@ -237,7 +237,7 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     """Offered with their names ticked, from the register and from the review; then registered."""
     site.accept("doc-1", PLAIN)
     officer = site.browser(OFFICER)
-    assert "Names of people nobody registered: 1" in officer.get(PATH)
+    assert "Names that are not on the register: 1" in officer.get(PATH)
     register, people = f"/cases/{CASE}/register", f"/cases/{CASE}/people"
     assert f'href="{people}"' in officer.get(register)
     assert people not in site.browser(MANAGER).get(register)

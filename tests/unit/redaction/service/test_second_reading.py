@@ -185,8 +185,8 @@ def test_a_note_reaches_the_officer_and_the_second_reader_sees_what_changed(site
     assert "changed while you were reading" in page
     assert not site.editions("doc-1")
     for words in (said(page), said(approver.get(PAGE))):
-        assert "Now taken out as Place 1 (page 1): Amelia lives with" in words
-        assert re.search(r"No longer taken out as Person[ \d]* \(page 1\):[^:]* Aunt Carol", words)
+        assert "Now redacted as Place 1 (page 1): Amelia lives with" in words
+        assert re.search(r"No longer redacted as Person[ \d]* \(page 1\):[^:]* Aunt Carol", words)
         assert "Take out <i>lives</i>." in words
 
 

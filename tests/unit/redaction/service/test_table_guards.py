@@ -147,7 +147,7 @@ def test_a_recipient_who_was_taken_off_meanwhile_is_not_approved_unseen(table):
     sent = {"csrf_token": form["csrf_token"], "seen": form["seen"], "audience": "REVIEWER"}
     answer = browser.client.post("/documents/two/approve", data=sent, headers={"Origin": HERE})
     assert (answer.status_code, site.editions("two")) == (409, [])
-    assert "is not to get this document" in answer.text
+    assert "is no longer a recipient of this document" in answer.text
 
 
 class TestAtOnce:

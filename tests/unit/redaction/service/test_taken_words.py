@@ -194,7 +194,7 @@ def test_a_passed_word_is_not_shown_again_and_can_still_be_taken_out(table):
     assert _list_words(table.second) == {}
     assert list(_list_words(table.second, "?passed=true")) == list(words)
     page = table.site.browser(APPROVER).get(f"{WORDS}?passed=yes")
-    assert ("zorvath" in page, "Take out as a name" in page) == (True, False)
+    assert ("zorvath" in page, "Redact as a name" in page) == (True, False)
     _change(table, "take-out-word", status=422)
     _change(table, "take-out-word", words["zorvath"])
     assert _list_spread(table, "b") == [("zorvath", "accepted")]
@@ -214,7 +214,7 @@ def test_the_table_leads_to_the_list_which_works_without_javascript(table):
         )
         page = html.fromstring(browser.get(answer.location.removeprefix("/redaction")))
         said.append(page.get_element_by_id("table-chosen").text)
-    assert said == ["Saturday", "zorvath", "No word is left"]
+    assert said == ["Saturday", "zorvath", "There are no words to check"]
 
 
 def test_pairs_of_words_are_keyed_by_what_is_destroyed_with_the_sources(table):
