@@ -97,7 +97,15 @@ def _use(page: Page, button: Locator, key: str, *, keyboard: bool) -> None:
     if keyboard:
         page.keyboard.press(key)
     else:
-        button.click()
+        _click(page, button)
+
+
+def _click(page: Page, button: Locator) -> None:
+    """Click a button, after opening the card's other answers if it is among them."""
+    folded = page.locator("#workbench-card details:not([open])")
+    if folded.locator("button").and_(button).count():
+        folded.locator("summary").click()
+    button.click()
 
 
 def keep_all(page: Page, words: str) -> None:
@@ -110,7 +118,7 @@ def keep_all(page: Page, words: str) -> None:
 
 def keep_chosen(page: Page) -> None:
     """Keep the mark that is chosen, and confirm it if it is on the register."""
-    offered(page, "k").click()
+    _click(page, offered(page, "k"))
     if (confirm := page.get_by_role("button", name="Leave it readable")).is_visible():
         confirm.click()
 

@@ -14,7 +14,7 @@ import { ReadOnlyBench } from "./workbench/read-only.js";
 
 const KEYS_OFF = "lockgate-approval-keys-off";
 const BANNERS = "main > :is(.govuk-error-summary, .govuk-notification-banner)";
-const COPY = ["sides", "differences"];
+const COPY = ["sides", "about", "differences"];
 const ASKED = [...COPY, "questions", "whom"];
 const WHOLE = ["approval-title", "sides", "approval"];
 

@@ -1,5 +1,6 @@
 // What can be done with the thing that is chosen. The card's buttons and the keys are this one table:
 // for each type, what it is called and a list of [key, words, what to do], the first being the usual one.
+// `usual` names the keys whose buttons are always shown. The others are one step away, and their keys work too.
 
 import { offerColumn } from "./columns.js";
 import { askKeeping, askKind, askLabel, askWho, askWithholding } from "./dialogs.js";
@@ -80,6 +81,11 @@ function describeDecision(marks, state, { scope, everywhere }) {
   return state === "accepted" ? "Redacted everywhere." : `${places} It is kept in the rest of the case once the second reader agrees.`;
 }
 
+// A question shows this key's button beside its answers. Hiding it would push the officer to guess.
+const CANNOT_TELL = "t";
+
+const listNumberKeys = (answers) => answers.map((_, index) => `${index + 1}`);
+
 const BIRTH_ANSWERS = {
   open: ["To decide", "If it is, its day is hidden here. If it is not, it is treated like any other date."],
   birth: ["A birth", "Its day is hidden here. To hide that day wherever it appears, ask the manager to put it on the register."],
@@ -104,8 +110,16 @@ function askIfBirth(bench, thing, all, otherActions) {
       all.length > 1 && ["a", `Redact all ${all.length}`, answer(`Redacted: ${counted(all.length, "place")}.`, "accepted", all)],
       ...otherActions,
     ],
+    usual: ["1", "2", CANNOT_TELL],
     also: { k: "2", ...(all.length === 1 && { a: "t" }) },
   };
+}
+
+// `known` are the people whom the mark may name.
+function listUsualKeys(thing, known) {
+  if (known.length) return [...listNumberKeys(known), thing.state === "accepted" ? "k" : "t"];
+  if (thing.state === "open") return ["t", "k"];
+  return [thing.state === "accepted" ? "k" : "t", "l"];
 }
 
 function mark(bench, thing) {
@@ -148,6 +162,7 @@ function mark(bench, thing) {
       asks: true,
       facts: [`Who is this: ${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person.", guess],
       actions: [...offerCandidates(bench, thing, all), all.length > 1 && ["I", `List all ${all.length}`, () => part("who-list").click()], thisIs, keep, ["l", "Change label", relabel], move],
+      usual: [...listNumberKeys(thing.candidates), CANNOT_TELL],
       also: all.length === 1 && { a: "t" },
     };
   }
@@ -199,6 +214,7 @@ function mark(bench, thing) {
       move,
       ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Redacted as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
+    usual: listUsualKeys(thing, known),
     // With nothing else of its kind left, the key for all does what the usual one does.
     also: { T: "t", K: "k", ...(outForCase && { e: "t" }), ...(all.length && { a: "t" }) },
   };
@@ -341,7 +357,7 @@ const TYPES = {
   }),
 };
 
-/** `{title, state, facts, actions, also}` of a thing. What is not saved yet can only be undone, but for a box: its id is known. */
+/** `{title, state, facts, actions, usual, also}` of a thing. What is not saved yet can only be undone, but for a box: its id is known. */
 export function described(bench, thing) {
   const { facts, actions, ...rest } = TYPES[thing.type](bench, thing);
   return { state: STATES[thing.state], ...rest, facts: facts.filter(Boolean), actions: bench.view.may_decide && (!thing.unsaved || thing.type === "box") ? [...actions, offerColumn(bench, thing)].filter(Boolean) : [] };

@@ -2,6 +2,7 @@
 // Offsets count code points, as the API's do, so the text is kept as a list of them.
 
 import { el, refill } from "./dom.js";
+import { Margin } from "./margin.js";
 import { shownState } from "./model.js";
 
 const OWN_MARKER = /^\s*(?:[•‣▪◦·*–—-]|\(?(?:\d{1,3}|[a-z]|[ivx]{2,4})[.)]|\d{1,3}(?:\.\d{1,3})+[.)]?)\s/i; // of a list item
@@ -19,12 +20,16 @@ function placed(element, page, [x0, y0, x1, y1]) {
 
 const NAMED = /^(?!Day 0|Year \d|Removed)\p{Lu}(?!.* number$)|^not sure/u; // the label of a person, a place or a body
 
+const UNBROKEN = /(\d{1,4}[-./](?:\d{1,2}|\p{L}{3})[-./]\d{2,4}|(?<!\d)\d{4}(?!\d))/u; // a date without spaces, or a year
+
+const isNamed = (thing) => thing.type === "mark" && thing.state !== "rejected" && NAMED.test(thing.label ?? "");
+
 const about = (thing, current) => ({
   [`data-${thing.type}`]: thing.id ?? true,
   "data-thing": thing.id,
   "data-state": shownState(thing),
   "data-doubt": thing.doubt,
-  "data-named": thing.type === "mark" && thing.state !== "rejected" && NAMED.test(thing.label ?? ""),
+  "data-named": isNamed(thing),
   "data-inside": thing.inside,
   "data-differs": thing.differs,
   "data-current": thing.id && thing.id === current?.id,
@@ -58,8 +63,10 @@ export class PicturePage extends Page {
     super(page, content);
     this.picture = picture;
     this.words = content.words;
+    this.margin = new Margin(page.width);
     this.layer = el("div", { class: "workbench-layer" });
     this.element = el("div", { class: "workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.layer);
+    this.parts = [this.element, this.margin.element];
   }
 
   /** Lays the picture of a recipient's copy over the page, or without an address takes it away. */
@@ -121,11 +128,35 @@ export class PicturePage extends Page {
     const before = this.#drawn;
     this.#drawn = new Map(things.map((thing) => looks([thing], current)).map((shows, at) => [shows, before.get(shows) ?? this.#draw(things[at], current)]));
     refill(this.layer, [...this.#drawn.values()].flat());
+    this.margin.show(things.filter((thing) => this.#needsLabel(thing)).flatMap((thing) => this.#describeLabel(thing, current)));
+  }
+
+  // In print, a date or a number speaks for itself. On handwriting, what the machine took it for is a guess too.
+  #needsLabel(thing) {
+    if (!thing.label || thing.inside) return false;
+    if (thing.type === "box" || isNamed(thing)) return true;
+    return this.page.handwritten && thing.type === "mark" && thing.state !== "rejected";
+  }
+
+  // A list of one label for the margin, or an empty list if none of the thing's words is on the picture.
+  #describeLabel(thing, current) {
+    return this.#listBoxes(thing).slice(0, 1).map(([left, top, , bottom]) => ({
+      id: thing.id,
+      text: thing.label,
+      words: thing.type === "box" ? "a box" : this.text(thing.start, thing.end),
+      isChosen: thing.id === current?.id,
+      left,
+      top,
+      bottom,
+    }));
+  }
+
+  #listBoxes(thing) {
+    return thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
   }
 
   #draw(thing, current) {
-    const boxes = thing.x0 === undefined ? this.#lines(thing) : [[thing.x0, thing.y0, thing.x1, thing.y1]];
-    return boxes.map((box, line) => {
+    return this.#listBoxes(thing).map((box, line) => {
       const made = el("span", { ...about(thing, current), "data-label": !line && thing.label });
       made.style.setProperty("--letters", thing.label?.length || 1);
       return placed(made, this.page, box);
@@ -139,6 +170,7 @@ export class TextPage extends Page {
   constructor(page, content) {
     super(page, content);
     this.element = el("div", { class: "workbench-text" });
+    this.parts = [this.element];
     let table = null;
     for (const block of content.blocks) {
       if (block.kind !== "row") {
@@ -213,7 +245,7 @@ export class TextPage extends Page {
   #piece(start, end, things, current, first, styles) {
     const bold = this.content.bold.some(([from, to]) => from <= start && end <= to);
     const here = things.filter((thing) => thing.start < end && thing.end > start);
-    const words = el(bold ? "b" : "span", { "data-start": start }, this.text(start, end));
+    const words = drawWords(bold ? "b" : "span", this.text(start, end), start);
     const style = styles.find((one) => one.start <= start && end <= one.end);
     if (style) applyStyle(words, style, here.length > 0);
     return here.reduceRight(
@@ -221,6 +253,21 @@ export class TextPage extends Page {
       words,
     );
   }
+}
+
+/** Returns an element with this text, which begins at the offset `start`.
+ * A narrow cell may break any word, so each date gets an element of its own that does not break. */
+function drawWords(tag, text, start) {
+  const stretches = text.split(UNBROKEN); // every second one is a date
+  if (stretches.length === 1) return el(tag, { "data-start": start }, text);
+  const element = el(tag);
+  let offset = start;
+  for (const [index, stretch] of stretches.entries()) {
+    const isDate = index % 2 === 1;
+    if (stretch) element.append(el("span", { "data-start": offset, class: isDate && "workbench-date" }, stretch));
+    offset += Array.from(stretch).length;
+  }
+  return element;
 }
 
 /** Shows the sender's formatting. A highlight is a band under the words, so that it is not taken for a mark,

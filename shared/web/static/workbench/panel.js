@@ -8,6 +8,7 @@ const MOST_VALUES = 60; // of one group; the keys reach the rest
 
 const MORE = 100; // groups of a section that are listed at first, and that each press adds
 let listed = MORE;
+let showsOtherAnswers = false; // Once opened they stay open, so that somebody who needs them often pays for one click.
 
 const keyName = (key) => (key === key.toLowerCase() ? key.toUpperCase() : `Shift+${key}`);
 
@@ -33,10 +34,22 @@ function resting({ view, guide, paging }) {
   return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click highlighted words to change a decision."], actions: [] };
 }
 
+function drawAnswers(buttons, usualKeys) {
+  const isUsual = (answer) => !usualKeys || usualKeys.includes(answer.dataset.key);
+  const others = buttons.filter((answer) => !isUsual(answer));
+  const drawn = [el("div", { class: "workbench-card__actions" }, buttons.filter(isUsual))];
+  if (!others.length) return drawn;
+  const summary = el("summary", { class: "govuk-details__summary", "data-key": "others" }, el("span", { class: "govuk-details__summary-text" }, "Other answers"));
+  const ontoggle = ({ target }) => (showsOtherAnswers = target.open);
+  drawn.push(el("details", { class: "govuk-details", open: showsOtherAnswers, ontoggle }, summary, el("div", { class: "workbench-card__actions" }, others)));
+  return drawn;
+}
+
 export function showCard(bench) {
   const { current } = bench;
-  const { title, state, facts, actions, asks } = current ? described(bench, current) : resting(bench);
+  const { title, state, facts, actions, usual: usualKeys, asks } = current ? described(bench, current) : resting(bench);
   const usual = ["open", "unvisited"].includes(shownState(current)) || !current?.id;
+  const drawButton = ([key, words, run], index) => button([key, words, current ? () => bench.act(key) : run], usual && !asks && index === 0);
   show(part("card"), [title, state, facts, actions, usual], () => [
     el(
       "div",
@@ -45,7 +58,7 @@ export function showCard(bench) {
       state && el("span", { class: "workbench-state", "data-state": shownState(current) ?? current.type }, state),
     ),
     el("p", {}, facts.join(" ")),
-    el("div", { class: "workbench-card__actions" }, actions.map(([key, words, run], at) => button([key, words, current ? () => bench.act(key) : run], usual && !asks && !at))),
+    ...drawAnswers(actions.map(drawButton), usualKeys),
   ]);
   const differs = bench.differences.describe();
   const offer = ([key, words]) => button([key, words, () => bench.differences.act(key)]);

@@ -129,7 +129,7 @@ export class Viewer extends EventTarget {
       sheet.shown = data.picture ? new PicturePage(page, data, await this.#picture(data.picture)) : new TextPage(page, data);
       const { top } = this;
       const before = top.element.offsetTop;
-      element.replaceChildren(el("p", { class: "workbench-number", "aria-hidden": "true" }, sheet.name), sheet.shown.element);
+      element.replaceChildren(el("p", { class: "workbench-number", "aria-hidden": "true" }, sheet.name), ...sheet.shown.parts);
       element.style.height = "";
       element.dataset.shown = data.picture ? "picture" : "text";
       this.#paint(sheet);
