@@ -100,7 +100,9 @@ def task_lists(tasks: Iterable[Task], case: str) -> list[tuple[str, list[dict[st
 
 def summarise_stage(rows: Sequence[dict[str, Any]]) -> str:
     """What the heading of a stage says of its tasks, such as ``1 to do, 3 completed``."""
-    counts = Counter(row.get("status_words") or STATUS_WORDS.get(row["status"], "") for row in rows)
+    counts = Counter[str](
+        row.get("status_words") or STATUS_WORDS.get(row["status"], "") for row in rows
+    )
     if len(counts) == 1:
         return next(iter(counts))
     parts = []
