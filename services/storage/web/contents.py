@@ -15,6 +15,27 @@ ABOUT_LABELS = (
     "Other labels give a role, or say what kind of detail was redacted.",
     "Dates and ages may be less exact, or counted from the incident, which is Day 0.",
 )
+_SPREADSHEETS = frozenset({"xlsx", "csv"})
+
+
+def write_separate_file_page(view: ReleaseView, item: ReleaseItem) -> bytes:
+    """Return the page that the single PDF has in the place of a file that is not a PDF."""
+    kind = "a spreadsheet" if item.file_type in _SPREADSHEETS else "another kind of file"
+    download = "package" if view.release.recipient_key else "ZIP file"
+    paragraphs = [
+        f"This document is {kind}, so it is a separate file and is not in this PDF.",
+        "To read it, go to your list of documents in Lockgate, where you downloaded this PDF.",
+        f"It is also in the {download} of all your documents, as {item.name}.",
+    ]
+    return typeset(view.called(item), "Separate file", [section("", paragraphs)])
+
+
+def describe_separate_files(count: int) -> list[str]:
+    """Return what the single PDF's contents say first about the files that it cannot hold."""
+    if not count:
+        return []
+    documents = "1 document is" if count == 1 else f"{count} documents are"
+    return [f"{documents} not in this PDF. Look for “separate file” in the list."]
 
 
 def write_contents(

@@ -6,6 +6,7 @@ is declared by the routes; the recipient of a release is checked here once more,
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -29,7 +30,11 @@ from services.storage.handlers.reading import ReleaseView
 from services.storage.handlers.search_index import SLICE_SECONDS, Indexer
 from services.storage.transparency.log import Log
 from services.storage.web.bundles import bundle
-from services.storage.web.contents import write_contents
+from services.storage.web.contents import (
+    describe_separate_files,
+    write_contents,
+    write_separate_file_page,
+)
 from services.storage.web.downloads import Sent, watched
 from services.storage.web.packaging import Packaging, package_name
 from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
@@ -235,8 +240,11 @@ class Desk:
         labels, unread = self._list_labels(view, view.in_order)
 
         def write_front(numbers: Mapping[str, range], notes: Sequence[str]) -> bytes:
-            places = {one.id: f"Not in this PDF: download {one.name}" for one in view.items}
-            places |= {key: f"Page {pages[0]}" for key, pages in numbers.items()}
+            places = {key: f"Page {pages[0]}" for key, pages in numbers.items()}
+            separate = [item for item in view.items if item.file_type != "pdf"]
+            for item in separate:
+                places[item.id] = f"A separate file, {item.name}. See page {numbers[item.id][0]}"
+            notes = [*describe_separate_files(len(separate)), *notes]
             return write_contents(view, labels, unread, places, notes)
 
         def check_open() -> None:
@@ -244,17 +252,18 @@ class Desk:
             for item in view.items:
                 now.item(item.id)
 
-        copies = (
-            BoundCopy(
-                one.id,
-                view.called(one),
-                "" if view.is_letter(one) else view.name_file(one),
-                one.sha256,
-                self.open_item(release_id, one.id, subject)[1].chunks(),
-            )
-            for one in view.in_order
-            if one.file_type == "pdf"
-        )
+        def open_copy(item: ReleaseItem) -> BoundCopy:
+            title = view.called(item)
+            reference = "" if view.is_letter(item) else view.name_file(item)
+            if item.file_type != "pdf":
+                page = write_separate_file_page(view, item)
+                return BoundCopy(
+                    item.id, title, reference, hashlib.sha256(page).hexdigest(), [page]
+                )
+            source = self.open_item(release_id, item.id, subject)[1]
+            return BoundCopy(item.id, title, reference, item.sha256, source.chunks())
+
+        copies = map(open_copy, view.in_order)
         size, digest, chunks = stream_bound_copies(copies, write_front)
         check_open()
         facts = {"actor": subject.person, "release": release_id, "sha256": digest}

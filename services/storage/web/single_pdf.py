@@ -1,6 +1,7 @@
 """A release's copies as one PDF, with contents, bookmarks and running page numbers.
 
-Only files that have the digest of a proved copy are opened. The result is read back, and leaves
+Only files that have the digest of a proved copy are opened, and the pages that storage writes
+itself: the contents, and one in the place of each spreadsheet. The result is read back, and leaves
 only if each page draws what its copy's page draws, and its number.
 """
 

@@ -70,6 +70,25 @@ def test_the_single_pdf_has_each_page_numbered_and_a_parents_report_first(site):
     assert father.api("/bundle.pdf").status_code == 403
 
 
+def test_a_spreadsheet_has_a_page_in_its_place_that_says_where_it_is(site):
+    """With a bookmark, and a line in the contents."""
+    room = site.room
+    spreadsheet = room.edition("ed-3", document="doc-2", data=b"Date,Event") | {"file_type": "csv"}
+    room.hear("edition.proved", **spreadsheet)
+    room.hear(
+        "document.named", document="doc-2", reference="E-01", purpose="education", audience=""
+    )
+    made = Recipient(site, "per-reviewer").api("/bundle.pdf").data
+    contents, notice, *record = (" ".join(page.split()) for page in _read(made))
+    assert "1 document is not in this PDF" in contents
+    assert "E-01" in notice
+    assert "is a spreadsheet" in notice
+    assert "document-002.csv" in notice
+    assert "Page 2 of this PDF H-03" in record[0]
+    with pikepdf.open(io.BytesIO(made)) as pdf:
+        assert [mark.title[:4] for mark in pdf.open_outline().root] == ["Cont", "E-01", "H-03"]
+
+
 def test_a_copy_that_is_taken_back_meanwhile_stops_it(site, monkeypatch):
     """After it was read, and before a byte leaves."""
 
