@@ -30,7 +30,10 @@ from services.intake.review.handlers._questioned_copies import on_edition_questi
 from services.intake.review.handlers.completing import settle_differences
 from services.intake.review.handlers.copies_clock import reconcile_copies
 from services.intake.review.handlers.dispatch import on_dispatch_changed
-from services.intake.review.handlers.information_requesters import announce_requests
+from services.intake.review.handlers.information_requesters import (
+    announce_after_move,
+    announce_requests,
+)
 from services.intake.review.handlers.information_requests import on_schedule_prepared
 from services.intake.review.handlers.owners import remind_owners
 from services.intake.review.handlers.panel import on_pack_sent
@@ -173,7 +176,12 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
 
     def check(event: Event, uow: UnitOfWork) -> None:
         checking.check_upload(
-            event.body["upload"], units=units, uow=uow, desk=desk, checkers=checkers
+            event.body["upload"],
+            units=units,
+            uow=uow,
+            desk=desk,
+            checkers=checkers,
+            on_moved=announce_after_move,
         )
 
     def note_register(event: Event, uow: UnitOfWork) -> None:

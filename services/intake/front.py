@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, TypeVar
 
 from services.intake.domain.cases import Case
 from services.intake.domain.decisions import Decision
 from services.intake.domain.documents import Document
 from services.intake.domain.messages import Message
 from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Channel, Upload
+from services.intake.domain.uploads import Upload
 from services.intake.handlers.checking import Unlock, refuse_unlocking
 from services.intake.handlers.deadlines import find_submitted
 from services.intake.handlers.desk import Desk, Viewers
@@ -24,6 +24,8 @@ from shared.domain.policy import Action, Role, Target
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.web.guard import identity, may, subject
+
+_File = TypeVar("_File", Upload, Document)
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,9 +70,33 @@ class Front:
 
     def _find_senders(self, file: Upload | Document, uow: UnitOfWork) -> Target:
         """A file that was brought in belongs to the case's managers; any other to its agency."""
-        if file.channel is Channel.FOLDER:
+        if file.is_brought_in:
             return Target(case=file.case, people=frozenset(self.staff.managers(file.case, uow)))
         return Target(case=file.case, agency=file.agency, request=file.request)
+
+    def list_documents(self, request_id: str, uow: UnitOfWork) -> list[Document]:
+        """Return the documents of a request that whoever asks may see, oldest first."""
+        documents = uow.find(Document, request=request_id, order_by="accepted_at")
+        return self._select_visible(documents, uow)
+
+    def list_uploads(self, request_id: str, uow: UnitOfWork) -> list[Upload]:
+        """Return the uploads of a request that whoever asks may see, oldest first."""
+        uploads = uow.find(Upload, request=request_id, order_by="started_at")
+        return self._select_visible(uploads, uow)
+
+    def _select_visible(self, files: Sequence[_File], uow: UnitOfWork) -> list[_File]:
+        """Judge the files of one request as their own routes do.
+
+        Seeing a request is not enough: it may hold brought-in files that its agency never sent.
+        """
+        # Files of one request that came by the same channel have the same senders.
+        examples = {file.channel: file for file in files}
+        visible_channels = {
+            channel
+            for channel, file in examples.items()
+            if may(Action.UPLOAD_SEE, self._find_senders(file, uow))
+        }
+        return [file for file in files if file.channel in visible_channels]
 
     def of_decision(self, args: Mapping[str, Any]) -> Target:
         """The case of a decision; raises Invalid ``decision-missing``."""

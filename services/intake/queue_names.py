@@ -5,7 +5,7 @@ from __future__ import annotations
 import flask_smorest
 from marshmallow import Schema, fields
 
-from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME, Document, DocumentState
 from services.intake.handlers.checking import NOT_SCANNED, PARTLY_SCANNED
 from services.intake.handlers.uploads import FILE_NAME
 from services.intake.people.handlers import directory
@@ -55,6 +55,8 @@ def find_names(
         people = {one.person for one in members if one.role in _REDACTING}
         senders = [agency for (agency,) in uow.tally(Document, ("agency",), case=case)]
         names = {one.id: one.name for one in uow.find(Agency, id=senders)}
+        if OWN_RECORDS in senders:
+            names[OWN_RECORDS] = OWN_RECORDS_NAME
         names |= directory.names_of(people, uow=uow, vault=vault)
         files = uow.find(Document, case=case, state=DocumentState.ACCEPTED) if with_files else []
     for one in files:

@@ -6,7 +6,7 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from services.intake.domain.decisions import Seat
-from services.intake.domain.documents import PARTNERSHIP
+from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME, PARTNERSHIP
 from services.intake.people.handlers import directory
 from services.intake.people.records import Agency, CaseMembership, Person
 from services.intake.review.handlers.signing import appointment_of
@@ -55,7 +55,8 @@ class PeopleStaff:
 
     def agency_names(self, agencies: Collection[str], uow: UnitOfWork) -> dict[str, str]:
         """What several are called."""
-        own = {PARTNERSHIP: "The partnership"} if PARTNERSHIP in agencies else {}
+        names = {PARTNERSHIP: "The partnership", OWN_RECORDS: OWN_RECORDS_NAME}
+        own = {key: name for key, name in names.items() if key in agencies}
         return own | {one.id: one.name for one in uow.find(Agency, id=tuple(agencies))}
 
     def person_names(self, people: Collection[str], uow: UnitOfWork) -> dict[str, str]:

@@ -8,6 +8,7 @@ RAPID_REVIEW = "rapid-review"
 FAMILY_LETTER = "family-letter"
 AGENCY_FORM = "agency-form"
 OTHER_PAPER = "partnership-paper"
+OWN_RECORD = "partnership-record"
 TERMS = "terms-of-reference"
 REPORT = "review-report"
 IMPROVEMENTS = "improvements"
@@ -52,6 +53,7 @@ PURPOSES = MappingProxyType(
         FAMILY_LETTER: ("F", "Letter to the family"),
         AGENCY_FORM: ("S", "Form for agencies"),
         OTHER_PAPER: ("S", "Partnership paper"),
+        OWN_RECORD: ("S", "Partnership record"),
         TERMS: ("T", "Terms of reference"),
         REPORT: ("R", "Review report"),
         IMPROVEMENTS: ("R", "Improvements to be made"),
@@ -79,7 +81,7 @@ _SENDERS = {
 }
 
 
-SELF_TITLED = frozenset({*_SENDERS, OTHER_PAPER, MEETING_PAPER, EVIDENCE})
+SELF_TITLED = frozenset({*_SENDERS, OWN_RECORD, OTHER_PAPER, MEETING_PAPER, EVIDENCE})
 """Documents whose purpose does not tell them apart, so that their own heading is their title."""
 
 

@@ -16,6 +16,7 @@ from tests.browser.visitor import arrive
 from tests.installations import Lockgate, fresh_settings
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
+NESTED = ("Health/0-19 service", "Health/GP", "Minutes", "Returns/Flats", "Returns/School")
 KINDS = (
     "police",
     "health",
@@ -129,7 +130,7 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     for wait in (page.set_default_timeout, page.set_default_navigation_timeout):
         wait(60_000 + 2_000 * count)  # the next page comes after the last file
     manager.press("Confirm and bring in")
-    account = f"Taken: {count}. Repeated: 1. Not taken: 3."
+    account = f"Accepted: {count}. Repeated: 1. Not accepted: 3."
     page.get_by_text(account).wait_for()
     assert len(loads) <= 6
     for name in ("police/cut.pdf", "police/Thumbs.db", "Nursery/"):
@@ -147,6 +148,67 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     assert not list(lockgate.settings.data_dir.rglob("*.eml"))
 
 
+def _make_nested_folder(folder):
+    for number, name in enumerate(NESTED):
+        (folder / name).mkdir(parents=True)
+        (folder / name / "note.txt").write_text(f"Tilly, visit {number}.")
+    return folder
+
+
+def _list_agencies(manager, case):
+    """By folder, the kind of the agency that has its file, or else the agency's id."""
+    kinds = {agency["id"]: agency["kind"] for agency in manager.api("GET", "/api/v1/agencies")}
+    lines = manager.api("GET", f"/api/v1/cases/{case}/folder")
+    return {
+        line["path"].removesuffix("/note.txt"): kinds.get(line["agency"], line["agency"])
+        for line in lines
+    }
+
+
+def test_nested_folders_are_assigned_one_by_one_or_together_and_can_be_moved(trial, tmp_path):
+    """None is preselected as the hospital's, and the minutes need no agency."""
+    lockgate, manager = trial
+    page, folder = manager.page, _make_nested_folder(tmp_path / "case")
+    dates = {"guidance": "WT2023", "stage": "not-notified", "aware_on": "2024-11-04"}
+    by_api = lockgate.players()["manager"]
+    case = by_api.api("POST", "/api/v1/existing-cases", json=dates)["id"]
+    agencies = by_api.api("GET", "/api/v1/agencies")
+    assert [agency["kind"] for agency in agencies].count("health") == 1
+    manager.press("Partnership business manager")
+    page.goto(f"/cases/{case}/folder")
+    _drop(page, folder)
+    page.get_by_text("Files found: 5").wait_for()
+    assert {select.input_value() for select in page.locator("#folder-rows select").all()} <= {
+        "unknown",
+        "each",
+    }
+    page.get_by_role("button", name="Confirm and bring in").click()
+    manager.look("unanswered")
+    expect(page.get_by_label("Health/0-19 service (")).to_be_focused()
+
+    page.get_by_label("Everything in Health (").select_option("new:health")
+    page.get_by_label("Everything in Returns (").select_option("new:housing")
+    page.get_by_label("Returns/School (").select_option("new:education")
+    page.get_by_label("Minutes (").select_option(label="The partnership's own records")
+    manager.look("nested")
+    manager.press("Confirm and bring in")
+    page.get_by_text("Accepted: 5.").wait_for()
+    kinds = ["health", "health", "partnership-records", "housing", "education"]
+    assert _list_agencies(by_api, case) == dict(zip(NESTED, kinds, strict=True))
+
+    page.set_input_files("#folder", folder)
+    page.get_by_label("Returns/Flats (").select_option("new:voluntary")
+    page.get_by_text("1 file will be moved from Returns").wait_for()
+    manager.look("moving")
+    manager.press("Confirm and bring in")
+    page.get_by_text("Moved from Returns").wait_for(state="attached")
+    page.get_by_text("Accepted (5)").click()
+    manager.look("moved")
+    assert _list_agencies(by_api, case)["Returns/Flats"] == "voluntary"
+    page.goto(f"/redaction/cases/{case}/board")
+    manager.reads("The partnership's own records")
+
+
 def test_the_command_line_brings_in_a_case(trial, tmp_path):
     """And the page's account is the same."""
     lockgate, manager = trial
@@ -158,7 +220,7 @@ def test_the_command_line_brings_in_a_case(trial, tmp_path):
     typed = f"{manager.password}\n{present_code(lockgate.settings, 'manager')}\ny\n"
     done = CliRunner().invoke(cli, words, input=typed)
     assert done.exit_code == 3, done.output
-    assert "Taken: 8. Repeated: 1. Not taken: 3." in done.output
+    assert "Accepted: 8. Repeated: 1. Not accepted: 3." in done.output
     manager.press("Partnership business manager")
     manager.navigate("Cases")
     manager.follow("CSPR-", "case")
@@ -166,7 +228,7 @@ def test_the_command_line_brings_in_a_case(trial, tmp_path):
         manager.follow(link)
         manager.back()
     manager.page.goto(f"{manager.page.url.partition('#')[0]}/folder")
-    manager.reads("Taken: 8. Repeated: 1. Not taken: 3.")
+    manager.reads("Accepted: 8. Repeated: 1. Not accepted: 3.")
 
 
 @pytest.mark.long

@@ -157,7 +157,8 @@ def _documents(api: Blueprint, front: Front) -> None:
     def request_documents(request_id: str) -> Any:
         """The documents that answer a request."""
         with front.units() as uow:
-            return list(listing.documents_of(request=request_id, uow=uow, desk=front.desk))
+            visible = front.list_documents(request_id, uow)
+            return list(listing.shown_documents(visible, uow, front.desk))
 
     @api.get("/documents/<document>")
     @guarded(Action.UPLOAD_SEE, target=front.of_document)

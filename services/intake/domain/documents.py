@@ -12,6 +12,12 @@ from shared.domain.document_names import title_of
 
 PARTNERSHIP = "partnership"
 """Stands for the agency of a document that the partnership wrote or uploaded; it has no request."""
+OWN_RECORDS = "partnership-records"
+"""Stands for the agency of a brought-in record that the partnership keeps itself, such as minutes.
+
+It has no request either. It is not ``PARTNERSHIP``, so it is redacted as an agency's record is.
+"""
+OWN_RECORDS_NAME = "The partnership's own records"
 
 
 class DocumentState(StrEnum):
@@ -79,6 +85,11 @@ class Document:
     revision: int = 0
     channel: Channel | None = None
     deleted_at: datetime | None = None
+
+    @property
+    def is_brought_in(self) -> bool:
+        """Whether a manager brought it in with a folder, so that no agency has sent it."""
+        return self.channel is Channel.FOLDER
 
 
 @dataclass(frozen=True, slots=True)

@@ -104,6 +104,11 @@ class Upload:
     channel: Channel | None = None
     password_due: date | None = None
 
+    @property
+    def is_brought_in(self) -> bool:
+        """Whether a manager brings it in with a folder, so that no agency sends it."""
+        return self.channel is Channel.FOLDER
+
     def find_last_day(self, today: date) -> date:
         """The last day on which its password is taken, counted from today if none is set yet."""
         return self.password_due or today + PASSWORD_PERIOD

@@ -11,8 +11,7 @@ from dataclasses import dataclass, replace
 
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.documents import Document, DocumentState, TwinNote, WithdrawReason
-from services.intake.domain.requests import AgencyRequest
-from services.intake.handlers.answering import officers_for
+from services.intake.handlers.answering import list_senders
 from services.intake.handlers.breaches import wrong_child
 from services.intake.handlers.case_records import holding
 from services.intake.handlers.desk import SERVICE, Desk
@@ -126,8 +125,7 @@ def report_breach(document: Document, by: str, uow: UnitOfWork, desk: Desk) -> N
     if uow.get(Case, document.case).state is CaseState.DESTROYED:
         return
     wrong_child(document, by=by, uow=uow, desk=desk)
-    for request in uow.find(AgencyRequest, id=document.request):
-        officers = officers_for(request, uow, desk)
+    if officers := list_senders(document, uow, desk):
         send_notice("wrong-child-withdrawn", document.case, document.id, uow, people=officers)
 
 
@@ -153,10 +151,7 @@ def on_file_access_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     if note.access is FileAccess.HELD:
         _ask_manager(event.case, note.sha256, document.agency, uow)
     elif note.access is FileAccess.CLOSED and not was_told:
-        officers = []
-        for request in uow.find(AgencyRequest, id=document.request):
-            if not request.is_brought_in:  # No agency knows of a file that was brought in.
-                officers = list(officers_for(request, uow, desk))
+        officers = list_senders(document, uow, desk)
         send_notice(
             "twin-closed", event.case, document.id, uow, roles=[Role.MANAGER], people=officers
         )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from services.intake.domain.documents import Document
 from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.uploads import Upload
 from services.intake.handlers.desk import Desk
 from services.intake.people.guest import Guest
 from shared.domain.errors import Invalid
@@ -17,6 +18,16 @@ def officers_for(request: AgencyRequest, uow: UnitOfWork, desk: Desk) -> tuple[s
     now = desk.clock.now()
     guests = (one.id for one in uow.find(Guest, request=request.id) if one.lives(now))
     return (*desk.staff.officers(request.agency, uow), *guests)
+
+
+def list_senders(file: Upload | Document, uow: UnitOfWork, desk: Desk) -> tuple[str, ...]:
+    """Return everybody at an agency who is told about this file.
+
+    Nobody is told about a file that was brought in: its agency did not send it.
+    """
+    if file.is_brought_in or not file.request:
+        return ()
+    return officers_for(uow.get(AgencyRequest, file.request), uow, desk)
 
 
 def check_guest_replaces(person: str, replaces: str, uow: UnitOfWork) -> None:

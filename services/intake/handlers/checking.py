@@ -28,12 +28,12 @@ from services.intake.domain.uploads import (
     LOCKED_INSIDE,
     LOCKED_WHOLE,
     REPEATED,
-    Channel,
     PartState,
     Upload,
     UploadPart,
     UploadState,
 )
+from services.intake.handlers._moves import is_moved_away, prepare_move, record_move
 from services.intake.handlers._twins import settle_twins
 from services.intake.handlers.agency_forms import form_context, is_form
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
@@ -139,30 +139,35 @@ class PartsSource:
 
 
 def check_upload(
-    upload_id: str, *, units: UnitOfWorkFactory, uow: UnitOfWork, desk: Desk, checkers: Checkers
+    upload_id: str,
+    *,
+    units: UnitOfWorkFactory,
+    uow: UnitOfWork,
+    desk: Desk,
+    checkers: Checkers,
+    on_moved: Callable[[str, UnitOfWork, Desk], None] | None = None,
 ) -> None:
     """Check one received upload and settle it in ``uow``; a settled one is left alone.
 
     ``units`` is for reading first, so that ``uow`` holds no lock while the file is read. An
     acceptance is committed here. Raises Unavailable when a check could not be made (the event comes
-    again), Corrupt when sealed parts do not add up.
+    again), Corrupt when sealed parts do not add up. ``on_moved`` is called with the case, in the
+    transaction that moves a brought-in file to another agency.
     """
     upload, parts, context = _read(upload_id, units)
     if upload.state not in {UploadState.RECEIVED, UploadState.WAITING}:
         return
     source, known = open_upload(upload, parts, desk)
+    if upload.is_brought_in and not upload.replaces:
+        # This is committed first, because the original is sealed under its version's number.
+        sha256_of_file = _digest(source)
+        with units() as moving:
+            commit_with_retry(lambda: prepare_move(upload, sha256_of_file, moving, desk), moving)
+        upload, parts, context = _read(upload_id, units)
     if reason := _find_known_bytes(upload, source, units):
         refuse(upload_id, reason, uow=uow, desk=desk)
         return
-    found = _examine(upload, source, desk, checkers)
-    copies: Copies = {}
-    if found and found.protected:
-        try:
-            copies = checkers.unlock(source, (), known)
-        except Invalid as refusal:
-            found = Inspection("", refusal=refusal.code)
-        else:
-            found = _examine_copies(upload, fingerprint_file(source), found, copies, desk, checkers)
+    found, copies = _examine_with_copies(upload, source, known, desk, checkers)
     if found is None:
         _wait(upload_id, uow, desk)
     elif found.refusal in {LOCKED_WHOLE, LOCKED_INSIDE}:
@@ -180,13 +185,40 @@ def check_upload(
             Actor(upload.person, "accept"),
             log_facts(upload) | {"type": found.file_type},
         )
+
+        def accept() -> None:
+            _accept(upload, sealed, found, uow=uow, desk=desk)
+            if on_moved and _is_move(upload):
+                on_moved(upload.case, uow, desk)
+
         # A race that is lost here must not have the whole file scanned and inspected again.
-        commit_with_retry(lambda: _accept(upload, sealed, found, uow=uow, desk=desk), uow)
+        commit_with_retry(accept, uow)
+
+
+def _examine_with_copies(
+    upload: Upload, source: Source, known: Mapping[str, Source], desk: Desk, checkers: Checkers
+) -> tuple[Inspection | None, Copies]:
+    """Return the inspection of an upload, and the unlocked copies of its protected files."""
+    found = _examine(upload, source, desk, checkers)
+    if not (found and found.protected):
+        return found, {}
+    try:
+        copies = checkers.unlock(source, (), known)
+    except Invalid as refusal:
+        return Inspection("", refusal=refusal.code), {}
+    return _examine_copies(upload, fingerprint_file(source), found, copies, desk, checkers), copies
+
+
+def _is_move(upload: Upload) -> bool:
+    """Return whether a brought-in file replaces itself under another agency."""
+    return upload.is_brought_in and bool(upload.replaces)
 
 
 def _find_known_bytes(upload: Upload, source: Source, units: UnitOfWorkFactory) -> str:
     """Return why the case does not take these bytes from this agency again, or nothing."""
-    if upload.channel is Channel.FOLDER and _is_repeated(upload, _digest(source), units):
+    if _is_move(upload):
+        return ""  # Refused, it would stay misfiled. If its bytes are closed, accepting closes it.
+    if upload.is_brought_in and _is_repeated(upload, _digest(source), units):
         return REPEATED
     return WRONG_CHILD if _is_closed(upload, source, units) else ""
 
@@ -194,7 +226,8 @@ def _find_known_bytes(upload: Upload, source: Source, units: UnitOfWorkFactory) 
 def _is_repeated(upload: Upload, digest: str, units: UnitOfWorkFactory) -> bool:
     """Also of a file that was taken back. That two agencies held the same file is evidence."""
     with units() as uow:
-        return uow.count(Document, case=upload.case, sha256=digest, agency=upload.agency) > 0
+        identical = uow.find(Document, case=upload.case, sha256=digest, agency=upload.agency)
+        return any(not is_moved_away(document, uow) for document in identical)
 
 
 def _is_closed(upload: Upload, source: Source, units: UnitOfWorkFactory) -> bool:
@@ -277,10 +310,11 @@ def _examine_copies(
     if not all(copies.values()):
         whole = own in copies and not copies[own]
         # A program cannot be asked: where the rest of its file can be read, that is accepted.
-        asked = found.refusal or (upload.channel and upload.request)
+        has_password_page = bool(upload.request) or upload.is_brought_in
+        asked = found.refusal or (upload.channel and has_password_page)
         if whole or (asked and upload.reason != LEFT_LOCKED):
             reason = LOCKED_WHOLE if whole else LOCKED_INSIDE
-            return Inspection("", refusal=reason if upload.request else _ENCRYPTED)
+            return Inspection("", refusal=reason if has_password_page else _ENCRYPTED)
         findings.append(LEFT_LOCKED)
     for fingerprint, copy in copies.items():
         if copy is None:
@@ -417,6 +451,8 @@ def _accept(
         uow.save(replace(replaced, state=DocumentState.REPLACED))
         body = {"document": replaced.id}
         uow.emit("document.replaced", case=replaced.case, aggregate=replaced.id, body=body)
+    if replaced and _is_move(upload):
+        record_move(replaced, upload, uow, desk)
     name_document(document, uow, desk.vault)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
-from itertools import count
 
 from services.intake.domain.cases import check_key, hash_key
 from services.intake.domain.documents import (
+    OWN_RECORDS,
     PARTNERSHIP,
     Document,
     DocumentProgress,
@@ -25,6 +25,7 @@ from services.intake.domain.uploads import (
     Upload,
     UploadState,
 )
+from services.intake.handlers._moves import cancel_request_if_empty, is_moved_away
 from services.intake.handlers._twins import list_twins
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.checking import refuse
@@ -33,7 +34,7 @@ from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.naming import names_of
 from services.intake.handlers.requests import ASKED
-from services.intake.handlers.uploads import FILE_NAME, NewUpload, make_upload
+from services.intake.handlers.uploads import FILE_NAME, NewUpload, cancel_upload, make_upload
 from services.intake.people.records import Agency
 from services.intake.words import refusal_help
 from shared.domain.ids import new_id
@@ -47,14 +48,14 @@ class FileState(StrEnum):
     """What became of a file, in the order of the account."""
 
     LOCKED = "Waiting for a password"
-    UNFINISHED = "Not sent to the end"
-    REFUSED = "Not taken"
+    UNFINISHED = "Upload not finished"
+    REFUSED = "Not accepted"
     HELD_BACK = "Kept, but cannot be read"
     HELD = "Held until you close or release it"
     CHECKING = "Being checked"
     REPEATED = "Repeated"
     WITHDRAWN = "Taken back"
-    TAKEN = "Taken"
+    TAKEN = "Accepted"
 
 
 _STATES = {
@@ -67,13 +68,18 @@ _STATES = {
 
 @dataclass(frozen=True, slots=True)
 class FolderLine:
-    """One file or folder of the account. ``path`` may name somebody."""
+    """One file or folder of the account. ``path`` may name somebody.
+
+    ``document`` is empty unless the file was accepted.
+    """
 
     upload: str
     path: str
     agency: str
     state: FileState
     words: str
+    agency_name: str = ""
+    document: str = ""
 
 
 def start_folder_upload(
@@ -82,38 +88,60 @@ def start_folder_upload(
     """Announce a file of a folder, or find it again; what cannot be taken is refused at once.
 
     A ``path`` that ends in a slash is an empty folder. Without an ``agency`` a file is left out.
+    The ``agency`` may be ``OWN_RECORDS``. A file that is known under another agency is asked for
+    again, and its check moves it.
     Raises Invalid ``agency-missing`` or ``idempotency-key``, Conflict ``case-destroyed``.
     """
     uow, desk = at.uow, at.desk
     check_key(fingerprint)
     open_case_record(at.case, uow)
     name = "".join(one if one.isprintable() else " " for one in path)[-MAX_NAME:]
-    for attempt in count():
-        key = f"{at.case}/{name}/{size}/{fingerprint}/{attempt}"
-        known = uow.find(Upload, case=at.case, idempotency_key=hash_key(key))
-        if not known:
-            break
-        if not _may_send_again(known[0], agency, uow):
-            return known[0]
+    file_key = f"{at.case}/{name}/{size}/{fingerprint}"
+    attempts = _list_attempts(at.case, file_key, uow)
     refusal = _find_refusal(path, size, agency, desk.max_upload)
-    request = "" if refusal else _find_request(agency, at)
+    if attempts and not _is_wanted_again(attempts[-1], agency, refusal, uow):
+        return attempts[-1]
+
+    has_request = not refusal and agency != OWN_RECORDS
+    request = _find_request(agency, at) if has_request else ""
     uow.commit()  # a transaction that waited for the vault would lose every race
-    given = NewUpload(request, name, size, key, channel=Channel.FOLDER)
-    upload = make_upload(given, at.case, agency if request else PARTNERSHIP, name, at.by, desk)
+    given = NewUpload(request, name, size, f"{file_key}/{len(attempts)}", channel=Channel.FOLDER)
+    upload = make_upload(given, at.case, PARTNERSHIP if refusal else agency, name, at.by, desk)
+    if has_request:  # Another file's move may have emptied and cancelled it meanwhile.
+        upload = replace(upload, request=_find_request(agency, at))
     uow.add(upload)
     if refusal:
         refuse(upload.id, refusal, uow=uow, desk=desk)
+    if attempts and not uow.get(Upload, attempts[-1].id).state.is_final:
+        # It was on its way to the wrong agency.
+        cancel_upload(attempts[-1].id, by=at.by, uow=uow, desk=desk)
+        cancel_request_if_empty(attempts[-1].request, at.by, uow, desk)
     return uow.get(Upload, upload.id)
 
 
-def _may_send_again(known: Upload, agency: str, uow: UnitOfWork) -> bool:
-    """One that was given up or left out, or was taken back as the wrong agency's."""
-    is_withdrawn = uow.count(Document, id=known.document, state=DocumentState.WITHDRAWN) > 0
-    return bool(agency) and (
-        known.state is UploadState.ABANDONED
-        or known.reason in {LEFT_OUT, PASSWORD_LATE}
-        or (is_withdrawn and known.agency != agency)
-    )
+def _list_attempts(case: str, file_key: str, uow: UnitOfWork) -> list[Upload]:
+    """Return the uploads that were begun for one file of a folder, oldest first."""
+    attempts: list[Upload] = []
+    while found := uow.find(
+        Upload, case=case, idempotency_key=hash_key(f"{file_key}/{len(attempts)}")
+    ):
+        attempts.append(found[0])
+    return attempts
+
+
+def _is_wanted_again(last: Upload, agency: str, refusal: str, uow: UnitOfWork) -> bool:
+    """Return whether a file needs a new upload, given the last one that was begun for it."""
+    if refusal:
+        # Leaving a folder out takes nothing away that was brought in before.
+        return last.reason == LEFT_OUT and refusal != LEFT_OUT
+    if last.agency != agency or last.state is UploadState.ABANDONED:
+        return True
+    if last.reason == REPEATED:  # What it repeated may have been misfiled.
+        documents = uow.find(Document, case=last.case, agency=agency, size=last.received)
+    else:
+        documents = uow.find(Document, id=last.document)
+    has_moved = any(is_moved_away(document, uow) for document in documents)
+    return has_moved or last.reason == PASSWORD_LATE
 
 
 def _find_refusal(path: str, size: int, agency: str, most: int) -> str:
@@ -129,7 +157,14 @@ def _find_refusal(path: str, size: int, agency: str, most: int) -> str:
 
 def _find_request(agency: str, at: Recording) -> str:
     """The answered request that holds an agency's files. Nobody is told that it was made."""
-    if found := at.uow.find(AgencyRequest, case=at.case, agency=agency, legal_basis=BROUGHT_IN):
+    found = at.uow.find(
+        AgencyRequest,
+        case=at.case,
+        agency=agency,
+        legal_basis=BROUGHT_IN,
+        state=RequestState.ANSWERED,
+    )
+    if found:
         return found[0].id
     now, key = at.desk.clock.now(), new_id("req")
     request = AgencyRequest(
@@ -154,7 +189,10 @@ def _find_request(agency: str, at: Recording) -> str:
 
 
 def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
-    """What became of each file, by path. A failed attempt gives way to a later one."""
+    """What became of each file, by path. A failed attempt gives way to a later one.
+
+    A file that was moved is listed once, under its present agency.
+    """
     uploads = uow.find(Upload, case=case, channel=Channel.FOLDER, order_by="started_at")
     paths = desk.open_texts(case, FILE_NAME, [one.sealed_name for one in uploads])
     documents = {one.id: one for one in uow.find(Document, case=case)}
@@ -163,6 +201,9 @@ def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
     references = {key: one.reference for key, one in names_of(documents, uow).items()}
     twins = list_twins(list(documents.values()), uow)
     held_twins = {twin.document.id for twin in twins if not twin.part}
+
+    agency_names = desk.staff.agency_names({upload.agency for upload in uploads}, uow)
+    moved_away = {upload.replaces for upload in uploads if upload.document in documents}
 
     def describe(upload: Upload) -> tuple[FileState, str]:
         document = documents.get(upload.document)
@@ -177,12 +218,28 @@ def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
             return FileState.HELD, f"{reference}. It may be about the wrong child."
         if document.id in reasons:
             return FileState.HELD_BACK, f"{reference}. {refusal_help(reasons[document.id])}"
+        if document.replaces:
+            before = documents[document.replaces]
+            origin = f"{agency_names[before.agency]}, where it was {references[before.id]}"
+            return FileState.TAKEN, f"{reference}. Moved from {origin}"
         return FileState.TAKEN, f"{reference}, the same file as {twin}" if twin else reference
 
     last = dict(zip(paths, uploads, strict=True))
-    lines = [
-        FolderLine(one.id, path, one.agency if one.request else "", *describe(one))
-        for path, one in zip(paths, uploads, strict=True)
-        if one is last[path] or one.document in documents
-    ]
-    return sorted(lines, key=lambda one: (list(FileState).index(one.state), one.path))
+    lines = []
+    for path, upload in zip(paths, uploads, strict=True):
+        is_accepted = upload.document in documents
+        if upload.document in moved_away or not (is_accepted or upload is last[path]):
+            continue
+        state, words = describe(upload)
+        has_agency = upload.agency != PARTNERSHIP  # not if it was refused when it was announced
+        line = FolderLine(
+            upload=upload.id,
+            path=path,
+            agency=upload.agency if has_agency else "",
+            state=state,
+            words=words,
+            agency_name=agency_names[upload.agency] if has_agency else "",
+            document=upload.document if is_accepted else "",
+        )
+        lines.append(line)
+    return sorted(lines, key=lambda line: (list(FileState).index(line.state), line.path))

@@ -185,19 +185,24 @@ def shown_documents(
 def _find_sent_before(documents: Sequence[Document], uow: UnitOfWork) -> dict[str, str]:
     """Return, by id, the first document in which a document's own agency sent the same bytes.
 
-    ``Document.duplicate_of`` may name another agency's, which no agency may learn of.
+    ``Document.duplicate_of`` may name another agency's, or one that was brought in. No agency may
+    learn of those.
     """
     repeats = [document for document in documents if document.duplicate_of]
     if not repeats:
         return {}
     hashes = sorted({document.sha256 for document in repeats})
-    first_ids: dict[tuple[str, str], str] = {}
+
+    def identify(document: Document) -> tuple[str, bool, str]:
+        return document.agency, document.is_brought_in, document.sha256
+
+    first_ids: dict[tuple[str, bool, str], str] = {}
     for alike in uow.find(Document, case=repeats[0].case, sha256=hashes, order_by="accepted_at"):
-        first_ids.setdefault((alike.agency, alike.sha256), alike.id)
+        first_ids.setdefault(identify(alike), alike.id)
     return {
-        document.id: first_ids[document.agency, document.sha256]
+        document.id: first_ids[identify(document)]
         for document in repeats
-        if first_ids[document.agency, document.sha256] != document.id
+        if first_ids[identify(document)] != document.id
     }
 
 

@@ -5,12 +5,18 @@ from __future__ import annotations
 from collections.abc import Collection
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.documents import Document, DocumentName, OwnDocument, SkippedReferences
+from services.intake.domain.documents import (
+    OWN_RECORDS,
+    Document,
+    DocumentName,
+    OwnDocument,
+    SkippedReferences,
+)
 from services.intake.domain.drafts import SentDraft
 from services.intake.domain.messages import Message
 from services.intake.domain.requests import AgencyRequest
 from services.intake.people.records import Agency
-from shared.domain.document_names import PURPOSES, REPORT
+from shared.domain.document_names import OWN_RECORD, PURPOSES, REPORT
 from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import ReservingVault, Vault
@@ -27,15 +33,21 @@ def find_block_end(number: int) -> int:
 def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = None) -> None:
     """Give it the next reference of its letter; a new version keeps that of the one before.
 
+    A file that was moved to an agency with another letter gets a new reference.
     The number is first reserved through ``vault``, if that can, so that no restore repeats it.
     """
     own = uow.find(OwnDocument, id=document.id)
-    purpose = own[0].purpose if own else uow.get(Agency, document.agency).kind.value
     before = uow.find(DocumentName, id=document.replaces) if document.replaces else []
-    if before and not own:  # the agency's kind may have been corrected since
+    if own:
+        purpose = own[0].purpose
+    elif before and not document.is_brought_in:  # the agency's kind may have been corrected since
         purpose = before[0].purpose
+    elif document.agency == OWN_RECORDS:
+        purpose = OWN_RECORD
+    else:
+        purpose = uow.get(Agency, document.agency).kind.value
     letter = PURPOSES[purpose][0]
-    if before:
+    if before and (own or before[0].letter == letter):
         number = before[0].number
     else:
         last = uow.find(

@@ -30,7 +30,7 @@ from services.intake.domain.uploads import (
     too_large,
     wrong_offset,
 )
-from services.intake.handlers.answering import check_guest_replaces, officers_for
+from services.intake.handlers.answering import check_guest_replaces, list_senders
 from services.intake.handlers.deadlines import open_case_record
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.inspection.names import known_ending
@@ -123,6 +123,9 @@ def _check_may_start(given: NewUpload, uow: UnitOfWork) -> AgencyRequest:
     if request.state is RequestState.CANCELLED:
         raise Conflict("request-cancelled", "This request was withdrawn.")
     _check_replaces(given.replaces, request.case, request.agency, uow)
+    is_from_agency = given.channel is not Channel.EMAIL  # A manager adds what came by email.
+    if given.replaces and is_from_agency and uow.get(Document, given.replaces).is_brought_in:
+        raise Invalid("replaces-unknown", "Choose a document that you sent for this case.")
     return request
 
 
@@ -344,13 +347,15 @@ def _give_up_locked(upload: Upload, uow: UnitOfWork, desk: Desk) -> None:
     uow.save(replace(upload, state=UploadState.REFUSED, reason=PASSWORD_LATE, touched_at=now))
     facts = log_facts(upload) | {"actor": SERVICE, "reason": PASSWORD_LATE}
     log_made_again(f"refused-{upload.id}", "document-refused", case, facts, desk.vault)
-    request = uow.get(AgencyRequest, upload.request)
-    if request.state is not RequestState.CANCELLED and uow.count(
-        Case, id=case, state=CaseState.OPEN
-    ):
-        officers = officers_for(request, uow, desk)
-        send_notice("upload-given-up", case, request.id, uow, people=officers)
-        send_notice("return-file-given-up", case, request.id, uow, roles=[Role.MANAGER])
+    is_cancelled = uow.count(AgencyRequest, id=upload.request, state=RequestState.CANCELLED)
+    if is_cancelled or not uow.count(Case, id=case, state=CaseState.OPEN):
+        return
+    if upload.is_brought_in:  # No agency is asked to send it again.
+        send_notice("folder-file-given-up", case, upload.id, uow, roles=[Role.MANAGER])
+        return
+    officers = list_senders(upload, uow, desk)
+    send_notice("upload-given-up", case, upload.request, uow, people=officers)
+    send_notice("return-file-given-up", case, upload.request, uow, roles=[Role.MANAGER])
 
 
 def sweep_parts(*, uow: UnitOfWork, desk: Desk, limit: int = 100) -> int:

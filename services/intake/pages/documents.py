@@ -66,13 +66,15 @@ def _name(shown: listing.ShownDocument) -> str:
 def _place(document: Document) -> str:
     if document.request:
         return f"/requests/{document.request}"
+    if document.is_brought_in:
+        return f"/cases/{document.case}/folder"
     return f"/cases/{document.case}/rapid-review"
 
 
 def _receipt(front: Front, request_id: str) -> str:
     with front.units() as uow:
         found = uow.get(AgencyRequest, request_id)
-        files = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
+        files = listing.shown_documents(front.list_documents(request_id, uow), uow, front.desk)
         nils = uow.find(NilReturn, request=request_id, superseded_by="")
         people = {one.document.person for one in files} | {one.signed_by for one in nils}
         return render_template(

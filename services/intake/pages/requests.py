@@ -17,7 +17,7 @@ from services.intake.domain.requests import (
     NilReturn,
     ReturnType,
 )
-from services.intake.domain.uploads import Upload, UploadState
+from services.intake.domain.uploads import UploadState
 from services.intake.front import Front, actor, own_agency
 from services.intake.handlers import agency_forms, listing, requests
 from services.intake.handlers.awaited import is_awaited
@@ -173,8 +173,8 @@ def _correspondence(front: Front, found: AgencyRequest, uow: UnitOfWork) -> dict
 def _files(front: Front, request_id: str) -> dict[str, Any]:
     with front.units() as uow:
         found = uow.get(AgencyRequest, request_id)
-        documents = listing.documents_of(request=request_id, uow=uow, desk=front.desk)
-        begun = uow.find(Upload, request=request_id, order_by="started_at")
+        documents = listing.shown_documents(front.list_documents(request_id, uow), uow, front.desk)
+        begun = front.list_uploads(request_id, uow)
         awaited = is_awaited(found, uow)
         standing = [
             one.document.id for one in documents if one.document.state is DocumentState.ACCEPTED

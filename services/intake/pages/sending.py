@@ -123,7 +123,8 @@ def _again(front: Front, request_id: str, wrong: str) -> str:
     """The form that was sent, with what is wrong: a corrected version stays one."""
     errors = {"file": wrong}
     with front.units() as uow:
-        corrected = uow.find(Document, id=request.args.get("replaces", ""), request=request_id)
+        visible = front.list_documents(request_id, uow)
+    corrected = [document for document in visible if document.id == request.args.get("replaces")]
     if corrected:
         return _replacing(front, corrected[0], errors)
     return request_page(front, request_id, errors)

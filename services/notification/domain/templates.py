@@ -589,6 +589,12 @@ _TEMPLATES: dict[str, Words] = {
         "file it was.",
         "/cases",
     ),
+    "folder-file-given-up": Words(
+        "A file that you brought in was deleted unread",
+        "A file in a case's folder was protected, and its password was not entered in time. Open "
+        "the case and bring the folder in again, then enter the password.",
+        "/cases",
+    ),
     "upload-refused": Words(
         "Your upload could not be accepted",
         "A file that you uploaded was not accepted and is not kept. Sign in to see why and what to "

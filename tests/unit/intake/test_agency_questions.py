@@ -18,6 +18,7 @@ from services.redaction import bootstrap
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from shared.web.cited_passages import CitedPassage, seal_passage
+from tests.builders.intake.folders import bring_in
 from tests.builders.intake.messages import Scene
 from tests.builders.intake.room import START
 from tests.plain_words import jargon_in, said
@@ -164,3 +165,22 @@ def test_a_held_question_is_with_the_manager_and_its_clock_waits(scene):
 
     assert scene.stage() == "with-manager"
     assert site.get(AgencyRequest, request).day0 == site.desk.today()
+
+
+@pytest.mark.parametrize("right_agency", [0, 1])
+def test_a_question_about_a_brought_in_file_goes_to_its_agency_without_the_file(
+    scene, right_agency
+):
+    """If the file was moved since the reviewer asked, that is the agency that it moved to."""
+    site, path = scene.site, "GP/Tilly.txt"
+    document = bring_in(scene.manager, scene.case, path, b"Seen.", site.agencies[0])["document"]
+    scene.prove("edn-2", document)
+    cited = CitedPassage("psg-2", "per-reviewer", "edn-2", "A-02, page 2", 2, PASSAGE)
+    sealed = seal_passage(cited, scene.case, document, site.vault)
+    query = "?" + urlencode({"document": document, "passage": sealed})
+    place = scene.ask(scene.reviewer, ASKED, query)
+    bring_in(scene.manager, scene.case, path, b"Seen.", site.agencies[right_agency])
+    page = site.officer(right_agency).get(scene.forward(place))
+    assert page.status_code == 200
+    assert "Tilly.txt" not in page.text
+    assert "your document" not in page.text

@@ -25,6 +25,7 @@ def _list_late(manager, case):
 
 
 def _send(manager, case, path, content, agency, stop=None):
+    manager.site.clock.move(seconds=1)
     about = {"path": path, "size": len(content), "agency": agency}
     upload = manager.api(
         "POST", f"/cases/{case}/folder", json=about, headers={"Idempotency-Key": "k"}
@@ -89,7 +90,7 @@ def test_nothing_is_published_until_a_partner_confirms_the_decision(site, manage
 
 
 def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site, manager):
-    """The same file from another agency is kept; under another agency by mistake, not doubled."""
+    """The same file from another agency is kept; given again for another agency, it moves."""
     case, (one, other) = bring_in(manager, FINISHED).json["id"], site.agencies[:2]
     _send(manager, case, "a/first.txt", b"Seen.", one, stop=2)
     assert _send(manager, case, "a/first.txt", b"Seen.", one)["offset"] == 2
@@ -98,8 +99,9 @@ def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site
     for agency in ("", other):
         _send(manager, case, "b/theirs.txt", b"Seen.", agency)
     account = {it["path"]: it["state"] for it in manager.api("GET", f"/cases/{case}/folder").json}
-    assert account == {"a/first.txt": "TAKEN", "a/again.txt": "REPEATED", "b/theirs.txt": "TAKEN"}
-    assert (len(site.find(Document)), len(site.find(AgencyRequest))) == (2, 2)
+    assert account == {"a/first.txt": "TAKEN", "a/again.txt": "TAKEN", "b/theirs.txt": "REPEATED"}
+    assert len(site.find(Document, state="accepted")) == 2
+    assert len(site.find(AgencyRequest, state="answered")) == 2
     assert b"theirs.txt" not in site.database()
     assert site.officer().api("GET", "/requests").json == []
     for place in ("/uploads/{id}", "/requests/{request}", "/documents/{document}"):

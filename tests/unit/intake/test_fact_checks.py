@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import io
+import re
 from dataclasses import replace
 
 import docx
@@ -11,9 +12,11 @@ import pytest
 
 from services.intake.domain.documents import EditionFile, EditionNote, EditionState
 from services.intake.domain.report_outline import OUTLINE
+from services.intake.handlers.requests import cancel_request
 from services.redaction import bootstrap
 from shared.domain.document_names import REPORT
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.folders import announce, bring_in
 from tests.builders.intake.messages import Scene
 from tests.builders.intake.room import START
 from tests.builders.intake.site import Site
@@ -165,3 +168,72 @@ def test_a_relative_hears_of_the_draft_once_their_own_edition_is_approved(review
     review.prove("FAMILY:Mother")
     ready = [one.api("GET", here).json["draft_ready"] for one in (review.mother, review.father)]
     assert ready == [True, False]
+
+
+def _read_everything(officer, ids: dict[str, list[str]]) -> str:
+    """Return all that an officer gets from the routes that take one of these ids, or none."""
+    answers = []
+    for rule in officer.site.app.url_map.iter_rules():
+        if "GET" not in rule.methods or len(rule.arguments) != 1:
+            continue
+        [argument] = rule.arguments
+        for value in ids.get(argument, ()):
+            address = re.sub(r"<[^>]+>", value, rule.rule)
+            if address.startswith("/api/v1"):
+                answer = officer.api("GET", address.removeprefix("/api/v1"))
+            else:
+                answer = officer.get(address)
+            if answer.status_code == 200:
+                answers.append(answer.data.decode(errors="replace"))
+    answers += [officer.get(address).text for address in ("/requests", "/today")]
+    return "\n".join(answers)
+
+
+def test_an_agency_that_checks_the_facts_learns_of_no_brought_in_file(review):
+    """On no route and by no email, in whatever state the file is. It still sees its own."""
+    site, manager, agency = review.site, review.manager, review.site.agencies[0]
+    uploads = [
+        bring_in(manager, review.case, "GP/Tilly kept.txt", b"Seen.", agency),
+        bring_in(manager, review.case, "GP/Tilly wrong.txt", b"Rung.", agency),
+        bring_in(manager, review.case, "GP/Tilly twice.txt", b"Seen.", agency),
+        announce(manager, review.case, "GP/Tilly unfinished.txt", b"Sent.", agency),
+    ]
+    request, kept, wrong = uploads[0]["request"], uploads[0]["document"], uploads[1]["document"]
+    review.prove()
+    with site.unit() as uow:  # the only request that this agency has
+        cancel_request(review.requests[0], by=manager.person, **site.ports(uow))
+    assert review.ask_to_check(request).status_code == 201
+    notices_before = len(site.events("case.notice"))
+    manager.api("POST", f"/documents/{wrong}/withdraw", json={"reason": "wrong-child"})
+    notices = site.events("case.notice")[notices_before:]
+    site.document(request, b"Seen.", name="our own.txt")
+
+    ids = {
+        "request_id": [request],
+        "case": [review.case],
+        "upload": [upload["id"] for upload in uploads],
+        "document": [kept, wrong],
+    }
+    seen = _read_everything(review.police, ids)
+    assert "our own.txt" in seen
+    assert re.findall(r"GP/Tilly \w+|fdoc-|fupl-|sent before", seen) == []
+    assert not [notice for notice in notices if review.police.person in notice.body["people"]]
+    assert "GP/Tilly kept" in manager.get(f"/requests/{request}").text
+    correction = {"name": "new.txt", "size": 5, "replaces": kept}
+    refused = review.police.api("POST", f"/requests/{request}/uploads", json=correction)
+    assert "replaces-unknown" in refused.text
+
+
+def test_an_agency_whose_files_were_all_moved_away_checks_the_draft_no_more(review):
+    """The agency that they moved to is not asked until the manager asks it."""
+    first, second = review.site.agencies[:2]
+    misfiled = bring_in(review.manager, review.case, "GP/notes.txt", b"Seen.", first)
+    review.prove()
+    with review.site.unit() as uow:
+        cancel_request(review.requests[0], by=review.manager.person, **review.site.ports(uow))
+    review.ask_to_check(misfiled["request"])
+    draft = f"/requests/{misfiled['request']}/draft/file"
+    assert review.police.get(draft).data == REDACTED
+    moved = bring_in(review.manager, review.case, "GP/notes.txt", b"Seen.", second)
+    assert review.police.get(draft).status_code == 404
+    assert review.school.get(f"/requests/{moved['request']}").status_code == 404

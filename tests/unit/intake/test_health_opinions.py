@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from services.intake.domain.documents import DocumentName
+from tests.builders.intake.folders import bring_in
 from tests.builders.intake.information_requests import HER, Answering
 
 
@@ -118,3 +119,14 @@ def test_an_opinion_is_only_for_a_requester_on_the_register_and_a_document_of_th
     at.receive()
     given |= {"to": at.to, "documents": [at.documents["H-01"]]}
     assert '"to"' in at.refused("information-opinion", given)
+
+
+def test_an_opinion_of_serious_harm_follows_a_file_that_is_moved(at):
+    """Storage keeps a document back by its reference, which the move changes."""
+    path, agency = "GP/notes.txt", at.agencies[0]
+    at.documents["notes"] = bring_in(at.manager, at.case, path, b"Seen.", agency)["document"]
+    record_opinion(at, "serious-harm", name="notes")
+    bring_in(at.manager, at.case, path, b"Seen.", "partnership-records")
+    moved = at.events("document.named")[-1].body
+    assert moved["purpose"] == "partnership-record"
+    assert moved["reference"] in read_hold(at)["harmful"]

@@ -20,7 +20,11 @@ from shared.web.guard import guarded
 
 
 class FolderFileSchema(schemas.Input):
-    """A file by its path in the folder, or an empty folder, whose path ends in a slash."""
+    """A file by its path in the folder, or an empty folder, whose path ends in a slash.
+
+    ``agency`` is an agency's id, ``partnership-records`` for the partnership's own records, or
+    empty to leave the file out. A file that is given again for another agency is moved to it.
+    """
 
     path = fields.String(required=True, validate=validate.Length(1, 4096))
     size = fields.Integer(required=True, strict=True, validate=validate.Range(0, 1 << 53))
@@ -33,6 +37,7 @@ class FolderLineSchema(Schema):
     upload = fields.String()
     path = fields.String()
     agency = fields.String()
+    agency_name = fields.String()
     state = fields.Enum(FileState)
     words = fields.String()
 

@@ -9,6 +9,7 @@ from flask import Blueprint, flash, redirect, render_template, request
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.messages import UNANSWERED, Message
 from services.intake.front import Front, actor
+from services.intake.handlers._moves import find_present_agency
 from services.intake.handlers.recipients import find_untold
 from services.intake.pages.review.messages import contact_of
 from services.intake.review.handlers import agency_questions, answers
@@ -94,9 +95,10 @@ def _act(front: Front, message: str, typed: str) -> None:
 
 def _describe_question(front: Front, message: Message, uow: UnitOfWork) -> dict[str, Any]:
     place = agency_questions.find_place(message, uow, front.desk)
+    agency = find_present_agency(place.document, uow)
     return {
         "place": place,
-        "agency": front.staff.agency_name(place.document.agency, uow),
+        "agency": front.staff.agency_names([agency], uow)[agency],
         "quotation": agency_questions.quote_passage(message, uow, front.desk),
         "progress": agency_questions.find_progress([message], uow)[message.id],
     }

@@ -14,6 +14,7 @@ from enum import StrEnum
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.clocks import is_over
 from services.intake.domain.documents import (
+    OWN_RECORDS,
     Document,
     DocumentName,
     DocumentState,
@@ -25,6 +26,7 @@ from services.intake.domain.messages import Message, MessageState, clean_text
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.uploads import Upload
 from services.intake.handlers import requests, text_checks, uploads
+from services.intake.handlers._moves import find_present_agency
 from services.intake.handlers.deadlines import is_held_question, open_case_record, timeline
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.documents import file_name
@@ -66,7 +68,10 @@ class QuestionProgress:
 
 @dataclass(frozen=True, slots=True)
 class AskedPlace:
-    """Where an agency is to look: its file as it named it, and ``where`` in it, if known."""
+    """Where an agency is to look: its file as it named it, and ``where`` in it, if known.
+
+    A file that was brought in has neither, because its agency did not send it.
+    """
 
     document: Document
     reference: str
@@ -126,6 +131,8 @@ def find_place(message: Message, uow: UnitOfWork, desk: Desk) -> AskedPlace:
     """The place that a question is about, in terms that its agency knows."""
     document = uow.get(Document, message.document)
     reference = uow.get(DocumentName, document.id).reference
+    if document.is_brought_in:
+        return AskedPlace(document, reference, "", "")
     pages = message.citation.rpartition(", ")[2] if message.page else ""
     is_inside = ", file " in message.citation or document.file_type == "zip"
     where = " of ".join(filter(None, (pages, "a file inside it" * is_inside)))
@@ -147,14 +154,19 @@ def forward_question(
     if place.document.state is DocumentState.WITHDRAWN or is_over(timeline(message.case, uow)):
         said = "The document was withdrawn, or the case is over. Decline the question."
         raise Conflict("question-outdated", said)
+    agency = find_present_agency(place.document, uow)
+    if agency == OWN_RECORDS:
+        said = "The document is one of the partnership's own records. Decline the question."
+        raise Conflict("question-outdated", said)
     wording = clean_text("question", untrusted)
     if _LABEL.search(wording):
         said = "The agency does not know the labels. Reword the ones in square brackets"
         raise WrongFields({"question": said})
     where = f", {place.where}" if place.where else ""
-    asked = f"About your document {place.reference}{where}:\n{wording}"
+    about = "your records" if place.document.is_brought_in else f"your document {place.reference}"
+    asked = f"About {about}{where}:\n{wording}"
     uow.save(replace(message, state=MessageState.FORWARDED, sealed_answer=b"", marks=()))
-    made = requests.issue_question(message, place.document.agency, asked, by=by, uow=uow, desk=desk)
+    made = requests.issue_question(message, agency, asked, by=by, uow=uow, desk=desk)
     log_step("question-forwarded", message, by, desk, request=made.id)
     return made
 

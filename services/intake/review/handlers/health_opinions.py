@@ -41,22 +41,23 @@ def load_health_records(
     )
     documents = at.uow.find(Document, case=at.case)
     names = names_of([one.id for one in documents], at.uow)
-    waiting = {
-        names[one.id].reference
-        for one in documents
-        if closure and one.accepted_at <= closure.recorded_at and one.id in names
-        if names[one.id].purpose in HEALTH_PURPOSES
-    }
+    versions = _group_versions(documents, names)
+    waiting: set[str] = set()
+    for document in documents:
+        if closure and document.accepted_at <= closure.recorded_at:
+            own_names = versions[document.id]
+            waiting.update(name.reference for name in own_names if name.purpose in HEALTH_PURPOSES)
     harmful, cleared = set[str](), dict[str, str]()
     for record, values in opinions:
         for name in (names[one] for one in values["documents"]):
-            waiting.add(name.reference)
+            references = {version.reference for version in versions[name.id]}
+            waiting |= references
             if record.outcome == HARM:
-                harmful.add(name.reference)
+                harmful |= references
             elif record.outcome == KNOWN:
                 cleared[name.id] = ""
             elif record.outcome == NO_HARM:
-                harmful.discard(name.reference)
+                harmful -= references
                 if cleared.get(name.id) != "":
                     cleared[name.id] = find_last_day(date.fromisoformat(values["on"])).isoformat()
     rule = HealthRule(
@@ -74,6 +75,22 @@ def load_health_records(
         [one for one in held if one.reference not in harmful],
         [one for one in held if one.reference in harmful],
     )
+
+
+def _group_versions(
+    documents: list[Document], names: dict[str, DocumentName]
+) -> dict[str, list[DocumentName]]:
+    """Return, by a document's id, the names of all its versions.
+
+    They share one reference, unless the file was moved to another kind of agency.
+    """
+    versions: dict[str, list[DocumentName]] = {}
+    for document in sorted(documents, key=lambda document: document.version):
+        group = versions.get(document.replaces, [])
+        if document.id in names:
+            group.append(names[document.id])
+        versions[document.id] = group
+    return versions
 
 
 def find_last_day(given_on: date) -> date:

@@ -10,7 +10,7 @@ from services.intake.handlers.case_records import Recording
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.review.handlers.information_requests import SUBJECT_ACCESS, list_requests
 from shared.domain.health_holds import HealthRule
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 _NOTHING_HELD = HealthRule(
     datetime.fromtimestamp(0, UTC), open=False, waiting=frozenset(), harmful=frozenset(), cleared={}
@@ -34,6 +34,12 @@ def announce_case(at: Recording) -> None:
         }
         aggregate = f"{asked.id}.health-hold"
         at.uow.emit("health-hold.changed", case=at.case, aggregate=aggregate, body=body | held)
+
+
+def announce_after_move(case: str, uow: UnitOfWork, desk: Desk) -> None:
+    """Announce a case's health holds again, because a moved file may have a new reference."""
+    if uow.count(CaseRecord, case=case, record_kind=SUBJECT_ACCESS):
+        announce_case(Recording(case, SERVICE, uow, desk))
 
 
 def announce_requests(done: set[str], units: UnitOfWorkFactory, desk: Desk) -> None:

@@ -20,8 +20,7 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WorkStage,
 )
-from services.intake.domain.requests import AgencyRequest
-from services.intake.handlers.answering import officers_for
+from services.intake.handlers.answering import list_senders
 from services.intake.handlers.deadlines import keep_fact
 from services.intake.handlers.desk import Desk
 from services.intake.notices import send_notice
@@ -270,8 +269,7 @@ def tell_of_quarantine(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     """``document.quarantined``: keep it for the board, and tell the agency that sent the file."""
     document_quarantined(event, uow)
     for document in uow.find(Document, id=event.body["document"], state=DocumentState.ACCEPTED):
-        for request in uow.find(AgencyRequest, id=document.request):
-            officers = officers_for(request, uow, desk)
+        if officers := list_senders(document, uow, desk):
             send_notice("file-unreadable", event.case, document.id, uow, people=officers)
 
 

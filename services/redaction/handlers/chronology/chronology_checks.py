@@ -28,6 +28,7 @@ from services.redaction.handlers.chronology.chronology_files import (
 )
 from services.redaction.handlers.deciding.withholding import is_withheld
 from services.redaction.handlers.documents.reviews import open_reading
+from shared.domain.ids import FOLDER_DOCUMENT
 from shared.domain.policy import Action, Subject, Target, allows
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor
@@ -104,7 +105,9 @@ def target_of(document: str, uow: UnitOfWork) -> Target:
     """Whose document it is, and which request it answers; raises Invalid ``review-missing``."""
     review = uow.get(Review, document)
     request = next((one.request for one in uow.find(ChronologyFile, document=document)), "")
-    return Target(case=review.case, agency=review.agency, request=request)
+    # No agency sent a file that was brought in with a folder, and the folder may be misfiled.
+    sender = "" if document.startswith(FOLDER_DOCUMENT) else review.agency
+    return Target(case=review.case, agency=sender, request=request)
 
 
 def understood(document: str, who: Subject, workshop: Workshop) -> list[Understood]:

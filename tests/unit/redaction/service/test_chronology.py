@@ -431,6 +431,22 @@ def test_guests_have_only_what_their_link_is_for(merged):
     ] == [200, 404, 404]
 
 
+def test_no_agency_sees_what_was_understood_of_a_brought_in_file(merged):
+    """The folder may be misfiled, and the page quotes its rows."""
+    merged.send("fdoc-h", HEALTH)
+    now = int(merged.site.clock.now().timestamp())
+    claims = AccessClaims(
+        TokenKind.GUEST, "intake", "per-guest", "lockgate", now, now + 300, session="ses-1",
+        revision=1, roles=("agency-officer",), agency="health", scopes=("req-1",),
+    )  # fmt: skip
+    merged.site.hear("person.access-changed", person="per-guest", revision=1, active=True)
+    client = merged.site.app.test_client()
+    client.set_cookie("lockgate-access", mint(claims, fake_sign("intake")))
+    pages = [client.get(f"/documents/{document}/chronology") for document in ("doc-h", "fdoc-h")]
+    assert [page.status_code for page in pages] == [200, 404]
+    assert merged.ask(MANAGER, path="/api/v1/documents/fdoc-h/chronology").status_code == 200
+
+
 def test_an_event_that_is_heard_twice_changes_nothing(merged):
     """As after a crash between its work and its acknowledgement."""
     merged.share("doc-h", "doc-p")
