@@ -9,7 +9,7 @@ import os
 import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -17,6 +17,7 @@ import click
 
 from services.commands.demo.client import NotNow, Player, StoryError
 from services.commands.demo.sending import send_to_folder
+from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME
 from services.intake.handlers.folders import FileState
 from services.intake.people.records import AgencyKind
 from shared.domain.loopback import is_loopback
@@ -51,7 +52,8 @@ def bring_in(
 ) -> bool:
     """Send the folder to a new case with these ``values``, or to the ``case`` of that reference.
 
-    ``chosen`` are agencies by subfolder. Prints the account, and answers whether all was taken.
+    ``chosen`` has, by subfolder, the agency of everything under it, or ``OWN_RECORDS``.
+    Prints the account, and answers whether all was taken.
     """
     site = urlsplit(url)
     if site.scheme != "https" and not is_loopback(site.hostname or ""):
@@ -73,7 +75,7 @@ def bring_in(
                 try:
                     with io.BytesIO() if path.endswith("/") else (folder / path).open("rb") as file:
                         send_to_folder(
-                            manager, place, path, agencies.get(_find_top(path), ""), file
+                            manager, place, path, agencies.get(_find_folder(path), ""), file
                         )
                 except OSError as error:
                     unread.append(f"Not read: {path}: {error.strerror}")
@@ -92,31 +94,69 @@ def _list_entries(folder: Path, inside: str = "") -> Iterator[str]:
             yield path
 
 
-def _find_top(path: str) -> str:
-    return path.partition("/")[0] if "/" in path else "."
+def _find_folder(path: str) -> str:
+    """Return the folder that a file is directly in; a full stop for the case's own folder."""
+    return path.rpartition("/")[0] or "."
+
+
+def _find_choice(folder: str, chosen: Mapping[str, str]) -> str:
+    """Return what was chosen for a folder or the nearest one above it, or else its own name.
+
+    The name of a folder above says nothing: ``Health`` may hold several agencies' folders.
+    A choice for ``.`` is only for the files that are in no subfolder.
+    """
+    if folder == ".":
+        return chosen.get(".", "")
+    path = PurePosixPath(folder)
+    for candidate in map(str, (path, *path.parents)):
+        if candidate != "." and candidate in chosen:
+            return chosen[candidate]
+    return path.name
 
 
 def _choose_agencies(
     manager: Player, entries: Sequence[str], chosen: Mapping[str, str]
 ) -> dict[str, str]:
-    """By subfolder, the id of its agency. New agencies are added once she has confirmed all."""
-    known = {one["name"].casefold(): one["id"] for one in manager.api("GET", "/api/v1/agencies")}
-    answers = {}
-    for top, files in Counter(_find_top(one) for one in entries if not one.endswith("/")).items():
-        name, _, kind = chosen.get(top, "" if top == "." else top).partition(":")
-        if name and name.casefold() not in known and kind not in set(AgencyKind):
-            raise click.UsageError(
-                f'No agency is called "{name}". Give --agency "{top}=NAME", "{top}=" to leave it '
-                f'out, or "{top}=NAME:KIND" to add one. The kinds: {", ".join(AgencyKind)}.'
-            )
-        click.echo(f"{top} ({files}): {name or 'left out'}")
-        answers[top] = name, kind
+    """Return, by folder, the id of its agency. New agencies are added once she has confirmed."""
+    agencies = manager.api("GET", "/api/v1/agencies")
+    ids = {agency["name"].casefold(): agency["id"] for agency in agencies}
+    ids |= {OWN_RECORDS: OWN_RECORDS, "": ""}
+    chosen = {str(PurePosixPath(folder)): choice for folder, choice in chosen.items()}
+    file_counts = Counter(_find_folder(path) for path in entries if not path.endswith("/"))
+
+    names, new_kinds = {}, {}
+    for folder in file_counts:
+        name, _, kind = _find_choice(folder, chosen).partition(":")
+        names[folder] = name
+        if name.casefold() not in ids and kind in set(AgencyKind):
+            new_kinds[name] = kind
+    available = ids.keys() | {name.casefold() for name in new_kinds}
+    unassigned = {
+        folder: name for folder, name in names.items() if name.casefold() not in available
+    }
+    if unassigned:
+        raise click.UsageError(_explain_unassigned(unassigned))
+
+    for folder, name in names.items():
+        whose = OWN_RECORDS_NAME if name == OWN_RECORDS else name or "left out"
+        click.echo(f"{folder} ({file_counts[folder]}): {whose}")
+    click.echo("A file that the case has under another agency will be moved, and approved again.")
     click.confirm("Is that whose records they are?", abort=True)
-    for name, kind in answers.values():
-        if name and name.casefold() not in known:
+    for name, kind in new_kinds.items():
+        if name.casefold() not in ids:
             added = manager.api("POST", "/api/v1/agencies", json={"name": name, "kind": kind})
-            known[name.casefold()] = added["id"]
-    return {top: known.get(name.casefold(), "") for top, (name, _) in answers.items()}
+            ids[name.casefold()] = added["id"]
+    return {folder: ids[name.casefold()] for folder, name in names.items()}
+
+
+def _explain_unassigned(names: Mapping[str, str]) -> str:
+    lines = [f'{folder}: no agency is called "{name}".' for folder, name in names.items()]
+    lines.append(
+        'For each, or for a folder above it, give --agency "SUBFOLDER=NAME", "SUBFOLDER=" to leave '
+        'it out, "SUBFOLDER=NAME:KIND" to add an agency, or --own-records "SUBFOLDER". '
+        f"The kinds: {', '.join(AgencyKind)}."
+    )
+    return "\n".join(lines)
 
 
 def _find_case(manager: Player, reference: str, values: Mapping[str, str], folder: Path) -> Any:

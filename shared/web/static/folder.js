@@ -1,14 +1,13 @@
-// Brings in a folder: asks whose each subfolder is, announces every file, and sends those that are wanted.
+// Brings in a folder: asks whose each folder inside it is, announces every file, and sends those that are wanted.
 // All are announced first, so that the account names every file that an interruption left behind.
+import { findFolder, readChoices, showChoices } from "./folder_choices.js";
 import { Failure, ask, explain, fingerprint, patiently, sendChunks, showFailures } from "./lockgate.js";
 
-const [form, input, choices, rows, status, template] = ["-form", "", "-choices", "-rows", "-status", "-row"]
+const [form, input, choices, status] = ["-form", "", "-choices", "-status"]
   .map((part) => document.getElementById(`folder${part}`));
 const bar = form.querySelector("progress");
 const say = (text) => { status.textContent = text; };
-const findTop = (path) => (path.includes("/") ? path.split("/")[0] : "");
 let entries = []; // each has a path, and a file unless it is an empty folder
-const rowOf = new Map();
 
 async function fetchJson(url, body, key) {
   const headers = { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) };
@@ -27,34 +26,17 @@ async function listDropped(entry, path) {
   }
 }
 
-function addRow(top, count, earlier) {
-  const row = rows.appendChild(template.content.firstElementChild.cloneNode(true));
-  const [select, name] = row.querySelectorAll("select, input");
-  row.querySelector("strong").textContent = `${top || "In no subfolder"} (${count} file${count > 1 ? "s" : ""})`;
-  const alike = [...select.querySelectorAll("[data-kind]")]
-    .filter((one) => top && `${one.text} ${one.dataset.kind}`.toLowerCase().includes(top.toLowerCase()));
-  select.value = earlier ?? (alike.length === 1 ? alike[0].value : "unknown");
-  select.addEventListener("change", () => { name.closest("div").hidden = !select.value.startsWith("new:"); });
-  name.value = top;
-  rowOf.set(top, { select, name });
-}
-
 async function askWhose(found) {
   const account = await fetchJson(form.dataset.create);
-  const earlier = new Map(account.filter((one) => one.agency).map((one) => [findTop(one.path), one.agency]));
-  entries = found.sort((one, other) => one.path.localeCompare(other.path, "en", { numeric: true }));
-  const tops = entries.filter((one) => one.file).map((one) => findTop(one.path));
-  rows.replaceChildren();
-  rowOf.clear();
-  for (const top of new Set(tops)) addRow(top, tops.filter((one) => one === top).length, earlier.get(top));
-  choices.hidden = !tops.length;
-  say(tops.length ? `Files found: ${tops.length}. Nothing is sent until you confirm.` : "That folder holds no files.");
+  entries = found.sort((first, second) => first.path.localeCompare(second.path, "en", { numeric: true }));
+  const paths = entries.filter((entry) => entry.file).map((entry) => entry.path);
+  showChoices(paths, account);
+  choices.hidden = !paths.length;
+  say(paths.length ? `Files found: ${paths.length}. Nothing is sent until you confirm.` : "That folder holds no files.");
 }
 
-async function findAgency({ select, name }) {
-  if (!select.value.startsWith("new:")) return select.value;
-  const wanted = { name: name.value.trim(), kind: select.value.slice("new:".length) };
-  const known = (await fetchJson("/api/v1/agencies")).find((one) => one.name === wanted.name);
+async function findOrAddAgency(wanted) {
+  const known = (await fetchJson("/api/v1/agencies")).find((agency) => agency.name === wanted.name);
   return (known ?? await fetchJson("/api/v1/agencies", wanted)).id;
 }
 
@@ -71,11 +53,11 @@ async function forEachFile(verb, some, failures, step) {
   }
 }
 
-async function sendFolder() {
+async function sendFolder(answers) {
   const [agencies, wanted, failures] = [new Map(), [], []];
-  for (const [top, row] of rowOf) agencies.set(top, await findAgency(row));
+  for (const { folder, agency, newAgency } of answers) agencies.set(folder, agency ?? await findOrAddAgency(newAgency));
   await forEachFile("Listing", entries, failures, async ({ path, file }) => {
-    const about = { path, size: file?.size ?? 0, agency: agencies.get(findTop(path)) ?? "" };
+    const about = { path, size: file?.size ?? 0, agency: agencies.get(findFolder(path)) ?? "" };
     const upload = await fetchJson(form.dataset.create, about, file ? await fingerprint(form, file) : "folder");
     if (upload.state === "open") wanted.push({ path, file, url: `/api/v1/uploads/${upload.id}` });
   });
@@ -84,13 +66,13 @@ async function sendFolder() {
     await fetchJson(`${url}/complete`, {});
   });
   showFailures(failures, input);
-  if (failures.length) say("The other files arrived. Press the button to try again, or reload the page to see the account.");
+  if (failures.length) say("The other files arrived. Press the button to try again, or reload the page to see what was accepted.");
   else window.location.assign(window.location.pathname);
 }
 
 async function runAlone(work) {
   input.disabled = choices.disabled = true;
-  await work().catch((error) => say(error instanceof Failure ? error.message : "That was interrupted. Give the same folder again to go on."));
+  await work().catch((error) => say(error instanceof Failure ? error.message : "That was interrupted. Add the same folder again to carry on."));
   input.disabled = choices.disabled = false;
 }
 
@@ -104,9 +86,7 @@ input.addEventListener("drop", (event) => {
 });
 form.addEventListener("submit", (event) => {
   event.preventDefault();
-  const unknown = [...rowOf.values()].find((one) => one.select.value === "unknown");
-  if (!unknown) return runAlone(sendFolder);
-  say("Choose an agency for each folder, or leave it out.");
-  return unknown.select.focus();
+  const answers = readChoices();
+  if (answers) runAlone(() => sendFolder(answers));
 });
 form.hidden = false;

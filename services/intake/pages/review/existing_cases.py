@@ -7,6 +7,7 @@ from typing import Any
 from flask import Blueprint, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
+from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME
 from services.intake.domain.earlier_steps import STEPS
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
@@ -64,6 +65,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 account=by("state", list_folder(case, cases.uow, front.desk)),
                 agencies=cases.uow.find(Agency, active=True, order_by="name"),
                 kinds=AgencyKind,
+                own_records=(OWN_RECORDS, OWN_RECORDS_NAME),
                 duplicates=find_duplicates(cases, case),
                 not_on_register=list_not_on_register(
                     Recording(case, actor(), cases.uow, front.desk)
