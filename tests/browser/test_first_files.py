@@ -206,7 +206,8 @@ def test_nested_folders_are_assigned_one_by_one_or_together_and_can_be_moved(tri
     manager.look("moved")
     assert _list_agencies(by_api, case)["Returns/Flats"] == "voluntary"
     page.goto(f"/redaction/cases/{case}/board")
-    manager.reads("The partnership's own records")
+    manager.reload_until("Minutes/note.txt")
+    assert "The partnership's own records" in page.text_content("main")
 
 
 def test_the_command_line_brings_in_a_case(trial, tmp_path):

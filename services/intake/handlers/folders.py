@@ -220,7 +220,9 @@ def list_folder(case: str, uow: UnitOfWork, desk: Desk) -> list[FolderLine]:
             return FileState.HELD_BACK, f"{reference}. {refusal_help(reasons[document.id])}"
         if document.replaces:
             before = documents[document.replaces]
-            origin = f"{agency_names[before.agency]}, where it was {references[before.id]}"
+            origin = agency_names[before.agency]
+            if references[before.id] != reference:
+                origin += f", where it was {references[before.id]}"
             return FileState.TAKEN, f"{reference}. Moved from {origin}"
         return FileState.TAKEN, f"{reference}, the same file as {twin}" if twin else reference
 
