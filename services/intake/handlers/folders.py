@@ -54,7 +54,7 @@ class FileState(StrEnum):
     HELD = "Held until you close or release it"
     CHECKING = "Being checked"
     REPEATED = "Repeated"
-    WITHDRAWN = "Taken back"
+    WITHDRAWN = "Withdrawn"
     TAKEN = "Accepted"
 
 
