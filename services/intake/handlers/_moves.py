@@ -50,7 +50,7 @@ def _find_misfiled(upload: Upload, sha256: str, uow: UnitOfWork, desk: Desk) -> 
     )
     if all(document.agency == upload.agency for document in identical):
         return None
-    sealed_paths = [file.sealed_name for file in (upload, *identical)]
+    sealed_paths = [upload.sealed_name, *(document.sealed_name for document in identical)]
     wanted_path, *paths = desk.open_texts(upload.case, FILE_NAME, sealed_paths)
     at_path = [
         document for document, path in zip(identical, paths, strict=True) if path == wanted_path
