@@ -144,7 +144,7 @@ def test_the_partnerships_own_records_need_no_agency(site, manager):
     assert not site.events("document.written")
     withdrawal = f"/documents/{minutes['document']}/withdraw"
     assert withdrawal in manager.get(f"/cases/{case}/folder").text
-    for page in (withdrawal, f"/cases/{case}/list", f"/cases/{case}/record", "/today"):
+    for page in (withdrawal, f"/cases/{case}", f"/cases/{case}/record", "/today"):
         assert manager.get(page).status_code == 200
 
     bring_in(manager, case, "Minutes/May.txt", NOTES, hospital)
