@@ -108,7 +108,7 @@ def test_a_folder_goes_on_where_it_broke_off_and_its_agencies_learn_nothing(site
         assert site.officer().api("GET", place.format_map(upload)).status_code == 404
     for page in (f"/requests/{upload['request']}", "/dashboard", "/today"):
         assert manager.get(page).status_code == 200
-    assert len(site.find_returns(case).documents) == 2
+    assert len(site.find_returns(case).documents) == 3  # with the misfiled version
 
 
 def test_a_brought_in_twin_of_a_wrong_childs_file_is_held(site, manager):
