@@ -12,8 +12,8 @@ from shared.typesetting import section, typeset
 ABOUT_LABELS = (
     "A label with a number or letter means the same person or place in every document.",
     "A label with a question mark, or [not sure who], stands for a name that several people have.",
-    "Other labels give a role, or say what kind of detail was redacted.",
-    "Dates and ages may be less exact, or counted from the incident, which is Day 0.",
+    "Other labels give a role, or say what kind of detail was taken out.",
+    "Dates and ages may be made broader, or counted from the incident, which is Day 0.",
 )
 _SPREADSHEETS = frozenset({"xlsx", "csv"})
 
@@ -56,7 +56,7 @@ def write_contents(
         section("Key to the labels", ABOUT_LABELS),
         section(
             "",
-            [f"These could not be searched completely: {missed}."] if missed else [],
+            [f"These could not be looked through to the end: {missed}."] if missed else [],
             table=[row if has_roles else row[::2] for row in key] if labels else (),
         ),
     ]

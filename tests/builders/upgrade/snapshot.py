@@ -15,6 +15,8 @@ from services.commands.demo.client import Player
 from services.commands.demo.pack import unzipped
 
 MOUNTS = ("", "/redaction", "/library", "/deliveries")
+_OF_REWORDED_HEADINGS = {"Waits", "Hand", "in", "go", "went", "did"}
+"""The whole record prints the forms' titles and questions, which are not the case's data."""
 
 
 def list_paths(base: str, ids: Mapping[str, list[str]]) -> Iterator[str]:
@@ -36,7 +38,10 @@ def read_answer(player: Player, path: str) -> Any:
         return None
     if path.endswith("/whole-record.pdf"):  # says when it was made, so its words stand for it
         pages = pypdf.PdfReader(io.BytesIO(answer.content)).pages
-        return dict.fromkeys(re.findall("[A-Za-z]+", " ".join(p.extract_text() for p in pages)))
+        words = re.findall("[A-Za-z]+", " ".join(page.extract_text() for page in pages))
+        return dict.fromkeys(word for word in words if word not in _OF_REWORDED_HEADINGS)
+    if path.endswith("/bundle.pdf"):  # made at each download, with a page for each spreadsheet
+        return _read_copies_pages(answer.content)
     if path.endswith("/pack/download"):  # holds the log's newest checkpoint, and its digest
         return {
             name: sha256(content).hexdigest()
@@ -45,6 +50,19 @@ def read_answer(player: Player, path: str) -> Any:
         }
     is_json = answer.headers.get("Content-Type") == "application/json"
     return answer.json() if is_json else sha256(answer.content).hexdigest()
+
+
+def _read_copies_pages(single_pdf: bytes) -> dict[str, Any]:
+    """Return the bookmarks of a single PDF, and the text of each page after its contents."""
+    reader = pypdf.PdfReader(io.BytesIO(single_pdf))
+    parts = [entry for entry in reader.outline if not isinstance(entry, list)]
+    starts = [reader.get_destination_page_number(part) for part in parts]
+    first_copy = min((start for start in starts if start), default=len(reader.pages))
+    texts = [page.extract_text() for page in reader.pages[first_copy:]]
+    return {
+        "bookmarks": [part.title for part in parts],
+        "pages": [re.sub(r"Page \d+ of this PDF", "", text) for text in texts],
+    }
 
 
 def find_losses(before: Any, after: Any, place: str = "") -> Iterator[str]:

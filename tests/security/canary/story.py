@@ -506,6 +506,7 @@ class Story:
         self.fill(self.second.manager, f"{self.second.api}/seats", "second", partner="la")
         later = {"reviewer-removed", "takedown", "publication-ended", "closing"}
         later |= {"existing-case", "passed-on"}  # in a case of their own
+        later.add("duplicate-referral")  # Nobody can write one: it is a copy of a referral.
         for name, kind in KINDS.items():
             typed = any(one.type in {FieldType.LINE, FieldType.TEXT} for one in kind.fields)
             if typed and name not in {*self.records, *later}:

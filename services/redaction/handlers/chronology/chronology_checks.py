@@ -191,10 +191,7 @@ def _holds(heading: str, cells: Sequence[str]) -> str:
     dates = 2 * sum(map(is_date, cells[:MOST_LISTED])) > len(cells[:MOST_LISTED])
     kind = "Dates" if dates else "Sentences" if is_prose(cells) else "Short entries"
     known = by_heading(heading) not in {None, Column.NOTES}
-    return (
-        f"{kind} in {len(cells):,} "
-        f"row{'s' * (len(cells) > 1)}{', recognised by its heading' * known}"
-    )
+    return f"{kind} in {len(cells):,} row{'s' * (len(cells) > 1)}{', known by its heading' * known}"
 
 
 def _begins(cells: Sequence[str]) -> str:
