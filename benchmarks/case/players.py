@@ -205,7 +205,7 @@ class Today(Reader):
                     self.page.get_by_role("button", name="I have read it").press("Enter")
                     self.page.locator("#left", has_not_text=screen["left"]).wait_for()
                 assert self.look(_APPROVAL)["left"] != screen["left"], screen
-            elif screen["focus"] == "approve" and screen["left"] == "Nothing is left":
+            elif screen["focus"] == "approve" and screen["left"] == "Nothing is left to check":
                 return
             else:
                 self.press("n", "next")

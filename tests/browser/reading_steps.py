@@ -46,7 +46,7 @@ def see_clock_stopped(manager: Visitor, reference: str) -> None:
     """The board and the case say that the Panel has the pack."""
     manager.navigate("Cases")
     manager.follow(reference, "case at the end")
-    open_tab(manager, "Record")
+    open_tab(manager, "History")
     manager.reload_until("Pack acknowledged")
     clocks_are(manager, C5="done")
     manager.look("case with the clock stopped")

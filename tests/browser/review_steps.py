@@ -66,7 +66,7 @@ def decide_first(officer: Visitor) -> str:
     """
     assert _open_next(officer, "Waiting for decisions", "a document with proposals")
     workbench_steps.settle(officer.page)
-    officer.follow("Use forms instead")
+    officer.follow("Decide in a list instead")
     officer.page.locator("img.lockgate-page").scroll_into_view_if_needed()
     officer.page.wait_for_function("() => document.images[0].naturalWidth > 500")
     officer.press("Redact everywhere")

@@ -145,7 +145,7 @@ def _publish(review: Review) -> None:
     review.task("manager", "Send copies before publication")
     answer(manager, "Confirm the copies", way=("outside",), sent_on=days(-21))
     review.task("manager", "Publish the review")
-    manager.press("Preview")
+    manager.press("Preview and publish")
     manager.look("preview of the publication")
     manager.reads("was often hungry")
     with manager.page.expect_navigation():

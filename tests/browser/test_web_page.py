@@ -29,7 +29,7 @@ def publish_after_preview(at, browser):
     context.add_cookies([{"name": "lockgate-access", "value": token, "url": at.base}])
     manager = Visitor(context.new_page(), "manager", "", "", [])
     manager.page.goto(f"/cases/{at.case}/publication")
-    manager.press("Preview")
+    manager.press("Preview and publish")
     manager.look("preview of the report")
     # The changes are on a page of redaction, which is not running. This is where it leads.
     manager.page.goto(f"/cases/{at.case}/publication?receipt={at.see_changes(at.edition)}")

@@ -113,7 +113,7 @@ def test_a_registered_name_is_kept_only_once_that_is_confirmed(site, opened):
     officer.reads("Kept: 1 place")
     saved(page)
     assert site.states("doc-1") == [ProposalState.REJECTED]
-    officer.follow("Use forms instead")
+    officer.follow("Decide in a list instead")
     officer.press("Redact everywhere")
     officer.press("Keep")
     officer.look("keeping a registered name by form")

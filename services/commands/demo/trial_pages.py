@@ -70,6 +70,7 @@ def _add_bar(app: Flask, trial: Trial) -> None:
         jobs = {one.key: one.job for one in PLAYERS} | _FATHERS
         return {
             "people": [(one, jobs[one], people[one].id) for one in WORK if one in people],
+            "addresses": [(player.job, player.email) for player in PLAYERS if player.key in people],
             "case": g.get("target", NOWHERE).case or request.args.get("case", ""),
             "document": (request.view_args or {}).get("document", ""),
         }

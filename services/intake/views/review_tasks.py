@@ -94,12 +94,15 @@ def describe_step(step: Kind, at: Recording, target: Target) -> ReviewTask:
 
 
 def _apply_history(step: Kind | Link, task: ReviewTask, times: Timeline) -> ReviewTask:
-    """Return a task as it stands in a case whose earlier steps were done elsewhere."""
+    """Return a task as it stands once later steps are done, here or elsewhere."""
     if task.status in {None, Status.URGENT, Status.DONE}:
         return task
     own_step = _STEP_OF_KIND.get(step.name) if isinstance(step, Kind) else None
     if own_step and was_done(own_step, times) is Done.ELSEWHERE:
         return replace(task, status=Status.DONE, words=DONE_ELSEWHERE)
+    is_leading_up = step.section in {"terms", "work", "drafts"} and task.status is Status.TO_DO
+    if is_leading_up and was_done(CaseStep.REVIEW_FINISHED, times):
+        return replace(task, status=Status.IF_NEEDED, words="")
     # The Panel may still answer, and the learning goes on, until the case is closed.
     last_step = (
         CaseStep.CLOSED if step.section in {"panel", "learning"} else CaseStep.REVIEW_FINISHED

@@ -14,6 +14,7 @@ from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState, Threshold
 from services.intake.domain.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
 from services.intake.domain.decisions import DecisionState
+from services.intake.domain.earlier_steps import CONFIRMATION
 from services.intake.domain.messages import Message
 from services.intake.domain.next_step import CaseNow, Status, tasks
 from services.intake.domain.requests import RequestState
@@ -24,6 +25,7 @@ from services.intake.review.handlers.agency_questions import UNDECIDED
 from services.intake.review.handlers.board import ROWS, BoardRow, ShownClock, agency_requests
 from services.intake.review.handlers.cases import PARTNER_VIEW
 from services.intake.review.handlers.decision_page import listed
+from services.intake.review.handlers.holds import find_unconfirmed_decision
 from services.intake.review.handlers.information_requests import list_requests
 from services.intake.review.handlers.marks import has_doubts
 from services.intake.review.handlers.panel_cases import panel_cases
@@ -208,6 +210,9 @@ def _list_information_requests(at: Recording) -> Iterator[Duty]:
 def _list_for_partner(now: CaseNow, at: Recording) -> Iterator[Duty]:
     if _is_asked_for_view(at):
         yield Duty("Give your view on the threshold", task="threshold", status=Status.URGENT)
+    unconfirmed = find_unconfirmed_decision(at.case, at.uow)
+    if unconfirmed and unconfirmed.recorded_by != at.by:
+        yield Duty("Confirm the earlier decision", f"/cases/{at.case}/{CONFIRMATION}")
     if now.decision is DecisionState.OPEN and any(
         one.to_sign for one in listed([at.case], at.by, at.uow, at.desk)
     ):

@@ -279,6 +279,12 @@ _TEMPLATES: dict[str, Words] = {
         "case and give your organisation's view on the threshold.",
         "/cases",
     ),
+    "earlier-decision-wanted": Words(
+        "Confirm a decision before a review is published",
+        "A decision to hold a review was taken outside Lockgate. The review cannot be published "
+        "until one safeguarding partner confirms it. Sign in, and open the task on Today.",
+        "/today",
+    ),
     "view-given": Words(
         "A partner has given its view on the threshold",
         "A safeguarding partner has given its view on one of your cases.",

@@ -59,7 +59,7 @@ function describeLeft() {
 }
 
 function showLeft() {
-  if (byId("left")) write(byId("left"), describeLeft() || "Nothing is left");
+  if (byId("left")) write(byId("left"), describeLeft() || "Nothing is left to check");
 }
 
 // Choosing a mark or a match leaves the question open.
@@ -215,7 +215,7 @@ function goToDecision() {
   const ticked = document.querySelector('[name="audience"]:checked');
   if (!ticked) byId("audience")?.closest("details").setAttribute("open", "");
   byId(ticked ? "approve" : "audience")?.focus();
-  bench.say(`${describeLeft() || "Nothing is left"}.`);
+  bench.say(`${describeLeft() || "Nothing is left to check"}.`);
 }
 
 // Nothing is new in this file: on to the next in which something is, or to the decision.
@@ -259,7 +259,7 @@ function save(answers) {
   showLeft();
   bench.guide.stay(answered);
   if (questions.current) return;
-  announce(`Answered. ${describeLeft() || "Nothing is left"}.`);
+  announce(`Answered. ${describeLeft() || "Nothing is left to check"}.`);
   if (!unseen.size && questions.open.length) goOn();
 }
 

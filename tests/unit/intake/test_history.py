@@ -11,7 +11,7 @@ from services.intake.review.handlers import family, figures
 from shared.domain.policy import Role
 from tests.builders.intake.brought_in import FINISHED, NOTIFIED, REVIEWING, bring_in, refer
 from tests.builders.intake.case_start import Manager, told
-from tests.builders.intake.room import MANAGER
+from tests.builders.intake.room import LA, MANAGER
 
 SENT = NOTIFIED | {"stage": "sent", "sent_on": "2024-11-25"}
 APPOINTED = {
@@ -166,3 +166,17 @@ def test_a_referral_without_a_day_of_awareness_counts_from_its_arrival(site, man
     refer(site)
 
     assert "sooner if the local authority knew earlier" in manager.get("/today").text
+
+
+def test_partners_are_asked_to_confirm_a_decision_that_was_taken_elsewhere(site, manager):
+    """They are emailed only once a publication waits for it."""
+    case = bring_in(manager, REVIEWING).json["id"]
+    site.appoint_all(case)
+    confirming = f"/cases/{case}/earlier-decision"
+    assert confirming in site.browser(LA, Role.SIGNATORY).get("/today").text
+    assert confirming not in manager.get(f"/cases/{case}").text
+    assert told(site, "earlier-decision-wanted") == []
+
+    plan = {"outcome": "report", "planned_on": "2027-06-01"}
+    assert manager.api("POST", f"/cases/{case}/publication-plan", json=plan).status_code == 201
+    assert told(site, "earlier-decision-wanted") == [{Role.SIGNATORY}]

@@ -28,6 +28,7 @@ _STILL_USEFUL = frozenset(
         "redact",
         "safety",
         "family",
+        "panel-answer",
     }
 )
 """Tasks that Lockgate stops asking for, but of which it cannot say that they are not needed."""

@@ -101,6 +101,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
         **_load_heading(cases, row),
         **links,
         is_closed=row.now is None or row.now.times.fact(FactKind.CASE_CLOSED),
+        confirms=may(Action.DECISION_SIGN, Target(case=case)),
         held=find_held_texts(at),
         lists=task_lists(found, case),
         summarise_stage=summarise_stage,

@@ -19,6 +19,14 @@ from services.intake.views.review_tasks import (
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded
 
+_HINTS = {
+    "Upload a draft": "Upload the final report here too",
+    "The family takes part": "Invite the family to contribute, and record what they choose",
+    "Themes": "Choose the themes that the review found",
+    "Recommendations": "Enter each recommendation, with its owner and date",
+}
+"""For the steps whose titles do not say what there is to do."""
+
 
 def add(pages: Blueprint, front: Front) -> None:
     """The two lists."""
@@ -53,8 +61,8 @@ def add(pages: Blueprint, front: Front) -> None:
 
 
 def _row(number: int, task: ReviewTask) -> dict[str, Any]:
-    hint = task.words
-    if task.status is Status.WAITING and not hint:
+    hint = task.words or _HINTS.get(task.title, "")
+    if task.status is Status.WAITING and not task.words:
         hint = "Waiting for others"
     return {
         "name": number,

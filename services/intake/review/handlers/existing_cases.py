@@ -61,7 +61,7 @@ def _refuse_once_begun(at: Recording) -> str:
         return ""
     return (
         "Steps have been recorded in Lockgate since then. Change a deadline's date on the case's "
-        "Record page. Change people and the date of the incident in the register."
+        "History page. Change people and the date of the incident in the register."
     )
 
 

@@ -18,10 +18,11 @@ from services.intake.domain.next_step import Status
 from services.intake.domain.publication import Outcome, Publication
 from services.intake.handlers.case_records import Kind, Link, Recording, holding, values_of
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.notices import send_notice
 from services.intake.review.handlers import publication
 from services.intake.review.handlers.commissioned import not_commissioned
 from services.intake.review.handlers.dispatch import Body, call_off, dispatch, went_another_way
-from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN
+from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_unconfirmed_decision
 from services.intake.review.handlers.own_documents import last_good, sent_of
 from services.intake.review.handlers.publication import (
     COPIED_TO,
@@ -37,7 +38,7 @@ from services.intake.review.handlers.publication import (
 from shared.domain.audience import AudienceKind
 from shared.domain.calendar import in_words, local_date, start_of_day
 from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED
-from shared.domain.policy import Action
+from shared.domain.policy import Action, Role
 
 _SECTION = "publication"
 _PAGE = "/publishing"
@@ -68,6 +69,10 @@ def _plan(record: CaseRecord, values: Values, at: Recording) -> None:
         day = date.fromisoformat(values["planned_on"])
         fact = NewFact(FactKind.PUBLICATION_PLANNED, record.recorded_at, "", record.id, day)
         record_fact(at.case, fact, by=at.by, uow=at.uow, desk=at.desk)
+        if find_unconfirmed_decision(at.case, at.uow):
+            # Bringing the case in told nobody. From now on, publication waits for a partner.
+            notice = "earlier-decision-wanted"
+            send_notice(notice, at.case, record.id, at.uow, roles=[Role.SIGNATORY])
 
 
 def _plan_status(at: Recording) -> Status | tuple[Status, str]:
@@ -81,7 +86,10 @@ def _plan_status(at: Recording) -> Status | tuple[Status, str]:
         copied_on = times.on(FactKind.COPIES_SENT) or today
         first = max(today, earliest_publication(copied_on, at.desk.calendar(at.uow)))
         if plan.forecast_on < first:
-            return Status.URGENT, f"Change the date: the first possible day is {in_words(first)}"
+            words = f"Change the date: the first possible day is {in_words(first)}"
+            if not times.fact(FactKind.COPIES_SENT):
+                words += ". If the copies have already gone another way, record that instead"
+            return Status.URGENT, words
     return Status.DONE
 
 
@@ -255,7 +263,8 @@ KINDS = (
                 "planned_on",
                 "When do you plan to publish?",
                 FieldType.DAY,
-                hint="For example, 27 3 2027. Leave it empty only if nothing is published.",
+                hint="For example, 27 3 2027. Allow 7 working days for the copies. "
+                "Leave it empty only if nothing is published.",
                 ahead=True,
             ),
         ),
@@ -352,7 +361,7 @@ KINDS = (
         COPIES,
         "Send copies before publication",
         "The Panel, the Department for Education and Ofsted get the exact file that will be "
-        "published. Preview it first. You can publish 7 working days "
+        "published. You can publish 7 working days "
         "after the last copy goes.",
         (
             Field(

@@ -37,8 +37,8 @@ _WHO = Field(
     "Who is the reviewer?",
     FieldType.CHOICE,
     "Choose the reviewer",
-    hint="If they are not here, ask an administrator for a reviewer's account, or invite them "
-    "under People on this case.",
+    hint="If they are not listed, first add them as a reviewer on the case's People page. That "
+    "gives them access at once, so check that they are independent before you do.",
 )
 _INDEPENDENCE = (
     Field(
@@ -241,7 +241,7 @@ KINDS = (
     Kind(
         APPOINTED,
         "Appoint a reviewer",
-        "They can then read what is approved for the reviewer. Their name goes by email to the "
+        "A reviewer can read what is approved for the reviewer. Their name goes by email to the "
         "Department for Education and Ofsted, and for a local review to the Panel, unless they "
         "were told already.",
         (_WHO, *_INDEPENDENCE, _OUTSIDE, _DAY, _TOLD_ON),

@@ -277,7 +277,7 @@ export class Bench {
   // The focus stays where it is: no key that goes on may come to send.
   finished() {
     this.choose(null);
-    this.say(this.view.may_decide ? "Nothing is left. Press O to send the document on." : "");
+    this.say(this.view.may_decide ? "Nothing is left to check. Press O to send it to the second reader." : "");
   }
 
   /** After the document was sent on. */

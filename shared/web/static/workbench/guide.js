@@ -53,7 +53,7 @@ export class Guide {
     bench.choose(null);
     await viewer.goTo(unseen.sheet, unseen.share);
     await viewer.settled();
-    bench.say(`${unseen.sheet.name}${unseen.share ? ", further down" : ""}. ${this.left || "Nothing is left"}.`);
+    bench.say(`${unseen.sheet.name}${unseen.share ? ", further down" : ""}. ${this.left || "Nothing is left to check"}.`);
     if (!bench.current) this.stay();
   }
 
