@@ -132,8 +132,8 @@ def test_rows_that_cannot_be_read_stay_in_the_box(site: Site):
         ("Label,Secret\nAunt,x", "column 2"),
         ("Label,Name,Names\nAunt,Secret,Secret", "column 3"),
         ('Aunt,relative,"Secret', "quotation marks"),
-        ("Label,Role", "from 1 to 200"),
-        ("Aunt,relative,Secret\n" * 201, "from 1 to 200"),
+        ("Label,Role", "between 1 and 200"),
+        ("Aunt,relative,Secret\n" * 201, "between 1 and 200"),
     ],
     ids=["unknown", "twice", "quotes", "nobody", "too many"],
 )

@@ -78,7 +78,7 @@ def test_a_note_may_not_be_a_document(site: Site):
     names = ANSWER.findall(approver.get(there))
     long = {names[0].replace("reason", "note"): "x" * 501}
     answers = dict.fromkeys(names, "already-public")
-    assert "up to 500 characters" in approver.post(there, there, 422, **answers, **long)
+    assert "500 characters or fewer" in approver.post(there, there, 422, **answers, **long)
 
 
 def test_an_officer_sees_the_list_and_cannot_answer_it(site: Site):
