@@ -18,7 +18,7 @@ STAGES = {
     "not-notified": "The Panel has not been notified",
     "rapid-review": "The rapid review is under way",
     "sent": "The rapid review was sent, and no local review is commissioned",
-    "local-review": "A local review is under way",
+    "local-review": "A local review is commissioned, and the case is still open",
     FINISHED: "It is finished",
 }
 
@@ -43,9 +43,11 @@ STEPS = {
     "decided_on": EarlierStep(
         _F.LCSPR_DECIDED, "A local review was decided", "aware_on", "local-review"
     ),
-    "published_on": EarlierStep(_F.LCSPR_PUBLISHED, "It was published", "decided_on", FINISHED),
+    "published_on": EarlierStep(
+        _F.LCSPR_PUBLISHED, "It was published", "decided_on", "local-review"
+    ),
     "unpublished_on": EarlierStep(
-        _F.NOT_PUBLISHED, "It was decided not to publish", "decided_on", FINISHED
+        _F.NOT_PUBLISHED, "It was decided not to publish", "decided_on", "local-review"
     ),
     "closed_on": EarlierStep(_F.CASE_CLOSED, "The case was closed", "sent_on", FINISHED),
 }

@@ -61,6 +61,11 @@ _STEPS: dict[Outcome | None, str] = {
 _NATIONAL_REVIEW = (
     "The national panel of experts decided to look more closely, in a longer review of its own."
 )
+_UNDER_WAY = (
+    "We have asked a reviewer to find out what services can learn. We would like to hear from you, "
+    "and will ask how you would like to take part. You do not have to. The report is usually "
+    "published. It will not name you or your family, and we will talk to you first."
+)
 _PUBLISHED = "The review is finished. The report has been published."
 _NOT_PUBLISHED = "The review is finished. We decided not to publish the report."
 _RING = (
@@ -98,6 +103,8 @@ def _describe_next(outcome: Outcome | None, times: Timeline) -> str:
         return _PUBLISHED
     if was_done(CaseStep.REVIEW_FINISHED, times):
         return _NOT_PUBLISHED
+    if outcome is Outcome.COMMISSION and times.fact(FactKind.REVIEWER_APPOINTED):
+        return _UNDER_WAY
     return _STEPS[outcome]
 
 

@@ -81,11 +81,17 @@ def record_fact(case: str, given: NewFact, *, by: str, uow: UnitOfWork, desk: De
 
     Raises as ``check_fact`` and ``open_case_record`` do.
     """
+    fact = _make_fact(case, given, by, uow, desk)
+    keep_fact(seal_reference(fact, desk), uow=uow, desk=desk)
+    return fact
+
+
+def _make_fact(case: str, given: NewFact, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:
     open_case_record(case, uow)
     now = desk.clock.now()
     reason = check_text(given.reason, "reason-required", "the reason", required=False)
     back_dated = check_fact(given.kind, given.happened_at, now, reason, timeline(case, uow))
-    fact = ClockFact(
+    return ClockFact(
         id=new_id("fact"),
         case=case,
         kind=given.kind,
@@ -97,8 +103,6 @@ def record_fact(case: str, given: NewFact, *, by: str, uow: UnitOfWork, desk: De
         evidence=given.evidence,
         forecast_on=given.forecast_on,
     )
-    keep_fact(seal_reference(fact, desk), uow=uow, desk=desk)
-    return fact
 
 
 def seal_reference(fact: ClockFact, desk: Desk) -> ClockFact:

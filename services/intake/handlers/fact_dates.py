@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 from services.intake.domain.case_records import CaseRecord, Field, Values, WrongFields
 from services.intake.domain.facts import DATED_BY_DAY, FACTS, FactKind, Timeline
 from services.intake.handlers.case_records import Recording, list_versions
-from services.intake.handlers.deadlines import NewFact, record_fact, timeline
+from services.intake.handlers.deadlines import NewFact, _make_fact, add_fact, record_fact, timeline
 from shared.domain.calendar import in_words, local_date, start_of_day
 
 _NOON = timedelta(hours=12)
@@ -39,12 +39,16 @@ def record_dated_fact(
     at: Recording,
     *,
     corrects: bool,
+    more_follows: bool = False,
 ) -> None:
     """Give the clocks the day in a record's ``field``; today if it is empty.
 
     A record that ``corrects`` moves the fact of its earlier version, or leaves it if the day is
     empty or the same. Raises WrongFields for a day that is too early, or later than the fact was
     first recorded.
+
+    If ``more_follows``, the clocks wait for the caller's next fact, so that nobody is reminded of
+    a deadline which that fact ends.
     """
     times, typed = timeline(at.case, at.uow), values[field.name]
     facts = {one.evidence: one for one in times.holding if one.kind is kind}
@@ -58,4 +62,8 @@ def record_dated_fact(
         wrong = f"The date cannot be after {in_words(latest)}, when this was first recorded"
         raise WrongFields({field.name: wrong})
     when = place_on_day(kind, day, first.recorded_at, times, field.name)
-    record_fact(at.case, NewFact(kind, when, evidence=first.id), by=at.by, uow=at.uow, desk=at.desk)
+    given = NewFact(kind, when, evidence=first.id)
+    if more_follows:
+        add_fact(_make_fact(at.case, given, at.by, at.uow, at.desk), at.uow, at.desk)
+    else:
+        record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)

@@ -57,7 +57,7 @@ _DEADLINES = {
         "/",
     ),
     "c7": ("sign a rapid review", "It must reach the Panel on the same day.", "/decisions"),
-    "c9": ("tell the Panel, the DfE and Ofsted who the reviewer is", _PRACTICE, "/cases"),
+    "c9": ("send the reviewer's name to the Panel, the DfE and Ofsted", _PRACTICE, "/cases"),
     "c10": ("publish a local review", _GUIDANCE, "/cases"),
     "c11": (
         "send out the copies before publication",

@@ -55,6 +55,9 @@ def grouped(marks: Iterable[tuple[Proposal, str, str]], unsure: Container[str] =
         key = (name or f":{proposal.category}", doubt)
         if key not in groups:
             called = name or proposal.category.replace("-", " ").capitalize()
+            if not name and proposal.category == Category.POSSIBLE_NAME:
+                # Its marks look like any others, but most recipients read these words.
+                called += ", which reviewers still read"
             groups[key] = Group(f"{'doubt' if doubt else 'group'}:{key[0]}", called, "", doubt)
         group = groups[key]
         if not group.kind or (named and group.kind not in NAMED):

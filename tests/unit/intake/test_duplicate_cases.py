@@ -7,7 +7,7 @@ import pytest
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.case_details import load_case_details
 from shared.domain.policy import Role
-from tests.builders.intake.brought_in import Registers, refer
+from tests.builders.intake.brought_in import FINISHED, Registers, bring_in, refer
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
 from tests.builders.intake.room import LA, MANAGER
 
@@ -87,3 +87,20 @@ def test_a_brother_and_his_referral_go_to_the_case_that_continues(site, make_dat
     assert "A bruised arm." in page
     assert b"Doyle" not in site.database()
     assert len(site.officer().api("GET", "/referrals").json) == 3
+
+
+def test_a_duty_that_was_done_before_the_incident_was_known_is_not_kept(site):
+    """The rapid review of 2024 cannot have been about what the local authority learnt today."""
+    earlier = bring_in(site.browser(MANAGER, Role.MANAGER), FINISHED).json["id"]
+    second = take_on(site)
+
+    assert "It is closed" in second.reads("duplicate")
+    assert "before" in summary(second.tries("duplicate", {"of": earlier}))["of"]
+    assert second.clocks()["C1"]["state"] == "running"
+
+
+def test_a_late_referral_of_the_same_incident_can_be_closed(site):
+    """Its incident lies before what the other case did."""
+    earlier = bring_in(site.browser(MANAGER, Role.MANAGER), FINISHED).json["id"]
+    second = take_on(site, happened_on="2024-10-02")
+    assert second.tries("duplicate", {"of": earlier}).status_code == 303

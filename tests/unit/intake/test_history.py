@@ -180,3 +180,21 @@ def test_partners_are_asked_to_confirm_a_decision_that_was_taken_elsewhere(site,
     plan = {"outcome": "report", "planned_on": "2027-06-01"}
     assert manager.api("POST", f"/cases/{case}/publication-plan", json=plan).status_code == 201
     assert told(site, "earlier-decision-wanted") == [{Role.SIGNATORY}]
+
+
+def test_a_published_review_can_be_brought_in_before_its_case_is_closed(site, manager):
+    """Nothing then asks for a plan to publish, or for a partner's confirmation."""
+    values = FINISHED | {"stage": "local-review", "closed_on": ""}
+    case = bring_in(manager, values).json["id"]
+    assert "The report has been published" in suggest_letter(site, case)
+    assert "confirm the earlier decision" not in manager.get(f"/cases/{case}").text
+    assert "Plan the publication first" not in manager.get(f"/cases/{case}/publishing").text
+
+
+def test_a_reviewer_who_was_announced_elsewhere_causes_no_reminder_or_promise(site, manager):
+    """Her deadline ended long ago, and the family is not told that one will be asked."""
+    case = bring_in(manager, REVIEWING).json["id"]
+    assert appoint(manager, case, told_on="2024-12-03").status_code == 201
+    changes = [event.body for event in site.events("clock.changed") if event.body["code"] == "C9"]
+    assert changes == []
+    assert "We will ask a reviewer" not in suggest_letter(site, case)

@@ -25,7 +25,7 @@ from services.intake.review.handlers._brought_in_people import list_not_on_regis
 from services.intake.review.handlers._duplicate_referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
-from services.intake.review.handlers.holds import find_unconfirmed_decision
+from services.intake.review.handlers.holds import _is_confirmation_awaited
 from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.duplicates import find_duplicates
@@ -90,7 +90,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
             ),
             "not_on_register": list_not_on_register(at) if at.manages else [],
             "untold": at.manages and find_untold(uow.find(AgencyRequest, case=case), uow),
-            "unconfirmed": find_unconfirmed_decision(case, uow),
+            "unconfirmed": _is_confirmation_awaited(case, uow),
             "waiting": at.manages and waiting_for_confirmation(case, uow),
         },
     )

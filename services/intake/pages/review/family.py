@@ -96,6 +96,7 @@ def _letter(front: Front, at: Recording, telling: Telling, form: Form) -> str:
         telling=telling,
         anew="anew" in request.args,
         signed=family.signed_decision(at),
+        decided=_is_decided(at),
         languages=list(LANGUAGES.items()),
         here=f"{request.script_root}/cases/{at.case}/family/{telling.relative.membership}",
         replaces=last_good(telling.sent),

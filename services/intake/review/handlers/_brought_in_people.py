@@ -53,7 +53,7 @@ def list_not_on_register(at: Recording) -> list[str]:
             entries = _load_entries(at)
             return [
                 *_describe_unread(offer, entries),
-                *_describe_other_births(offer, entries),
+                *_describe_other_births(offer, earlier, entries),
                 *_describe_earlier_names(offer, earlier, entries),
             ]
     return []
@@ -81,15 +81,18 @@ def _describe_unread(offer: RegisterOffer, entries: Sequence[Mapping[str, Any]])
 
 
 def _describe_other_births(
-    offer: RegisterOffer, entries: Sequence[Mapping[str, Any]]
+    offer: RegisterOffer, earlier: Sequence[RegisterOffer], entries: Sequence[Mapping[str, Any]]
 ) -> Iterator[str]:
-    for _, person in offer.people.values():
-        births = {entry.get("dob") for entry in entries if person.name in entry.get("names", ())}
+    for label, (role, person) in offer.people.items():
+        names = {person.name}
+        if role == "child":  # the register may not have heard of a new spelling yet
+            names |= {past.people[label][1].name for past in earlier if label in past.people}
+        births = {entry.get("dob") for entry in entries if names & set(entry.get("names", ()))}
         births.discard(None)
         if person.born_on and births and person.born_on.isoformat() not in births:
             yield (
                 f"You entered {person.born_on:%d/%m/%Y} as the date of birth of {person.name}. "
-                "The register has a different date."
+                "The register has a different date, and requests to agencies give that one."
             )
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents import EditionNote, OwnDocument
 from services.intake.domain.earlier_steps import CONFIRMATION
@@ -60,6 +61,12 @@ def find_unconfirmed_decision(case: str, uow: UnitOfWork) -> ClockFact | None:
     facts = (one for one in timeline(case, uow).holding if one.kind is FactKind.LCSPR_DECIDED)
     fact = next((one for one in facts if one.is_from_elsewhere), None)
     return None if fact and holding(CONFIRMATION, case, uow, about=fact.id) else fact
+
+
+def _is_confirmation_awaited(case: str, uow: UnitOfWork) -> bool:
+    """Return whether pages should ask for it. A review that was finished elsewhere needs none."""
+    is_finished = was_done(CaseStep.REVIEW_FINISHED, timeline(case, uow))
+    return not is_finished and find_unconfirmed_decision(case, uow) is not None
 
 
 def require_no_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]) -> None:

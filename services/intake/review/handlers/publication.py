@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import date
 
+from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.cases import PUBLICATIONS, Case, CaseState, YearCount
 from services.intake.domain.documents import EditionFile, WorkStage
 from services.intake.domain.due_dates import earliest_publication, earliest_takedown
@@ -15,7 +16,7 @@ from services.intake.domain.publication import (
     Publication,
 )
 from services.intake.handlers.case_records import Recording, holding
-from services.intake.handlers.deadlines import NewFact, record_fact
+from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.national import is_national
 from services.intake.handlers.restore_holds import lift_hold
@@ -87,6 +88,8 @@ class Candidate:
 def candidate(at: Recording) -> Candidate:
     """The proved PUBLIC edition of the newest version of what is planned."""
     outcome = planned(at)
+    if outcome is None and was_done(CaseStep.REVIEW_FINISHED, timeline(at.case, at.uow)):
+        return Candidate(lacking="The review is finished. To publish it here too, make a plan.")
     if outcome is None:
         return Candidate(lacking=not_commissioned(at) or "Plan the publication first.")
     if outcome not in PUBLISHED_AS:

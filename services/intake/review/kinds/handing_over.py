@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
@@ -24,6 +24,7 @@ from services.intake.review.handlers._duplicate_referrals import (
     DUPLICATE_REFERRAL,
     hand_over_referral,
 )
+from services.intake.review.handlers.case_details import load_case_details
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.handlers.referrals import (
     DUPLICATE,
@@ -32,6 +33,7 @@ from services.intake.review.handlers.referrals import (
     find_closed_as,
     tell_referrer,
 )
+from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Action, Role
 from shared.domain.typed_text import SIN_REFERENCE
 
@@ -51,7 +53,19 @@ def _ask_case(at: Recording) -> tuple[Field, ...]:
     own = {one.case for one in at.subject.memberships if one.role is Role.MANAGER} - {at.case}
     cases = at.uow.find(Case, id=tuple(own), state=CaseState.OPEN, order_by="reference")
     hint = _OF.hint if cases else "You manage no other open case. Ask its manager to add you."
-    return (replace(_OF, hint=hint, options=[(one.id, one.reference) for one in cases]),)
+    options = [(case.id, case.reference, _describe_case(case.id, at)) for case in cases]
+    return (replace(_OF, hint=hint, options=options),)
+
+
+def _describe_case(case: str, at: Recording) -> str:
+    """Return what helps her to choose. References alone are easily mixed up."""
+    times, sentences = timeline(case, at.uow), []
+    if aware := times.fact(_F.AWARE):
+        day = in_words(local_date(aware.happened_at))
+        sentences.append(f"The local authority became aware on {day}.")
+    if times.fact(_F.CASE_CLOSED):
+        sentences.append("It is closed.")
+    return " ".join(sentences)
 
 
 def _refuse_closed(at: Recording) -> str:
@@ -71,6 +85,12 @@ def _check_duties(values: Values, at: Recording) -> None:
             f"Closing this case would end its deadline \u2018{min(lost).called}\u2019, and the "
             "other case has no such deadline. Keep this case, and close the other one instead. "
             "If this referral does not meet the threshold, record that first"
+        )
+    elif early := _list_duties(at.case, at) & _list_duties_done_too_early(other_case, at):
+        wrong = (
+            f"The other case met the deadline \u2018{min(early).called}\u2019 before this incident "
+            "was known, so this is a new incident and needs its own case. If it is the same "
+            "incident, correct the date on which the local authority became aware of it"
         )
     elif _list_awaited_agencies(at.case, at) - _list_asked_agencies(other_case, at):
         wrong = (
@@ -103,6 +123,23 @@ def _list_kept_duties(case: str, at: Recording) -> set[ClockCode]:
     clocks = _list_duty_clocks(case, at)
     done = {clock.code for clock in clocks if clock.stopped_on and not clock.needless}
     return done | _list_duties(case, at)
+
+
+def _list_duties_done_too_early(other_case: str, at: Recording) -> set[ClockCode]:
+    """Return what the other case had done before this case's incident: it was about another."""
+    first_day = _find_first_day(at)
+    clocks = _list_duty_clocks(other_case, at)
+    return {clock.code for clock in clocks if clock.stopped_on and clock.stopped_on < first_day}
+
+
+def _find_first_day(at: Recording) -> date:
+    """Return the earliest day on which this case's incident is known to have happened."""
+    days = [local_date(at.uow.get(Case, at.case).opened_at)]
+    if aware := timeline(at.case, at.uow).fact(_F.AWARE):
+        days.append(local_date(aware.happened_at))
+    if incident_on := load_case_details(at.case, uow=at.uow, desk=at.desk).incident_on:
+        days.append(incident_on)
+    return min(days)
 
 
 def _list_awaited_agencies(case: str, at: Recording) -> set[str]:

@@ -155,10 +155,19 @@ def _check(values: Values, at: Recording) -> None:
 
 def _appoint(record: CaseRecord, values: Values, at: Recording) -> None:
     corrects = bool(record.replaces) and record.about in on_case(at, Role.REVIEWER)
-    record_dated_fact(FactKind.REVIEWER_APPOINTED, _DAY, record, values, at, corrects=corrects)
+    was_told = bool(values[_TOLD_ON.name])
+    record_dated_fact(
+        FactKind.REVIEWER_APPOINTED,
+        _DAY,
+        record,
+        values,
+        at,
+        corrects=corrects,
+        more_follows=was_told,
+    )
     at.desk.staff.grant(at.case, record.about, Role.REVIEWER, "", by=at.by, uow=at.uow)
     versions = list_versions(record, at.uow) if corrects else [record]
-    if values[_TOLD_ON.name]:
+    if was_told:
         _record_told_elsewhere(date.fromisoformat(values[_TOLD_ON.name]), versions, at)
     elif not _is_history(at) and _is_notice_owed(versions, at):
         _notify(record, at, FactKind.REVIEWER_NOTIFIED)

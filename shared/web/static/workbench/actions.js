@@ -118,6 +118,8 @@ function askIfBirth(bench, thing, all, otherActions) {
 // `known` are the people whom the mark may name.
 function listUsualKeys(thing, known) {
   if (known.length) return [...listNumberKeys(known), thing.state === "accepted" ? "k" : "t"];
+  // Reviewers read a possible name even once it is redacted, so the way to hide it stays in sight.
+  if (thing.category === "possible-name") return thing.state === "open" ? ["t", "k", "h"] : [thing.state === "accepted" ? "k" : "t", "h"];
   if (thing.state === "open") return ["t", "k"];
   return [thing.state === "accepted" ? "k" : "t", "l"];
 }
