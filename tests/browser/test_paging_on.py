@@ -101,7 +101,7 @@ def _visit_what_came_back(officer, site):
     officer.reads("It was changed to match a decision")
     decide_all(page, keyboard=True)
     send_on(page, keyboard=True)
-    officer.reads("3 documents are waiting for the second reader.")
+    officer.reads("3 documents wait for the second reader.")
     officer.look("the end of the case")
 
 

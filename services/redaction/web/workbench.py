@@ -505,14 +505,14 @@ def _describe_left(case: str, uow: UnitOfWork) -> str:
     said = [
         f"{count} {f'document {one}' if count == 1 else f'documents {many}'} {what}."
         for state, one, many, what in (
-            (ReviewState.PROPOSED, "is", "are", "waiting for decisions"),
+            (ReviewState.PROPOSED, "waits", "wait", "for decisions"),
             (ReviewState.WAITING, "is", "are", "being read"),
             (ReviewState.QUARANTINED, "is", "are", "held back"),
-            (ReviewState.SUBMITTED, "is", "are", "waiting for the second reader"),
+            (ReviewState.SUBMITTED, "waits", "wait", "for the second reader"),
         )
         if (count := states.count(state))
     ]
-    return " ".join(said) or "No documents are waiting."
+    return " ".join(said) or "No document waits for anybody."
 
 
 def _some(thing: object, names: Sequence[str]) -> Json:
