@@ -63,7 +63,8 @@ def test_christmas_clock(at):
     assert [one["id"] for one in row["late"]] == [late]
     assert row["next"]["words"] == "Chase 1 overdue return"
     site.document(late, agency=site.agencies[1])
-    assert "Due Wednesday 13 January 2027 - done late" in manager.reads("list")
+    request_page = manager.browser.get(f"/requests/{late}").text
+    assert "Due Wednesday 13 January 2027 - done late" in request_page
 
     site.add_person(COVER)
     with site.unit() as uow:

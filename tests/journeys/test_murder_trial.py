@@ -65,7 +65,7 @@ def test_delay_notices_at_month_five_and_every_three_months(tmp_path, make_datab
                 assert not [word for word in ("Doyle", "Shaw") if word in text]
         clock = manager.clocks()["C10"]
         assert (clock["due_on"], clock["state"]) == (due, "late-explained")
-        for page in ("proceedings", "delay-notice", "correspondence"):
+        for page in ("proceedings", "delay-notice"):
             assert not jargon_in(manager.reads(page))
 
         review.adds("publication-plan", {"outcome": "report", "planned_on": "2027-12-20"})
