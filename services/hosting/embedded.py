@@ -38,6 +38,7 @@ from shared.durable import data_folder
 from shared.heap import stand
 from shared.observe.log import configure, logger
 from shared.observe.log_file import LogFile, outlive_rotation
+from shared.runtime.compose import _refuse_lost_root_file
 from shared.runtime.runner import Running
 from shared.settings import WEB_THREADS, Settings
 from shared.web.server import make_server
@@ -51,6 +52,8 @@ _PROJECT = Path(__file__).resolve().parents[2]
 @contextmanager
 def panel_receiver(settings: Settings) -> Iterator[Settings]:
     """Settings that know a Panel: those given, or for a rehearsal a receiver of our own."""
+    # Before the key for packs is made, which would stand in the way of a restore.
+    _refuse_lost_root_file(settings)
     if settings.panel_mailbox:
         with data_folder():
             write_sender_key(settings)  # what the Panel can check a manifest with

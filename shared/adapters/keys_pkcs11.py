@@ -101,6 +101,10 @@ class ModuleKeys:
     def __repr__(self) -> str:
         return f"ModuleKeys({self._place.label})"
 
+    def has_root(self) -> bool:
+        """Return whether the module holds a root key."""
+        return self._do(lambda session: self._newest(session) is not None)
+
     def create(self) -> str:
         """The current root key's id; the first one is made if there is none."""
         return self._do(lambda session: _id(self._newest(session) or self._generate(session, 0)))

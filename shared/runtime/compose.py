@@ -7,7 +7,7 @@ Invalid ``setting-scheme``.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
@@ -40,7 +40,7 @@ from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
 from shared.domain.bodies import Body
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.durable import data_folder, keep_first
 from shared.observe.trace import hand_to
 from shared.ports.blobs import Blobs
@@ -250,9 +250,13 @@ def _share(one: str, other: str) -> bool:
 
 
 def open_keys(settings: Settings) -> Keys:
-    """The root of the key hierarchy."""
+    """The root of the key hierarchy, made at the first start.
+
+    Raises Conflict ``root-key-lost`` where there is none but the keyring holds keys.
+    """
     scheme = urlsplit(settings.keys_url).scheme
     if scheme in ("", "file"):
+        _refuse_lost_root_file(settings)
         return FileKeys.load_or_create(
             _root_path(settings), read_passphrase(settings.root_passphrase_file)
         )
@@ -267,9 +271,30 @@ def open_keys(settings: Settings) -> Keys:
         place = ModulePlace.parse(settings.keys_url)
         beside = [settings.keys_secret_file.parent] if settings.keys_secret_file else []
         module = ModuleKeys(place, partial(_keys_secret, settings), [settings.data_dir, *beside])
+        _refuse_lost_root(settings, module.has_root)
         module.create()
         return module
     raise _unknown("keys_url")
+
+
+def _refuse_lost_root_file(settings: Settings) -> None:
+    if file := root_file(settings):
+        _refuse_lost_root(settings, file.exists)
+
+
+def _refuse_lost_root(settings: Settings, has_root: Callable[[], bool]) -> None:
+    """A new root key would open nothing old, and put its own keys and backups among the old."""
+    if has_root():
+        return
+    keyring = open_keyring(settings)
+    # Asked again, because another process may have made the first keys meanwhile.
+    if (keyring.cases() or keyring.graves()) and not has_root():
+        raise Conflict(
+            "root-key-lost",
+            "There is no root key, but the keyring or its mirror holds the keys of a site. Mount "
+            "the data's disk, put the root key back, or run 'lockgate setup --restore': "
+            "docs/runbooks/restore.md",
+        )
 
 
 def _keys_secret(settings: Settings) -> str:

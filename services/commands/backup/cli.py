@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING
 
 import click
 
+from services.commands.backup._reporting import Warnings, report_restore
+
 if TYPE_CHECKING:
     from services.commands.backup.manifests import Manifest
     from shared.crypto.recipients import RecipientSecret
@@ -19,7 +21,9 @@ _recovery_option = click.option(
 _passphrase_option = click.option(
     "--passphrase-file", type=_KEY, help="Its passphrase; else that is asked, or shares are."
 )
-_backup_option = click.option("--backup", default="", help="Its id; without it the newest.")
+_backup_option = click.option(
+    "--backup", default="", help="Its id; without it the newest that opens."
+)
 
 
 class _MakingGroup(click.Group):
@@ -52,13 +56,15 @@ def make(target: Path) -> None:
 @_passphrase_option
 @click.argument("source", type=_PLACE)
 def list_(source: Path, recovery: Path | None, passphrase_file: Path | None) -> None:
-    """List the backups in SOURCE, newest first."""
+    """List the backups in SOURCE, newest first; ends with 1 if any does not open."""
     from services.commands.backup import command
     from shared.settings import load_settings
 
-    secret = _unlocked(recovery, passphrase_file)
-    for manifest in command.listed(load_settings(), source, secret):
+    secret, warnings = _unlocked(recovery, passphrase_file), Warnings()
+    for manifest in command.listed(load_settings(), source, secret, warnings.warn):
         click.echo(_line(manifest))
+    if warnings.count:
+        raise SystemExit(1)
 
 
 @backup.command()
@@ -74,9 +80,13 @@ def verify(source: Path, backup: str, recovery: Path | None, passphrase_file: Pa
     from services.commands.backup import command
     from shared.settings import load_settings
 
-    secret = _unlocked(recovery, passphrase_file)
-    manifest, parts = command.verify(load_settings(), source, backup, secret, click.echo)
+    secret, warnings = _unlocked(recovery, passphrase_file), Warnings()
+    manifest, parts = command.verify(
+        load_settings(), source, backup, secret, click.echo, warnings.warn
+    )
     click.echo(f"{_line(manifest)}: {parts} parts are whole and authentic")
+    if warnings.count:  # the newest may be among them, and is then not verified
+        raise SystemExit(1)
 
 
 @backup.command()
@@ -126,7 +136,7 @@ def recover_root(
     from shared.settings import load_settings
 
     secret = _opened(recovery, passphrase_file)
-    root = command.recover_root(load_settings(), source, secret, out, backup)
+    root = command.recover_root(load_settings(), source, secret, out, backup, Warnings().warn)
     click.echo(f"{root} is written")
 
 
@@ -145,14 +155,11 @@ def restore(source: Path, backup: str, recovery: Path | None, passphrase_file: P
     from shared.settings import load_settings
 
     secret = _unlocked(recovery, passphrase_file)
-    manifest, done, keyless = command.restore(load_settings(), source, backup, recovery=secret)
+    manifest, done, keyless = command.restore(
+        load_settings(), source, backup, recovery=secret, warn=Warnings().warn
+    )
     click.echo(f"{_line(manifest)}: restored, {done.again} events are sent again")
-    click.echo("Public pages, links and releases stay closed until managers confirm them on Today.")
-    for key in done.lost:
-        click.echo(f"damaged in the backup and not restored: {key}", err=True)
-    if keyless:
-        click.echo(f"{keyless} cases have no key in the keyring and cannot be read", err=True)
-    if keyless or done.lost:
+    if not report_restore(done, keyless):
         raise SystemExit(1)
 
 

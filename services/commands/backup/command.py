@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
+from services.commands.backup._opening import Warn, choose_backup, open_backups
 from services.commands.backup.holds import end_invitations, place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
@@ -27,6 +28,7 @@ from services.commands.packages.keeping import read_public
 from services.hosting.composition import open_records, system_clock
 from services.hosting.embedded import alone
 from services.hosting.identity import keep_secret, plain_secrets
+from services.hosting.restore_marker import check_ready
 from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keys_file import read_passphrase
@@ -58,9 +60,10 @@ def make(
 ) -> tuple[Manifest, int]:
     """A new backup of this installation, running or not, and how many objects were new.
 
-    Raises Conflict ``backup-busy``, ``backup-schema``, Invalid ``backup-place``,
-    ``installation-missing``, and as ``Making.make`` does.
+    Raises Conflict ``backup-busy``, ``backup-schema``, ``restore-unfinished``, Invalid
+    ``backup-place``, ``installation-missing``, and as ``Making.make`` does.
     """
+    check_ready(settings.data_dir)
     if not settings.under_data("keys", "log.pem").exists():
         raise Invalid("installation-missing", "There is no Lockgate in this data folder.")
     with _opened(settings) as engines, _alone(settings, place):
@@ -81,11 +84,13 @@ def restore(
     backup: str = "",
     step: Callable[[str], None] = nothing,
     recovery: RecipientSecret | None = None,
+    warn: Warn | None = None,
 ) -> tuple[Manifest, Restored, int]:
     """Put a backup, or the newest, into this empty installation; how many cases have no key.
 
     With the recovery key a backup of another root key is restored, too; what it holds under that
-    one is wrapped by the root key that is there.
+    one is wrapped by the root key that is there. Backups that do not open are passed over only if
+    there is somebody to ``warn``.
 
     Raises Invalid ``keyring-missing`` where there is no keyring, ``root-key-missing`` where there
     is no root key, Conflict ``already-running``, and as ``restoring.restore`` does.
@@ -98,7 +103,7 @@ def restore(
         keyring = open_keyring(settings)
         if not keyring.cases() and not keyring.graves():
             raise Invalid("keyring-missing", "Put the keyring, or a mirror of it, in place first.")
-        manifest = store.open(backup) if backup else store.newest()
+        manifest = choose_backup(store, backup, warn)
         tables = {name: metadata_of(name) for name in engines}
         secrets = partial(_keep_secret, settings.under_data("keys"), keys)
         target = Target(engines, tables, open_blobs(settings), settings.data_dir, secrets)
@@ -114,10 +119,13 @@ def restore(
 
 
 def listed(
-    settings: Settings, place: Path, recovery: RecipientSecret | None = None
+    settings: Settings,
+    place: Path,
+    recovery: RecipientSecret | None = None,
+    warn: Warn | None = None,
 ) -> list[Manifest]:
-    """Every backup, newest first."""
-    return _store(settings, place, recovery).all()
+    """Every backup, newest first. With ``warn``, those that do not open are named and left out."""
+    return open_backups(_store(settings, place, recovery), warn)
 
 
 def verify(
@@ -126,6 +134,7 @@ def verify(
     backup: str = "",
     recovery: RecipientSecret | None = None,
     told: Callable[[str], None] = nothing,
+    warn: Warn | None = None,
 ) -> tuple[Manifest, int]:
     """Authenticate every byte of a backup, or of the newest; how many parts it has.
 
@@ -133,7 +142,7 @@ def verify(
     parts cannot be marked. Then Corrupt ``backup-damaged`` is raised.
     """
     store = _store(settings, place, recovery)
-    manifest = store.open(backup) if backup else store.newest()
+    manifest = choose_backup(store, backup, warn)
     found, held = store.faults(manifest), manifest.held()
     for part in found:
         told(f"damaged: part {part.name}, {held[part.name]}")
@@ -197,7 +206,12 @@ def _either(store: Store, by_recovery: Store, backup: str) -> Manifest:
 
 
 def recover_root(
-    settings: Settings, place: Path, recovery: RecipientSecret, out: Path, backup: str = ""
+    settings: Settings,
+    place: Path,
+    recovery: RecipientSecret,
+    out: Path,
+    backup: str = "",
+    warn: Warn | None = None,
 ) -> str:
     """Write the root key of a backup, or of the newest, to a new file; its id.
 
@@ -208,8 +222,7 @@ def recover_root(
         raise Conflict("file-exists", "There is a file of that name already.")
     lock = RecoveryLock(recovery)
     store = Store(_there(place), lock)
-    backup = backup or store.newest().id
-    store.open(backup)  # authenticates what stands before the manifest, too
+    backup = choose_backup(store, backup, warn).id  # authenticates its head, too
     root = lock.root(backup, store.head(backup))
     keep_first(out, protect_root(root, read_passphrase(settings.root_passphrase_file)))
     return root_key_id(root)

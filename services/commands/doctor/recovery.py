@@ -16,6 +16,7 @@ _STALE = timedelta(hours=36)
 """A nightly backup that is older has missed a night."""
 _BACKUP = "newest backup"
 _MAKE = "run `lockgate backup make FOLDER` every night: docs/runbooks/install.md"
+_REKEY = "rekey or move the backups that do not open: docs/formats/backup.md#root-keys"
 
 
 def check_mirrors(settings: Settings) -> Check:
@@ -56,8 +57,7 @@ def check_newest_backup(settings: Settings, folder: Path | None) -> Check:
     """The age of the newest backup in ``folder``, by its manifest; its parts are not read."""
     if folder is None:
         return Check(_BACKUP, ATTENTION, "not looked for", "run `lockgate doctor --backups FOLDER`")
-    do = "rekey or move the backups that do not open: docs/formats/backup.md#root-keys"
-    return tried(_BACKUP, lambda: _check_age(settings, folder), do)
+    return tried(_BACKUP, lambda: _check_age(settings, folder), _REKEY)
 
 
 def _check_age(settings: Settings, folder: Path) -> Check:
@@ -65,10 +65,13 @@ def _check_age(settings: Settings, folder: Path) -> Check:
         empty = not folder.is_dir() or not any(folder.iterdir())
     except OSError:
         return Check(_BACKUP, BROKEN, "the folder cannot be read", "mend its rights")
-    backups = [] if empty else listed(settings, folder)
+    warnings: list[str] = []
+    backups = [] if empty else listed(settings, folder, warn=warnings.append)
     if not backups:
         return Check(_BACKUP, ATTENTION, "there is none in that folder", _MAKE)
     made = backups[0].made_at
     age = SystemClock().now() - made
     found = f"made {made:%Y-%m-%d %H:%MZ}, {age // timedelta(hours=1)} h ago"
+    if warnings:
+        return Check(_BACKUP, ATTENTION, " ".join([f"{found}.", *warnings]), _REKEY)
     return Check(_BACKUP, ATTENTION, found, _MAKE) if age > _STALE else Check(_BACKUP, OK, found)
