@@ -1,6 +1,6 @@
 """The one command, ``lockgate``. Exit: 0 done, 1 found or failed, 2 usage, 3 some quarantined.
 
-A PIN that the hardware module refuses ends it with 78.
+A PIN that the hardware module refuses ends it with 78, and so does a lost root key.
 
 Commands import what they need when they run, so that each starts quickly. Nothing printed holds
 text from a document unless the command exists to print it.
@@ -43,7 +43,7 @@ class _Group(click.Group):
             click.echo(f"lockgate: {error.message} [{error.code}]", err=True)
             for name, value in sorted(error.facts.items()):
                 click.echo(f"  {name}: {value}", err=True)
-            if error.facts.get("reason") == "pin-refused":
+            if error.facts.get("reason") == "pin-refused" or error.code == "root-key-lost":
                 ctx.exit(78)  # EX_CONFIG, which the systemd units do not restart
             ctx.exit(2 if error.family == "invalid" else 1)
 
@@ -118,12 +118,61 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
 @click.option("--answers", type=_FILE, help="A TOML file of answers, and of any other settings.")
 @click.option("--yes", is_flag=True, help="Ask nothing.")
 @click.option("--no-start", is_flag=True, help="Start and restart no service.")
-def setup(answers: Path | None, *, pilot: bool, yes: bool, no_start: bool) -> None:
-    """Set a site up on this machine, as root. It overwrites no secret, and can be run again."""
+@click.option("--restore", "restores", is_flag=True, help="Take its data from its backups.")
+@click.option("--root-key", type=_FILE, help="To restore: your copy of root.key.")
+@click.option("--passphrase-file", type=_FILE, help="To restore: your copy of root.passphrase.")
+@click.option("--recovery", type=_FILE, help="To restore: the recovery key's private key file.")
+@click.option("--backup", "backup_id", default="", help="To restore: its id, if not the newest.")
+def setup(
+    answers: Path | None,
+    *,
+    pilot: bool,
+    yes: bool,
+    no_start: bool,
+    restores: bool = False,
+    root_key: Path | None = None,
+    passphrase_file: Path | None = None,
+    recovery: Path | None = None,
+    backup_id: str = "",
+) -> None:
+    """Set a site up on this machine, as root, or change its answers.
+
+    It overwrites no secret and no data, and can be run again.
+    """
     from services.commands.answers_file import read_answers
+    from services.commands.backup.cli import _unlocked
+    from services.commands.setup._restoring import Restore
     from services.commands.setup.command import set_up_site
 
-    set_up_site(read_answers(answers), pilot=pilot, asks=not yes, starts=not no_start)
+    given = None
+    if restores:
+        given = Restore(root_key, passphrase_file, backup_id, _unlocked(recovery, None))
+    elif root_key or passphrase_file or recovery or backup_id:
+        raise click.UsageError("Those options need --restore.")
+    set_up_site(
+        read_answers(answers), pilot=pilot, asks=not yes, starts=not no_start, restore=given
+    )
+
+
+@cli.command()
+@click.option("--back", is_flag=True, help="Undo the last upgrade, from the backup that it made.")
+@click.option("--yes", is_flag=True, help="With --back: ask nothing.")
+@click.argument("archive", type=_FILE, required=False)
+def upgrade(archive: Path | None, *, back: bool, yes: bool) -> None:
+    """Take this machine's site to the release in ARCHIVE, as root.
+
+    The release's SHA256SUMS must lie beside it. After an interruption, run it again.
+    """
+    if back == (archive is not None):
+        raise click.UsageError("Give either a release's source archive or --back.")
+    if archive is None:
+        from services.commands.upgrade._going_back import go_back
+
+        go_back(asks=not yes)
+    else:
+        from services.commands.upgrade._command import upgrade_site
+
+        upgrade_site(archive)
 
 
 @cli.command()

@@ -65,6 +65,7 @@ PARTS: dict[str, list[str]] = {
         "tests/journeys/test_package.py",
         "tests/runbooks/",
     ],
+    "site-life": ["tests/runbooks/test_site_life.py"],
     "faults": ["tests/faults/", "tests/ports/"],
     "canary-secrets": [
         f"{_BROKEN}::test_a_case_that_does_not_know_its_secrets",

@@ -15,6 +15,7 @@ import socket
 import struct
 import tarfile
 import time
+from datetime import UTC, datetime
 from urllib.parse import urlsplit
 
 from shared.domain.errors import Invalid
@@ -99,6 +100,18 @@ class ClamdScanner:
             self._kept_until = time.monotonic() + self._keep_seconds
         return self._reports_skips
 
+    def read_signature_date(self) -> datetime | None:
+        """Return when the daily signatures were built, or None if clamd does not say."""
+        deadline = time.monotonic() + self._seconds
+        try:
+            with self._connected(deadline) as connection:
+                version = _Conversation(connection, deadline).ask_version()
+            # "ClamAV 1.4.3/27000/Mon Jan  4 09:00:00 2027", in clamd's local time
+            date = version.decode("ascii").rpartition("/")[2].strip()
+            return datetime.strptime(date, "%a %b %d %H:%M:%S %Y").astimezone(UTC)
+        except (_EngineTrouble, _OverLimit, ValueError):
+            return None
+
     def _first_limit(self) -> str | None:
         """The name of the lowest size limit that clamd alerts on; empty when it alerts on none.
 
@@ -148,7 +161,7 @@ class _OverLimit(Exception):
 
 
 class _Conversation:
-    """One INSTREAM exchange under one deadline."""
+    """One exchange under one deadline."""
 
     def __init__(self, connection: socket.socket, deadline: float) -> None:
         self._connection = connection
@@ -165,6 +178,10 @@ class _Conversation:
         if sent != source.size:
             raise _EngineTrouble("source-size")
         self._send(struct.pack(">L", 0))
+        return self._reply()
+
+    def ask_version(self) -> bytes:
+        self._send(b"zVERSION\0")
         return self._reply()
 
     def _send(self, data: bytes) -> None:

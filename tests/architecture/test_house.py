@@ -25,6 +25,7 @@ MAY_READ_ENVIRONMENT = {
     "services/redaction/ner/program.py",
     "services/commands/demo/command.py",
     "services/commands/setup/first_start.py",
+    "services/commands/setup/_machine.py",
     "services/redaction/proof/_libtesseract.py",
     "services/cli.py",
     "shared/cores.py",

@@ -13,7 +13,7 @@ import pytest
 import requests
 from sqlalchemy import create_engine
 
-from services.commands.demo.client import Player, wait_for
+from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
 from services.commands.demo.review_story import ReviewStory
 from services.commands.demo.whole_story import WholeStory
@@ -22,6 +22,7 @@ from shared.contracts.events import SERVICES
 from shared.settings import Settings
 from tests.builders.backups import Installation, killed
 from tests.builders.intake.publications import BLOG
+from tests.builders.restoring import confirm_holds
 from tests.builders.upgrade import releases as released
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.snapshot import find_losses, read_answer
@@ -30,7 +31,6 @@ from tests.servers import program
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]
 
-PAGE = "/after-restore"
 RELEASES = "/library/api/v1/releases"
 DRAFT, NOTE = "A first thought about the visits.", "Ask about the second visit."
 
@@ -54,19 +54,6 @@ def run_command(installation: Installation, *words: str | Path) -> None:
 def is_at_rest(installation: Installation) -> bool:
     """Whether every event is handled."""
     return installation.run("fsck").exit_code == 0
-
-
-def confirm(manager: Player, *ended: str) -> None:
-    """Go from Today to the page, end what bears one of these words, and reopen the rest."""
-    assert PAGE in manager.browser().get(f"{manager.base}/today").text
-    page = manager.browser().get(manager.base + PAGE).text
-    for action, form in re.findall(f'(?s)action="([^"]+{PAGE})"(.*?)</form>', page):
-        answers = {
-            hold: "end" if any(one in legend for one in ended) else "reopen"
-            for legend, hold in re.findall(r'(?s)<legend(.*?)</legend>.*?name="(hold-\w+)"', form)
-        }
-        manager.submit(PAGE, action, **answers)
-    assert PAGE not in manager.browser().get(f"{manager.base}/today").text
 
 
 @pytest.fixture(params=["embedded", pytest.param("postgresql-s3", marks=pytest.mark.server)])
@@ -161,7 +148,7 @@ def test_the_whole_story_comes_back_without_what_was_closed_since(first, tmp_pat
         assert (find_open(), story.public("reviews"), story.public("reviewers")) == ([], [], [])
         assert "paused" in whole.read_page(story, "family-one", "/library/")
         for key in ("manager", "panel"):
-            confirm(story.players[key])
+            confirm_holds(story.players[key])
         for key in (*whole.RECIPIENTS, "panel"):
             wait_for(key, lambda key=key: "paused" not in whole.read_page(story, key, "/library/"))
         after = {(who, path): read_answer(story.players[who], path) for who, path in before}
@@ -172,7 +159,7 @@ def test_the_whole_story_comes_back_without_what_was_closed_since(first, tmp_pat
 
     third = restore_afresh(first, "third", request)
     with serve(settings, third):
-        confirm(manager, review["title"], whole.GUEST["name"], ", reviewer")
+        confirm_holds(manager, review["title"], whole.GUEST["name"], ", reviewer")
         wait_for("the recall", lambda: manager.api("GET", release)["state"] == "recalled")
         wait_for(
             "the father", lambda: story.players["family-one"].api("GET", RELEASES)[0]["readable"]
@@ -198,6 +185,6 @@ def test_a_backup_of_an_earlier_release_is_closed_too(commit, tmp_path, request)
     with serve(settings, restore_afresh(Installation(settings.data_dir), "new", request)):
         (own,) = reviewer.api("GET", RELEASES)
         assert reviewer.attempt("GET", f"{RELEASES}/{own['id']}/bundle").status_code == 403
-        confirm(people["manager"])
+        confirm_holds(people["manager"])
         wait_for("the release", lambda: reviewer.api("GET", RELEASES)[0]["readable"])
         assert released.bundle_of(reviewer) == before

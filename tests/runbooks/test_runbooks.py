@@ -66,7 +66,9 @@ def pages() -> list[str]:
 
 def follow(page: str, place: Place) -> str:
     """Run a page's blocks in one shell; every command must end well. Answers what was said."""
-    script = "\n".join(["set -euo pipefail", *blocks(page)])
+    # On the restore's page, the checks stand before the restore by hand that they follow.
+    in_order = reversed(blocks(page)) if page == "restore.md" else blocks(page)
+    script = "\n".join(["set -euo pipefail", *in_order])
     script = resolve_command(script)
     done = subprocess.run(
         ["bash", "-c", script], cwd=PROJECT, env=place.environment, capture_output=True, text=True,

@@ -5,7 +5,7 @@
 
 ``answer`` may be bytes to say instead of an honest verdict, ``stop_after`` hangs up after that many
 bytes of the stream, once it has said ``answer`` if there is one; ``silent`` takes everything and
-says nothing.
+says nothing. ``signatures_built`` is the date that VERSION gives, or None for no daily signatures.
 """
 
 from __future__ import annotations
@@ -13,6 +13,7 @@ from __future__ import annotations
 import socket
 import struct
 import threading
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Self
 
@@ -40,6 +41,7 @@ class FakeClamd:
             self._listener.listen()
             self.address = str(path)
         self.received: list[bytes] = []
+        self.signatures_built: datetime | None = datetime.now(UTC)
         self._closing = threading.Event()
         self._thread = threading.Thread(target=self._serve, daemon=True)
 
@@ -68,7 +70,13 @@ class FakeClamd:
 
     def _scan(self, connection: socket.socket) -> None:
         with connection.makefile("rb") as stream:
-            assert stream.read(10) == b"zINSTREAM\0"
+            command = stream.read(9)
+            if command == b"zVERSION\0":
+                built = self.signatures_built
+                daily = f"/27000/{built.astimezone().ctime()}" if built else ""
+                connection.sendall(f"ClamAV 1.4.3{daily}\0".encode())
+                return
+            assert command + stream.read(1) == b"zINSTREAM\0"
             data = bytearray()
             while length := struct.unpack(">L", stream.read(4))[0]:
                 data += stream.read(length)

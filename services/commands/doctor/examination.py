@@ -7,6 +7,7 @@ from functools import partial
 from pathlib import Path
 
 from services.commands.doctor import bus, database, key_server, machine, outside, store, time
+from services.commands.doctor._site import check_signatures, check_site
 from services.commands.doctor.check import OK, Check, tried
 from services.commands.doctor.readiness import check_readiness
 from shared.contracts.events import QUEUES, SERVICES
@@ -30,6 +31,7 @@ def examine(settings: Settings, service: str = "", backups: Path | None = None) 
         *machine.settings_in_force(settings),
         *(machine.root_passphrase(settings) if _of("storage", service) else ()),
         machine.room(settings),
+        *check_site(settings, service),
         *_reading(settings, service),
         *_standing(settings, service),
         tried("clock", partial(time.clock, settings, service or SERVICES[0]), time.MEND),
@@ -118,6 +120,7 @@ def _outside(settings: Settings, service: str) -> Iterator[Check]:
         yield engine
         if engine.verdict == OK:
             yield tried("antivirus limits", partial(outside.antivirus_limits, settings), do)
+            yield check_signatures(settings)
     if _of("notification", service):
         do = "docs/runbooks/delivery-parked.md"
         yield tried("mail", partial(outside.mail, settings), do)

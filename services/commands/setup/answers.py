@@ -72,7 +72,8 @@ def gather_variables(
 ) -> dict[str, str]:
     """The site's variables: the ``given`` answers over the ``earlier`` variables, over defaults.
 
-    What is missing or wrong is asked for; without ``ask`` it raises Invalid ``setup-answer``.
+    Whatever was not given is asked for, and an empty reply keeps the earlier answer. Without
+    ``ask``, one that is missing or wrong raises Invalid ``setup-answer``.
     """
     if unknown := given.keys() - {*_QUESTIONS, *(_SETTINGS - _FIXED), *_OF_THE_NETWORK}:
         raise Invalid("setup-answer", f"Setup does not take: {', '.join(sorted(unknown))}.")
@@ -83,7 +84,10 @@ def gather_variables(
         has_gateway = name == "panel_mailbox" and found.get(variable("panel_key_file"))
         if not (has_gateway or (name == "certificate_key" and not found["CERTIFICATE"])):
             optional = site == PILOT and name == "certificate"
-            found[_name(name)] = _settle(name, found.get(_name(name)), ask, optional=optional)
+            answer = found.get(_name(name))
+            if ask and answer is not None and name not in given:
+                answer = _offer(question.words, answer, ask)
+            found[_name(name)] = _settle(name, answer, ask, optional=optional)
     if site == PILOT:
         found |= _name_all({"mail_url": NO_MAIL, "panel_mailbox": "panel@rehearsal.invalid"})
         found |= _name_all({"rehearsal": "true", "panel_url": "", "panel_key_file": ""})
@@ -91,6 +95,10 @@ def gather_variables(
         if re.search(r'["\\]', value) or not value.isprintable():
             raise Invalid("setup-answer", f'Write {name} on one line, without " or \\.')
     return found
+
+
+def _offer(words: str, earlier: str, ask: Callable[[str], str]) -> str:
+    return ask(f"{words} [{earlier or 'none'}]").strip() or earlier
 
 
 def _settle(

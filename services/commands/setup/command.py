@@ -1,84 +1,76 @@
-"""Shows the plan, then makes the machine match it. Any step can be repeated."""
+"""Checks the answers, shows the plan, then makes the machine match it.
+
+Nothing is written or stopped until every check has passed. If a later step fails all the same, the
+earlier files are put back, and a site that was running is started again.
+"""
 
 from __future__ import annotations
 
 import os
-import pwd
 import re
-import secrets
-import shutil
-import subprocess
 import sys
-from collections.abc import Mapping, Sequence
-from datetime import UTC, datetime
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
-from urllib.parse import urlsplit
 
 import click
 
-from services.commands.packages import keeping
-from services.commands.prepare.certificates import authority, certify
-from services.commands.setup.answers import LIVE, PILOT, gather_variables, parse_variables
-from services.commands.setup.configuration import (
-    CLAMD,
-    CLAMD_PROFILE,
-    PROGRAM,
-    SETTINGS,
-    UNITS,
-    read_file,
-    render_files,
+from services.commands.setup import _checks as checks
+from services.commands.setup import _installing as installing
+from services.commands.setup import _machine as machine
+from services.commands.setup._restoring import (
+    Restore,
+    RestorePlan,
+    place_passphrase,
+    plan_restore,
+    restore_data,
 )
-from shared.crypto.recipients import Suite
-from shared.domain.errors import Invalid, Unavailable
-from shared.durable import keep_first, write_all, writing_whole
-from shared.settings import read_secret
+from services.commands.setup.answers import (
+    _QUESTIONS,
+    LIVE,
+    PILOT,
+    gather_variables,
+    parse_variables,
+)
+from services.commands.setup.configuration import CLAMD, PROGRAM, SETTINGS, _find_home, read_file
+from shared.domain.errors import Invalid, LockgateError
+from shared.settings import Settings
 
-_USER = "lockgate"
-_SHELL = PROGRAM / "deploy/systemd/shell.sh"
-_SYSTEMD = Path("/run/systemd/system")
-_SERVERS = ("clamav-daemon", "nginx")
-_SIGNATURE_UPDATER = "clamav-freshclam"
 
+def set_up_site(
+    given: Mapping[str, str],
+    *,
+    pilot: bool,
+    asks: bool,
+    starts: bool,
+    restore: Restore | None = None,
+) -> None:
+    """Set a site up or change it; with ``restore``, its data comes from a backup.
 
-def set_up_site(given: Mapping[str, str], *, pilot: bool, asks: bool, starts: bool) -> None:
-    """Raises Invalid ``setup-answer`` or ``setup-machine``, Unavailable ``setup-step``."""
+    Raises Invalid ``setup-answer`` or ``setup-machine``, Conflict ``pilot-has-cases`` or
+    ``root-key-lost``, Unavailable ``setup-step``, and what a start or a restore would raise.
+    """
     _check_machine()
-    site, earlier = PILOT if pilot else LIVE, parse_variables(read_file(SETTINGS))
-    if earlier and earlier.get("SITE", LIVE) != site:
-        if pilot:
-            raise Invalid("setup-machine", "This machine has a live site. Use another for a pilot.")
-        click.echo("The pilot will be stopped. Its folders stay, and the live site begins empty.")
-        earlier = {}
-    ask = partial(click.prompt, default="", show_default=False) if asks else None
-    variables = gather_variables(site, given, earlier, ask)
-    if not variables["CERTIFICATE"]:
-        variables["LOCKGATE_INNER_CA_FILE"] = f"/etc/{site}/authority.pem"
-    files = {
-        path: text for path, text in render_files(variables).items() if text != read_file(path)
-    }
-    folders = [Path("/var/lib", site), Path(f"/srv/{site}-mirror"), Path(f"/srv/{site}-backups")]
-    click.echo(re.sub(r"(?<=://)[^\s/:]+:[^\s/]+@", "", files.get(SETTINGS, "")))
-    for path in [*files, *(one for one in folders if not one.exists())]:
-        click.echo(f"Will {'change' if path.exists() else 'make'} {path}")
-    click.echo(f"Will make the user {_USER}, and the keys that /etc/{site} lacks")
-    if asks:
-        click.confirm("Go on?", abort=True)
-    os.umask(0o022)
-    try:
-        _install(variables, folders, files)
-    except OSError as error:
-        raise _stopped(f"{error.filename}: {error.strerror}.") from error
-    if starts and _SYSTEMD.exists():
-        _run("systemctl", "daemon-reload")
-        _run("systemctl", "stop", UNITS[0])
-    invitation = _run(
-        _SHELL, _USER, "-c", '"$0" -m services.commands.setup.first_start', sys.executable
-    )
-    if starts:
-        _start_services()
-    _say_what_is_left(site, is_running=starts and _SYSTEMD.exists())
-    click.echo(invitation.splitlines()[-1])
+    site = PILOT if pilot else LIVE
+    with machine.holding_site(), machine.naming_file_errors():
+        variables = _settle_answers(site, given, _read_earlier_answers(site), asks=asks)
+        with machine.using_variables(variables) as settings:
+            plan = plan_restore(site, settings, restore) if restore else None
+            if plan is None:
+                checks.check_root_key(site, settings)
+            files = installing.find_changed_files(variables)
+            _show_plan(site, files, plan)
+            if asks:
+                click.confirm("Go on?", abort=True)
+            with _undoing_on_failure(files, starts=starts):
+                _install(variables, files, plan, starts=starts)
+                is_whole = plan is None or restore_data(site, settings, plan)
+                invitation = _start(settings, starts=starts)
+    _say_what_is_left(site, is_running=starts and machine.has_systemd())
+    click.echo(invitation)
+    if not is_whole:
+        raise SystemExit(1)
 
 
 def _check_machine() -> None:
@@ -86,8 +78,12 @@ def _check_machine() -> None:
     for holds, advice in (
         (os.geteuid() == 0, "Run this as root."),
         (
-            _SHELL.exists() and is_plain,
+            (PROGRAM / "deploy/systemd/shell.sh").exists() and is_plain,
             "Run this from a release's source archive, in /opt/lockgate.",
+        ),
+        (
+            _find_home().resolve() == PROGRAM,
+            f"The site runs another release. Run {_find_home()}/.venv/bin/lockgate setup.",
         ),
         (CLAMD.exists() and Path("/etc/nginx").is_dir(), "First install nginx and clamav-daemon."),
     ):
@@ -95,66 +91,119 @@ def _check_machine() -> None:
             raise Invalid("setup-machine", advice)
 
 
-def _install(
-    variables: Mapping[str, str], folders: Sequence[Path], files: Mapping[Path, str]
-) -> None:
-    if _USER not in {one.pw_name for one in pwd.getpwall()}:
-        _run("useradd", "--system", "--no-create-home", "--shell", "/usr/sbin/nologin", _USER)
-    for folder in folders:
-        folder.mkdir(exist_ok=True)
-        folder.chmod(0o700)
-        shutil.chown(folder, _USER, _USER)
-    _make_keys(Path("/etc", variables["SITE"]), folders[0], variables)
-    for path, text in files.items():
-        path.parent.mkdir(parents=True, exist_ok=True)
-        if path.exists():
-            keep_first(SETTINGS.with_name(f"{path.name}.before-setup"), path.read_bytes())
-        with writing_whole(path) as file:
-            os.fchmod(file, 0o600 if path == SETTINGS else 0o644)  # it may have a proxy's password
-            write_all(file, text.encode())
+def _read_earlier_answers(site: str) -> dict[str, str]:
+    earlier = parse_variables(read_file(SETTINGS))
+    if not earlier:
+        return machine.read_proxy_answers()
+    if earlier.get("SITE", LIVE) == site:
+        return earlier
+    if site == PILOT:
+        raise Invalid("setup-machine", "This machine has a live site. Use another for a pilot.")
+    if earlier["SITE"] == PILOT:
+        checks.check_pilot_is_empty()
+    click.echo("The pilot will be stopped. Its folders stay, and the live site begins empty.")
+    return machine.read_proxy_answers()
 
 
-def _make_keys(folder: Path, data: Path, variables: Mapping[str, str]) -> None:
-    folder.mkdir(exist_ok=True)
-    passphrase, recovery = folder / "root.passphrase", folder / "recovery.key"
-    if (data / "keys/root.key").exists() and not passphrase.exists():
-        raise _stopped(f"There is a root key, but no {passphrase}. Put your copy back.")
-    _draw_passphrase(passphrase)
-    shutil.chown(passphrase, _USER, _USER)
-    public = keeping.public_path(recovery)
-    if variables["LOCKGATE_BACKUP_RECOVERY_KEY_FILE"] == str(public):
-        if not (public.exists() or recovery.exists()):
-            keeping.make(
-                recovery, Suite("mlkem768-x25519"), _draw_passphrase(folder / "recovery.passphrase")
-            )
-        if not public.exists():
-            keep_first(public, f"{keeping.read_public(recovery).to_text()}\n".encode())
-        public.chmod(0o644)
+def _settle_answers(
+    site: str, given: Mapping[str, str], earlier: Mapping[str, str], *, asks: bool
+) -> dict[str, str]:
+    """Return the site's variables, once they have passed every check."""
+    ask = partial(click.prompt, default="", show_default=False) if asks else None
+    while True:
+        variables = gather_variables(site, given, earlier, ask)
+        _follow_certificate(variables)
+        try:
+            with machine.using_variables(variables) as settings:
+                checks.check_answers(variables, settings)
+        except LockgateError as error:
+            if not asks:
+                raise
+            click.echo(f"{error.message}\nNothing has been changed.", err=True)
+            click.confirm("Go through the answers again?", default=True, abort=True)
+            # What was typed is offered again, so that only the wrong answer has to be retyped.
+            earlier = variables
+            given = {name: answer for name, answer in given.items() if name not in _QUESTIONS}
+        else:
+            return variables
+
+
+def _follow_certificate(variables: dict[str, str]) -> None:
+    """A pilot's own certificate comes with its own key and authority, and goes with them."""
+    own_authority = f"/etc/{variables['SITE']}/authority.pem"
     if not variables["CERTIFICATE"]:
-        now, host = datetime.now(UTC), str(urlsplit(variables["LOCKGATE_BASE_URL"]).hostname)
-        certify(authority(folder, now), folder, [host], now)
-        (folder / "authority.pem").chmod(0o644)
+        variables["LOCKGATE_INNER_CA_FILE"] = own_authority
+        variables.pop("CERTIFICATE_KEY", None)
+    elif variables.get("LOCKGATE_INNER_CA_FILE") == own_authority:
+        del variables["LOCKGATE_INNER_CA_FILE"]
 
 
-def _draw_passphrase(file: Path) -> str:
-    keep_first(file, f"{secrets.token_urlsafe(24)}\n".encode())
-    return read_secret(file)
+def _show_plan(site: str, files: Mapping[Path, str], plan: RestorePlan | None) -> None:
+    click.echo(re.sub(r"(?<=://)[^\s/:]+:[^\s/]+@", "", files.get(SETTINGS, "")))
+    new_folders = [folder for folder in installing.list_folders(site) if not folder.exists()]
+    for path in [*files, *new_folders]:
+        click.echo(f"Will {'change' if path.exists() else 'make'} {path}")
+    click.echo(f"Will make the user {machine.USER}, and the keys that /etc/{site} lacks")
+    if plan:
+        made = f"{plan.manifest.made_at:%Y-%m-%d %H:%MZ}"
+        click.echo(f"Will restore the backup {plan.manifest.id}, made {made}")
 
 
-def _start_services() -> None:
-    _run("nginx", "-t")
-    if CLAMD_PROFILE.exists() and Path("/sys/kernel/security/apparmor").exists():
-        _run("apparmor_parser", "--replace", CLAMD_PROFILE)
-    for name in _SERVERS:
-        _run("service", name, "restart")
-    if _SYSTEMD.exists():
-        _run("systemctl", "enable", "--now", *UNITS)
-        # Debian 13's package leaves clamd disabled, so a reboot would stop every upload.
-        _run("systemctl", "enable", "--now", *_SERVERS, _SIGNATURE_UPDATER)
+def _install(
+    variables: Mapping[str, str],
+    files: Mapping[Path, str],
+    plan: RestorePlan | None,
+    *,
+    starts: bool,
+) -> None:
+    """Write everything, and stop Lockgate only once nginx has accepted its part."""
+    os.umask(0o022)
+    installing.make_user_and_folders(variables["SITE"])
+    if plan:
+        place_passphrase(variables["SITE"], plan)
+    installing.make_keys(variables)
+    installing.write_files(files)
+    if starts:
+        machine.run("nginx", "-t")
+        if machine.has_systemd():
+            machine.stop_site()
+
+
+def _start(settings: Settings, *, starts: bool) -> str:
+    """Make the databases and start everything; returns the line that says how to sign in."""
+    said = machine.run_as_site(
+        PROGRAM, '"$0" -m services.commands.setup.first_start', sys.executable
+    )
+    if starts:
+        machine.start_servers()
+        if machine.has_systemd():
+            machine.start_site(settings)
+    return said.splitlines()[-1]
+
+
+@contextmanager
+def _undoing_on_failure(files: Mapping[Path, str], *, starts: bool) -> Iterator[None]:
+    earlier_files = installing.read_files(files)
+    earlier_variables = parse_variables(read_file(SETTINGS))
+    was_running = starts and machine.has_systemd() and machine.read_site_state() == "running"
+    if not earlier_variables:
+        del earlier_files[SETTINGS]  # they are the next attempt's defaults
+    try:
+        yield
+    except BaseException:
+        installing.put_files_back(earlier_files)
+        if was_running:
+            machine.stop_site()
+            machine.run("systemctl", "restart", *machine.SERVERS)
+            with machine.using_variables({"SITE": LIVE, **earlier_variables}) as earlier_settings:
+                machine.start_site(earlier_settings)
+            click.echo("The site runs again, with its earlier settings.", err=True)
+        click.echo("Setup did not finish. Mend this, and run the same command again:", err=True)
+        raise
 
 
 def _say_what_is_left(site: str, *, is_running: bool) -> None:
-    command = f"{_SHELL} {_USER} -c '.venv/bin/lockgate"
+    command = f"{_find_home()}/deploy/systemd/shell.sh {machine.USER} -c '.venv/bin/lockgate"
     if not is_running:
         click.echo(f"\nLockgate is not started yet:\n  {command} run --no-demo-people'")
     click.echo(f"\nCheck it once clamd has its signatures:\n  {command} doctor'\n")
@@ -168,17 +217,3 @@ def _say_what_is_left(site: str, *, is_running: bool) -> None:
         click.echo(
             "Before real records: docs/runbooks/install.md#go-live-checklist, with the ceremony."
         )
-
-
-def _run(*words: str | Path) -> str:
-    path = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "LANG": "C.UTF-8"}
-    try:
-        return subprocess.run(words, env=path, capture_output=True, text=True, check=True).stdout  # noqa: S603 - fixed commands
-    except subprocess.CalledProcessError as error:
-        raise _stopped(f"{words[0]} failed: {(error.stderr or error.stdout).strip()}") from error
-    except OSError as error:
-        raise _stopped(f"{words[0]} cannot be run: {error.strerror}.") from error
-
-
-def _stopped(why: str) -> Unavailable:
-    return Unavailable("setup-step", f"{why}\nMend that, and run the same command again.")

@@ -15,6 +15,16 @@ SETTINGS = Path("/etc/lockgate/lockgate.env")
 CLAMD = Path("/etc/clamav/clamd.conf")
 CLAMD_PROFILE = Path("/etc/apparmor.d/usr.sbin.clamd")
 UNITS = ("lockgate.service", "lockgate-backup.timer", "lockgate-fsck.timer")
+_UNIT_FOLDER = Path("/etc/systemd/system")
+_SIGNATURE_WATCH = "lockgate-antivirus.path"
+_RELEASES = "-releases"
+_HTTP_PORT = 80
+_FOR_FRESHCLAM = {
+    "HTTPS_PROXY": "https_proxy",
+    "NO_PROXY": "no_proxy",
+    "SSL_CERT_FILE": "CURL_CA_BUNDLE",
+}
+"""The site's variables for the network, and freshclam's names for them."""
 _DEPLOY = PROGRAM / "deploy"
 _MEMORY = "/dev/shm"  # noqa: S108 - clamd makes private files there
 _HEADING = "# Explained in docs/settings.md. `lockgate setup` keeps the variables that you add.\n"
@@ -24,8 +34,10 @@ def render_files(variables: Mapping[str, str]) -> dict[Path, str]:
     """The text of each file, by its place. None of them holds a key."""
     own = "".join(f'{name}="{value}"\n' for name, value in variables.items())
     files = {SETTINGS: _HEADING + own}
-    for name in sorted({*UNITS, *(one.replace(".timer", ".service") for one in UNITS)}):
-        files[Path("/etc/systemd/system", name)] = _place(f"units/{name}", variables["SITE"])
+    jobs = [unit.replace(".timer", ".service") for unit in UNITS]
+    for name in sorted({*UNITS, *jobs, _SIGNATURE_WATCH}):
+        files[_UNIT_FOLDER / name] = _place(f"units/{name}", variables["SITE"])
+    files |= _render_freshclam(variables)
     files[Path("/etc/logrotate.d/lockgate")] = _place("logrotate", variables["SITE"])
     files[Path("/etc/nginx/conf.d/lockgate.conf")] = _render_proxy(variables)
     limits = re.findall(r"(?m)^\w*Max.*", (_DEPLOY / "compose/antivirus/clamd.conf").read_text())
@@ -52,7 +64,27 @@ def read_file(path: Path) -> str:
 def _place(template: str, site: str) -> str:
     text = (_DEPLOY / "systemd" / template).read_text()
     folders = r"(?:(?<=/var/lib/)|(?<=/srv/)|(?<=StateDirectory=))lockgate|lockgate(?=/root\.pass)"
-    return re.sub(folders, site, text).replace("/opt/lockgate", str(PROGRAM))
+    return re.sub(folders, site, text).replace("/opt/lockgate", str(_find_home()))
+
+
+def _find_home() -> Path:
+    """Return where units start this program: its folder, or the link that an upgrade switches."""
+    if PROGRAM.parent.name.endswith(_RELEASES):
+        return Path(str(PROGRAM.parent).removesuffix(_RELEASES))
+    return PROGRAM
+
+
+def _render_freshclam(variables: Mapping[str, str]) -> dict[Path, str]:
+    """Its own settings are left alone: Debian rewrites them, and any user can read them."""
+    lines = ["# Written by `lockgate setup`, from lockgate.env.\n"]
+    for ours, theirs in _FOR_FRESHCLAM.items():
+        if variables.get(ours):
+            lines.append(f'{theirs}="{variables[ours]}"\n')
+    drop_in = _UNIT_FOLDER / "clamav-freshclam.service.d/lockgate.conf"
+    return {
+        SETTINGS.with_name("freshclam.env"): "".join(lines),
+        drop_in: _place("freshclam.conf", variables["SITE"]),
+    }
 
 
 def _render_proxy(variables: Mapping[str, str]) -> str:
@@ -65,8 +97,14 @@ def _render_proxy(variables: Mapping[str, str]) -> str:
         "proxy_temp_path /run/lockgate-proxy;",
     )
     services = {one.upper(): f"127.0.0.1:{variables['LOCKGATE_PORT']}" for one in SERVICES}
-    return Template((_DEPLOY / "proxy/site.conf.template").read_text()).safe_substitute(
+    site = Template((_DEPLOY / "proxy/site.conf.template").read_text()).safe_substitute(
         services, LISTEN=f"{address.port or 443} ssl", TLS="\n    ".join(lines)
+    )
+    if address.port == _HTTP_PORT:
+        return site
+    redirect = Template((_DEPLOY / "systemd/nginx/redirect.conf").read_text())
+    return site + redirect.safe_substitute(
+        HOST=address.hostname, ORIGIN=f"https://{address.netloc}"
     )
 
 

@@ -10,14 +10,19 @@ import click
 from services.commands.add_administrator import front_desk, invite_administrator, reset_link
 from services.intake.people.handlers.colleagues import find_account
 from services.intake.people.records import Person
-from shared.domain.errors import LockgateError
+from shared.domain.errors import Conflict, LockgateError
 from shared.settings import Settings, load_settings
 
 
 def _invite(settings: Settings, name: str, email: str) -> str:
     """A new link each time until somebody has used one. No account is ever reset."""
-    with front_desk(settings) as desk, desk.uow_factory() as uow:
-        people, is_known = uow.find(Person), find_account(email, uow, desk)
+    try:
+        with front_desk(settings) as desk, desk.uow_factory() as uow:
+            people, is_known = uow.find(Person), find_account(email, uow, desk)
+    except Conflict as error:
+        if error.code != "already-running":
+            raise
+        return "Lockgate is running. It takes up these settings when you restart it."
     if any(one.password_hash for one in people):
         return f"Sign in at {settings.base_url}"
     link = reset_link(settings, email) if is_known else invite_administrator(settings, name, email)

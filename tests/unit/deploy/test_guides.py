@@ -6,12 +6,8 @@ mounts are run on this machine with layers of their own over its folders, which 
 
 from __future__ import annotations
 
-import os
 import re
-import shlex
 import shutil
-import subprocess
-import sys
 from collections.abc import Callable
 from pathlib import Path
 from urllib.parse import urlsplit
@@ -23,33 +19,14 @@ from services.commands.prepare.certificates import authority, certify
 from services.commands.setup.configuration import CLAMD
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings, load_settings
+from tests.builders.deploy.layers import SETUP, run
 from tests.builders.project import PROJECT, resolve_command, typed
-
-OWN_LAYERS = """
-mount -t tmpfs layers "$LAYERS"
-for folder in etc srv opt var/lib; do
-  mkdir -p "$LAYERS/$folder/upper" "$LAYERS/$folder/work"
-  mount -t overlay layers "/$folder" \\
-    -o "lowerdir=/$folder,upperdir=$LAYERS/$folder/upper,workdir=$LAYERS/$folder/work"
-done
-mkdir -p /opt/lockgate && mount --bind "$PROJECT" /opt/lockgate && cd /opt/lockgate
-"""
 
 
 def only(commands: str, *begins: str) -> str:
     """Those commands that begin so, with the lines that continue them."""
     whole = re.findall(r"^(?:.*\\\n)*.*$", commands, re.MULTILINE)
     return "\n".join(one for one in whole if one.startswith(begins))
-
-
-def run(script: str, folder: Path, **given: str) -> str:
-    """What a script says in a folder; every command must end well."""
-    done = subprocess.run(
-        ["bash", "-euc", script], cwd=folder, capture_output=True, text=True, check=False,
-        env={"PATH": os.environ["PATH"], "PYTHONPATH": str(PROJECT), **given}, timeout=120,
-    )  # fmt: skip
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout
 
 
 # --- keys -----------------------------------------------------------------------------------------
@@ -154,37 +131,6 @@ def test_two_machines_enable_the_servers_that_they_need(heading: str, servers: s
 
 
 # --- users, folders and rights --------------------------------------------------------------------
-@pytest.fixture
-def root(tmp_path: Path) -> Callable[[str], str]:
-    """Run a script as root in `/opt/lockgate`; the users, files and folders it makes vanish."""
-    given = {"LAYERS": str(tmp_path), "PROJECT": str(PROJECT)}
-
-    def act(script: str) -> str:
-        return run('exec unshare --mount bash -euc "$SCRIPT"', tmp_path, SCRIPT=script, **given)
-
-    try:
-        act(OWN_LAYERS)
-    except AssertionError:
-        pytest.skip("needs root, and a kernel that lays folders over one another")
-    return lambda script: act(OWN_LAYERS + script)
-
-
-SETUP = f"{sys.executable} -m services.cli setup --yes --no-start --answers /etc/answers.toml"
-
-
-@pytest.fixture
-def made(root: Callable[[str], str]) -> str:
-    """A script that sets a site up with the runbook's answers; its last line is the command."""
-    if not (CLAMD.exists() and shutil.which("nginx")):
-        pytest.skip("needs nginx and clamd")
-    if root(f"runuser -u nobody -- {sys.executable} -c 'import click' || echo no"):
-        pytest.skip("needs a Python that other users can run")
-    answers = typed("runbooks/install.md", "2.", "toml").partition("Not asked")[0]
-    return f"""touch /etc/ssl/site.pem /etc/ssl/site.key
-        echo {shlex.quote(answers)} > /etc/answers.toml
-        {SETUP} > /etc/said"""
-
-
 def test_a_pilot_sends_nothing_and_the_live_site_begins_empty(made, root):
     """The proxy reaches the one port, clamd works in memory, and a live site takes no pilot."""
     shown = (
@@ -210,13 +156,6 @@ def test_a_pilot_sends_nothing_and_the_live_site_begins_empty(made, root):
     assert set(re.findall(r"127.0.0.1:(\d+)", rest)) == {"8080"}
     assert re.findall(r"(?m)^TemporaryDirectory (.*)", rest) == ["/dev/shm"]
     assert "has a live site" in rest
-
-
-def test_a_site_upgrades_from_a_release():
-    """It was unpacked, so it has nothing to pull."""
-    unpack = only(typed("runbooks/install.md", "1."), "tar ")
-    assert unpack
-    assert unpack in typed("runbooks/upgrade.md", "On one machine")
 
 
 def settings_in(said: str, monkeypatch: pytest.MonkeyPatch) -> Settings:

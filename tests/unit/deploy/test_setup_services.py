@@ -6,26 +6,29 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.setup import command
+from services.commands.setup import _machine as machine
 from services.commands.setup.configuration import UNITS
+from shared.settings import load_settings
 
 
 def record_start(monkeypatch: pytest.MonkeyPatch, systemd: Path) -> list[tuple[str, ...]]:
     """Return the commands with which the services are started."""
     commands: list[tuple[str, ...]] = []
-    monkeypatch.setattr(command, "_SYSTEMD", systemd)
-    monkeypatch.setattr(command, "_run", lambda *words: commands.append(tuple(map(str, words))))
-    command._start_services()
+    monkeypatch.setattr(machine, "_SYSTEMD", systemd)
+    monkeypatch.setattr(machine, "run", lambda *words: commands.append(tuple(map(str, words))))
+    machine.start_servers()
     return commands
 
 
 def test_every_service_that_a_site_needs_is_enabled(monkeypatch, tmp_path):
     """Debian 13 leaves clamd disabled, and without it no upload is accepted."""
     commands = record_start(monkeypatch, systemd=tmp_path)
-    restarted = {words[1] for words in commands if words[0] == "service"}
+    monkeypatch.setattr(machine, "_is_answering", lambda _settings: True)
+    machine.start_site(load_settings())
+    restarted = {word for words in commands if words[1] == "restart" for word in words}
     enabled = {word for words in commands if words[:2] == ("systemctl", "enable") for word in words}
-    assert restarted == {"clamav-daemon", "nginx"}
-    assert enabled >= {*restarted, "clamav-freshclam", *UNITS}
+    assert restarted >= {"clamav-daemon", "nginx"}
+    assert enabled >= {"clamav-daemon", "nginx", "clamav-freshclam", *UNITS}
 
 
 def test_a_machine_without_systemd_is_not_asked_to_enable_anything(monkeypatch, tmp_path):

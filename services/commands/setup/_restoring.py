@@ -1,0 +1,136 @@
+"""``lockgate setup --restore``: a site's data, from its backups, its mirror and its root key."""
+
+from __future__ import annotations
+
+import shutil
+import time
+from dataclasses import dataclass, field
+from datetime import UTC, datetime
+from pathlib import Path
+
+import click
+
+from services.commands.backup import command as backups
+from services.commands.backup._opening import choose_backup
+from services.commands.backup._reporting import Warnings, report_restore
+from services.commands.backup.locks import Lock, RecoveryLock, RootLock
+from services.commands.backup.manifests import Manifest
+from services.commands.backup.store import Store
+from services.commands.setup._checks import has_mirrored_keys
+from services.commands.setup._installing import list_folders
+from services.commands.setup._machine import USER, acting_as_site, name_backups, run
+from services.hosting.restore_marker import MARK
+from shared.adapters.blobs_folder import FolderBlobs
+from shared.adapters.keys_file import FileKeys, read_passphrase
+from shared.crypto.recipients import RecipientSecret
+from shared.crypto.root import protect_root, unprotect_root
+from shared.domain.errors import Conflict, Invalid
+from shared.durable import keep_first, write_whole
+from shared.runtime import compose
+from shared.settings import Settings, read_secret
+
+
+@dataclass(frozen=True, slots=True)
+class Restore:
+    """What the administrator has given. Without a backup's id, the newest that opens is taken."""
+
+    root_key: Path | None = None
+    passphrase_file: Path | None = None
+    backup: str = ""
+    recovery: RecipientSecret | None = field(default=None, repr=False)
+
+
+@dataclass(frozen=True, slots=True)
+class RestorePlan:
+    """A backup that opens, and the root key that the site will have, unless a server holds it."""
+
+    manifest: Manifest
+    root: bytes | None = field(repr=False)
+    passphrase: str | None = field(repr=False)
+    recovery: RecipientSecret | None = field(repr=False)
+
+
+def plan_restore(site: str, settings: Settings, given: Restore) -> RestorePlan:
+    """Check all that a restore needs, and change nothing."""
+    is_interrupted = settings.under_data(MARK).exists()
+    if settings.under_data("keys", "log.pem").exists() and not is_interrupted:
+        raise Conflict(
+            "installation-not-empty",
+            f"There is a site in {settings.data_dir}, and a restore never overwrites one. To start "
+            "it, run setup without --restore. To replace it, stop it and move that folder aside.",
+        )
+    place = name_backups(site)
+    if not any(place.glob("backups/*")):
+        raise Invalid("backup-missing", f"Mount or copy the backups at {place} first.")
+    if not has_mirrored_keys(settings):
+        said = f"Mount or copy the keyring's mirror first: {', '.join(settings.keyring_mirrors)}"
+        raise Invalid("keyring-missing", said)
+
+    passphrase_file = given.passphrase_file or Path("/etc", site, "root.passphrase")
+    passphrase = read_secret(passphrase_file) if passphrase_file.exists() else None
+    root = _read_root_key(settings, given, passphrase)
+    lock = _choose_lock(settings, root, given.recovery)
+    store = Store(FolderBlobs(place, time.time(), make=False), lock)
+    manifest = choose_backup(store, given.backup, Warnings().warn)
+    if root is None and isinstance(lock, RecoveryLock) and compose.root_file(settings):
+        root = lock.root(manifest.id, store.head(manifest.id))
+    return RestorePlan(manifest, root, passphrase, given.recovery)
+
+
+def _read_root_key(settings: Settings, given: Restore, passphrase: str | None) -> bytes | None:
+    """Return the root key that was given, or else the one that is in its place."""
+    placed = compose.root_file(settings)
+    if placed is None:
+        return None
+    files = [file for file in (given.root_key, placed) if file and file.exists()]
+    if files and passphrase is None:
+        raise Invalid("setup-answer", "Give the root key's passphrase with --passphrase-file.")
+    # A copy on a memory stick cannot be private to its owner, so its mode is not looked at.
+    roots = {unprotect_root(file.read_bytes(), passphrase) for file in files}
+    if len(roots) > 1:
+        raise Conflict("file-exists", f"{placed} is another root key. Move it aside first.")
+    return roots.pop() if roots else None
+
+
+def _choose_lock(settings: Settings, root: bytes | None, recovery: RecipientSecret | None) -> Lock:
+    if recovery is not None:
+        return RecoveryLock(recovery)
+    if root is not None:
+        return RootLock(FileKeys(root))
+    if compose.root_file(settings) is None:
+        return RootLock(compose.open_keys(settings))
+    raise Invalid(
+        "root-key-missing",
+        "Give your copy of the root key with --root-key, or the recovery key with --recovery.",
+    )
+
+
+def place_passphrase(site: str, plan: RestorePlan) -> None:
+    """Give the site the passphrase of its root key. Another that is there is kept beside it."""
+    file = Path("/etc", site, "root.passphrase")
+    if plan.passphrase is None:
+        return
+    content = f"{plan.passphrase}\n".encode()
+    if file.exists() and file.read_bytes() != content:
+        kept = file.with_name(f"{file.name}.{datetime.now(UTC):%Y%m%dT%H%M%SZ}")
+        keep_first(kept, file.read_bytes())
+    write_whole(file, [content])
+    shutil.chown(file, USER, USER)
+
+
+def restore_data(site: str, settings: Settings, plan: RestorePlan) -> bool:
+    """Restore the backup as the site's user, and return whether all of it could be restored."""
+    # Root copied them, or another machine, whose user had another number.
+    run("chown", "--recursive", "--no-dereference", f"{USER}:{USER}", *list_folders(site))
+    with acting_as_site():
+        key_file = compose.root_file(settings)
+        if key_file is not None and plan.root is not None:
+            key_file.parent.mkdir(exist_ok=True, mode=0o700)
+            passphrase = read_passphrase(settings.root_passphrase_file)
+            keep_first(key_file, protect_root(plan.root, passphrase))
+        click.echo(f"Restoring {len(plan.manifest.blobs)} objects")
+        _, done, keyless = backups.restore(
+            settings, name_backups(site), plan.manifest.id, recovery=plan.recovery
+        )
+    click.echo(f"Restored the backup of {plan.manifest.made_at:%Y-%m-%d %H:%MZ}.")
+    return report_restore(done, keyless)

@@ -1,0 +1,1 @@
+"""``lockgate upgrade``: a new release for a site that ``lockgate setup`` made, and the way back."""

@@ -1,0 +1,137 @@
+"""`lockgate setup` finds what is wrong before it changes a site, and restores one.
+
+Nothing is started here. `tests/runbooks/test_site_life.py` runs the same commands under systemd.
+"""
+
+from __future__ import annotations
+
+import shlex
+import sys
+
+import pytest
+
+from services.commands.setup.answers import LIVE, gather_variables
+from tests.builders.deploy.layers import SETUP, make_certificate
+
+STATE = "find /etc/lockgate /etc/nginx /etc/systemd/system -type f | sort | xargs sha256sum"
+SHELL = "deploy/systemd/shell.sh lockgate -c"
+ADD_CASE = """
+from services.commands.key_operations import open_vault
+from shared.settings import load_settings
+with open_vault(load_settings()) as (vault, _jobs):
+    vault.create_case("case-1")
+"""
+ANSWERS = {
+    "base_url": "https://reviews.wharfe.example",
+    "certificate": __file__,
+    "certificate_key": __file__,
+    "partnership_name": "Wharfe",
+    "partnership_area": "Wharfedale",
+    "partnership_contact": "office@wharfe.internal",
+    "contact": "help@wharfe.internal",
+    "mail_url": "smtp+starttls://relay.wharfe.internal:25",
+    "mail_from": "lockgate@wharfe.internal",
+    "panel_mailbox": "reviews@panel.internal",
+    "administrator_name": "Pat Example",
+    "administrator_email": "pat@example.org",
+}
+
+
+def as_lockgate(words: str) -> str:
+    """Return the command that runs this Python with these words, as the site's user."""
+    return f"{SHELL} {shlex.quote(f'{sys.executable} {words}')}"
+
+
+def test_a_wrong_answer_changes_nothing(made, root):
+    """Each is named, and the files of the site that works are as they were."""
+    wrong = {
+        'certificate = "/etc/ssl/site.der"': "not in PEM form",
+        'certificate_key = "/etc/ssl/other.key"': "is not the key of",
+        'mail_password_file = "/etc/ssl/site.key"': "cannot read /etc/ssl/site.key",
+    }
+    attempts = "\n".join(
+        f"echo '{line}' > /etc/answers.toml; {SETUP} 2>&1 || echo refused; echo ---"
+        for line in wrong
+    )
+    before, *said, after = root(f"""{made}
+        {make_certificate("/etc/ssl/other")}
+        openssl x509 -in /etc/ssl/site.pem -outform DER -out /etc/ssl/site.der
+        {STATE}; echo ---
+        {attempts}
+        {STATE}
+    """).split("---\n")
+    for words, answer in zip(wrong.values(), said, strict=True):
+        assert words in answer
+        assert answer.endswith("refused\n")
+    assert after == before
+
+
+def test_earlier_answers_are_offered_and_can_be_changed():
+    """Enter keeps one. What a file of answers gives is not asked again."""
+    earlier, asked = gather_variables(LIVE, ANSWERS, {}, None), []
+
+    def reply(question):
+        asked.append(question)
+        return "Airedale" if question.startswith("Its area") else ""
+
+    now = gather_variables(LIVE, {"partnership_name": "Aire"}, earlier, reply)
+    assert "Its area [Wharfedale]" in asked
+    assert len(asked) == len(ANSWERS) - 1
+    changed = {"LOCKGATE_PARTNERSHIP_AREA": "Airedale", "LOCKGATE_PARTNERSHIP_NAME": "Aire"}
+    assert now == earlier | changed
+
+
+def test_going_live_is_refused_while_the_pilot_holds_a_case(made, root):
+    """The pilot stays as it is, so that the case can still be destroyed through its pages."""
+    said = root(f"""{made} --pilot
+        {as_lockgate(f"-c {shlex.quote(ADD_CASE)}")}
+        {SETUP} 2>&1 || echo refused
+        grep ^SITE= /etc/lockgate/lockgate.env
+    """)
+    assert "The pilot still holds 1 case" in said
+    assert "Retention" in said
+    assert said.endswith('refused\nSITE="lockgate-pilot"\n')
+
+
+def test_the_proxy_reaches_freshclam_and_http_is_redirected(made, root):
+    """A proxy's password is for root alone. clamd is started when its signatures change."""
+    said = root(f"""export HTTPS_PROXY=http://pat:secret@proxy.wharfe.example:3128
+        {made}
+        cat /etc/systemd/system/clamav-freshclam.service.d/lockgate.conf /etc/lockgate/freshclam.env
+        stat --format=mode=%a /etc/lockgate/freshclam.env
+        cat /etc/systemd/system/lockgate-antivirus.path /etc/nginx/conf.d/lockgate.conf
+        grep --count secret /etc/said || true
+    """)
+    assert "EnvironmentFile=/etc/lockgate/freshclam.env\n" in said
+    assert 'https_proxy="http://pat:secret@proxy.wharfe.example:3128"\n' in said
+    assert "mode=600\n" in said
+    assert "Unit=clamav-daemon.service\n" in said
+    assert "return 301 https://reviews.wharfe.example$request_uri;" in said
+    assert said.endswith("\n0\n")
+
+
+@pytest.mark.slow
+def test_a_lost_data_folder_is_restored_and_never_replaced(made, root):
+    """Backups and mirror come back as root copied them, and the key as a memory stick shows it."""
+    restore = f"{SETUP} --restore --root-key /etc/copy.key"
+    plain, wrong, restored, again, account = root(f"""{made}
+        {as_lockgate(f"-c {shlex.quote(ADD_CASE)}")}
+        {as_lockgate("-m services.cli backup make /srv/lockgate-backups")} > /dev/null
+        install -m 0755 /var/lib/lockgate/keys/root.key /etc/copy.key
+        mv /etc/lockgate/root.passphrase /etc/copy.passphrase; echo wrong words > /etc/wrong
+        rm -r /var/lib/lockgate /etc/lockgate; chown -R root: /srv/lockgate-*
+        {SETUP} 2>&1 || echo refused; echo ---
+        {restore} --passphrase-file /etc/wrong 2>&1 || echo refused
+        test ! -e /var/lib/lockgate; test ! -e /etc/lockgate; echo ---
+        {restore} --passphrase-file /etc/copy.passphrase; echo ---
+        {restore} 2>&1 || echo refused; echo ---
+        find /var/lib/lockgate /srv/lockgate-* ! -user lockgate
+        {as_lockgate("-m services.cli fsck --running")} > /dev/null
+        ls /var/lib/lockgate/keyring/cases
+    """).split("---\n")
+    assert "setup --restore" in plain
+    assert "root-key-passphrase" in wrong
+    assert "Restored the backup" in restored
+    assert "never overwrites" in again
+    assert all(answer.endswith("refused\n") for answer in (plain, wrong, again))
+    assert account.split() == ["case-1", "directory"]
