@@ -14,6 +14,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import click
+import requests
 
 from services.commands.demo.client import NotNow, Player, StoryError
 from services.commands.demo.sending import send_to_folder
@@ -30,6 +31,11 @@ class _Manager(Player):
     def code(self) -> str:
         return self.totp
 
+    def look_up_case(self, reference: str) -> requests.Response:
+        """Ask the pages for a case; they redirect to it if there is one."""
+        query = {"reference": reference}
+        return self._send(self.browser(), "GET", "/cases/find", params=query, allow_redirects=False)
+
     def _sign_in(self) -> None:
         if self._cookie in self._web.cookies:
             self._page("GET", REFRESH)
@@ -37,9 +43,10 @@ class _Manager(Player):
         try:
             super()._sign_in()
         except NotNow as error:
-            raise StoryError(
-                "Not signed in. Check the address, the password and the code."
-            ) from error
+            # Her code would not outlast a wait. The error has words if the site was not reached,
+            # and none if it answered every step and gave no session.
+            refused = "Not signed in. Check the address, the password and the code."
+            raise StoryError(str(error) or refused) from error
 
 
 def bring_in(
@@ -159,11 +166,9 @@ def _explain_unassigned(names: Mapping[str, str]) -> str:
     return "\n".join(lines)
 
 
-def _find_case(manager: Player, reference: str, values: Mapping[str, str], folder: Path) -> Any:
+def _find_case(manager: _Manager, reference: str, values: Mapping[str, str], folder: Path) -> Any:
     if reference:
-        found = manager.browser().get(
-            f"{manager.base}/cases/find", params={"reference": reference}, allow_redirects=False
-        )
+        found = manager.look_up_case(reference)
         if not found.is_redirect:
             raise click.UsageError("No case has that reference.")
         return {"id": found.headers["Location"].rpartition("/")[2], "reference": reference}

@@ -1,7 +1,8 @@
 """One person of the story at work: signs in through the pages, then works through the API.
 
 Everything is tried again while Lockgate does not answer, so that the story goes on after a restart;
-``ensure`` makes each step happen once: it looks first, acts, and looks again.
+``ensure`` makes each step happen once: it looks first, acts, and looks again. A certificate that
+cannot be verified ends the story at once.
 """
 
 from __future__ import annotations
@@ -16,13 +17,15 @@ from typing import Any, TypeVar
 import pyotp
 import requests
 
+from shared.adapters.http_client import UnusableAuthorities, open_session, unreachable
 from shared.web.tokens import access_cookie
 
 T = TypeVar("T")
 _TOKEN = re.compile(r'name="csrf_token" value="([^"]+)"')
 _FRESH = timedelta(minutes=3)
 _TIMEOUT = (5, 300)
-_CUT_OFF = (
+_NO_ANSWER = (
+    UnusableAuthorities,
     requests.ConnectionError,
     requests.Timeout,
     requests.exceptions.ChunkedEncodingError,  # the answer had begun when the process died
@@ -54,7 +57,7 @@ class Player:
     email: str
     password: str = field(repr=False)
     totp: str = field(repr=False)
-    _web: requests.Session = field(default_factory=requests.Session, repr=False)
+    _web: requests.Session = field(default_factory=open_session, repr=False)
     _since: datetime | None = None
     _step: int = 0
 
@@ -83,9 +86,9 @@ class Player:
 
     def _once(self, method: str, path: str, **given: Any) -> requests.Response:
         headers = {**given.pop("headers", {}), "Authorization": f"Bearer {self._access()}"}
-        answer = self._send(
-            requests.request, method, self.base + path, headers=headers, timeout=_TIMEOUT, **given
-        )
+        # A session of its own: the API is given the token alone, without the pages' cookies.
+        with open_session() as session:
+            answer = self._send(session, method, path, headers=headers, **given)
         if answer.status_code == requests.codes.unauthorized:
             self._since = None
             raise NotNow
@@ -140,13 +143,20 @@ class Player:
         return str(self._web.cookies.get(self._cookie))
 
     def _sign_in(self) -> None:
-        self._web = requests.Session()
-        page = self._page("GET", "/sign-in")
+        self._web = open_session()
+        page = self._open_sign_in()
         sent = {"email": self.email, "password": self.password}
         page = self._page("POST", "/sign-in", page, sent)
         self._page("POST", "/sign-in/code", page, {"code": self.code()})
         if self._cookie not in self._web.cookies:
             raise NotNow  # the answer was lost, or the code had been used; a later one will do
+
+    def _open_sign_in(self) -> str:
+        """Return the sign-in page. A proxy's page for a site that is away is not taken for it."""
+        answer = self._send(self._web, "GET", "/sign-in", headers={"Origin": self.base})
+        if answer.status_code in _COME_AGAIN:
+            raise NotNow(f"{self.base} is not available (HTTP {answer.status_code}).")
+        return answer.text
 
     def _page(
         self, method: str, path: str, last: str = "", sent: dict[str, Any] | None = None
@@ -154,23 +164,22 @@ class Player:
         found = _TOKEN.search(last)
         data = {**(sent or {}), **({"csrf_token": found.group(1)} if found else {})}
         answer = self._send(
-            self._web.request,
-            method,
-            self.base + path,
-            data=data or None,
-            headers={"Origin": self.base},
-            timeout=_TIMEOUT,
+            self._web, method, path, data=data or None, headers={"Origin": self.base}
         )
         return str(answer.text)
 
-    @staticmethod
     def _send(
-        how: Callable[..., requests.Response], *words: Any, **given: Any
+        self, session: requests.Session, method: str, path: str, **given: Any
     ) -> requests.Response:
+        """Send one request. Raises NotNow for no answer, StoryError for a certificate's fault."""
         try:
-            return how(*words, **given)
-        except _CUT_OFF as error:
-            raise NotNow from error
+            return session.request(method, self.base + path, timeout=_TIMEOUT, **given)
+        except _NO_ANSWER as error:
+            failure = unreachable(error, "site-unreachable", self.base)
+            if "certificate" in failure.facts or isinstance(error, UnusableAuthorities):
+                # A site that restarts comes back, but waiting mends no certificate.
+                raise StoryError(failure.message) from error
+            raise NotNow(failure.message) from error
 
 
 def wait_for(what: str, look: Callable[[], T | None], patience: float = 0.0) -> T:

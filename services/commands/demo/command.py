@@ -29,6 +29,7 @@ from services.commands.demo.pack import arrivals, unzipped
 from services.commands.demo.people import PLAYERS, sign_ins
 from services.commands.demo.story import Story
 from services.commands.demo.whole_story import STORIES
+from shared.adapters.http_client import open_session
 from shared.settings import Settings, load_settings
 
 _PROJECT = Path(__file__).resolve().parents[3]
@@ -98,7 +99,8 @@ def _site(url: str, data: Path | None, settings: Settings, console: Console) -> 
 def answers(base: str) -> bool:
     """Whether a Lockgate answers at this address."""
     try:
-        return bool(requests.get(f"{base}/api/v1/health", timeout=10).ok)
+        with open_session() as session:
+            return session.get(f"{base}/api/v1/health", timeout=10).ok
     except requests.RequestException:
         return False
 

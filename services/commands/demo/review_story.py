@@ -8,11 +8,10 @@ from datetime import UTC, datetime, timedelta
 from typing import Any
 from urllib.parse import urljoin
 
-import requests
-
 from services.commands.demo import files
 from services.commands.demo.client import StoryError, ensure, wait_for
 from services.commands.demo.story import SEATS, Story
+from shared.adapters.http_client import open_session
 
 TERMS = {
     "period_from": "2025-11-01",
@@ -136,7 +135,8 @@ class ReviewStory(Story):
         self.record("manager", "publication-copies", {"way": "outside", "sent_on": day(-21)})
         self.record("manager", "publication", checks)
         listed = next(one for one in self.public("reviews") if one["sha256"] == digest)
-        served = requests.get(urljoin(manager.base, listed["download"]), timeout=60).content
+        with open_session() as session:
+            served = session.get(urljoin(manager.base, listed["download"]), timeout=60).content
         if hashlib.sha256(served).hexdigest() != digest:
             raise StoryError("the public page serves other bytes than were approved")
         self.published.append(served)
@@ -144,7 +144,8 @@ class ReviewStory(Story):
 
     def public(self, what: str) -> list[Any]:
         """A public list, as somebody reads it who is not signed in."""
-        answer = requests.get(f"{self.players['manager'].base}/public/{what}.json", timeout=60)
+        with open_session() as session:
+            answer = session.get(f"{self.players['manager'].base}/public/{what}.json", timeout=60)
         answer.raise_for_status()
         return list(answer.json()[what])
 
