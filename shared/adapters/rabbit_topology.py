@@ -190,8 +190,29 @@ def rights(
         configure=_any_of(mark_queue(one) for one in services),
         write=_any_of([EXCHANGE, *kept, f"{service}.retry", f"{service}.dead"]),
         read=_any_of([*worked, *(dead_queue(queue) for queue in kept), mark_queue(service)]),
-        topic=_any_of(f"{kind}.[0-9]+" for kind in sends),
+        topic=_any_event_of(sends),
     )
+
+
+def _any_event_of(types: Sequence[str]) -> str:
+    """Return a pattern for the routing keys of these types of event: TYPE.PART.
+
+    RabbitMQ 4.3 does not start with a pattern of more than 1,024 bytes, so what types have in
+    common is written once: ``case.linked`` and ``case.opened`` become ``case.(linked|opened)``.
+    """
+    if not types:
+        return _any_of([])
+    endings_by_stem: dict[str, list[str]] = {}
+    for event_type in types:
+        subject, point, ending = event_type.partition(".")
+        endings_by_stem.setdefault(subject + point, []).append(ending)
+    choices = []
+    for stem, endings in endings_by_stem.items():
+        if len(endings) == 1:
+            choices.append(stem + endings[0])
+        else:
+            choices.append(f"{stem}({'|'.join(endings)})")
+    return _any_of([f"({'|'.join(choices)}).[0-9]+"])
 
 
 def _any_of(patterns: Iterable[str]) -> str:
