@@ -1,4 +1,4 @@
-"""What stands on RabbitMQ, by name and argument, as data. Tested on 3.10.8 and 4.2.5.
+"""What stands on RabbitMQ, by name and argument, as data. Tested on 3.10.8, 4.2.5 and 4.3.6.
 
     lockgate.events        topic exchange; an event goes in as TYPE.PART
     <queue>                topic exchange of one queue of the routing table, bound by the types it
@@ -186,9 +186,13 @@ def rights(
     own = [queue for queue in queues if service_of(queue) == service]
     kept = queues if keeper else own
     worked = [pattern for queue in own for pattern in (f"{queue}.[0-9]+", workers_queue(queue))]
+    # RabbitMQ 4.3 says whether a queue stands, and how long it is, only to a user with some right
+    # on it. Writing is the right that allows nothing else: messages are sent to exchanges, and
+    # binding a queue also takes the right to read an exchange, which nobody has.
+    every_queue = f"({'|'.join(queues)}).([0-9]+|dead|workers|retry.[0-9]+)"
     return Rights(
         configure=_any_of(mark_queue(one) for one in services),
-        write=_any_of([EXCHANGE, *kept, f"{service}.retry", f"{service}.dead"]),
+        write=_any_of([EXCHANGE, *kept, f"{service}.retry", f"{service}.dead", every_queue]),
         read=_any_of([*worked, *(dead_queue(queue) for queue in kept), mark_queue(service)]),
         topic=_any_event_of(sends),
     )

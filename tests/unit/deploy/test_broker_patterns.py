@@ -20,6 +20,19 @@ def test_no_pattern_is_longer_than_the_broker_takes():
             assert len(rights.get(action, "").encode()) <= LONGEST_PATTERN, (rights["user"], action)
 
 
+@pytest.mark.parametrize("rights", DEFINITIONS["permissions"], ids=USERS)
+def test_the_right_to_ask_after_every_queue_opens_no_way_into_one(rights):
+    """RabbitMQ 4.3 wants some right on a queue. A way in needs a binding, or the default exchange."""
+    assert all(re.search(rights["write"], queue["name"]) for queue in DEFINITIONS["queues"])
+    exchanges = [exchange["name"] for exchange in DEFINITIONS["exchanges"]]
+    assert not any(re.search(rights["read"], name) for name in exchanges)
+    assert not re.search(rights["write"], "amq.default")
+    own_prefixes = ("lockgate.", f"{rights['user']}.")
+    for name in exchanges:
+        if name.endswith((".retry", ".dead")) and not name.startswith(own_prefixes):
+            assert not re.search(rights["write"], name)
+
+
 @pytest.mark.parametrize("user", USERS)
 def test_a_user_may_send_its_own_events_and_no_others(user):
     """Every subject is tried with every ending, and a key must end in the number of a part."""
