@@ -220,7 +220,7 @@ services:
 
   broker:
     <<: *hardened
-    image: ${RABBITMQ_IMAGE:-rabbitmq:4.2.5}
+    image: ${RABBITMQ_IMAGE:-rabbitmq:4.3.6@sha256:3e5cc23235b0eb850f604e8ace10d9a9b6d05be3e36730e53522ee9ead707a9e}
     user: "999:999"
     entrypoint: [rabbitmq-server]
     mem_limit: 1g
@@ -435,8 +435,9 @@ services:
   clamd:  # with CLAMD_URL=tcp://clamd:3310
     <<: *hardened
     profiles: [clamd]
-    image: ${CLAMD_IMAGE:-clamav/clamav:1.4.5@sha256:4de20bd9ab45a4b763c5412b769217ef5082572ebc8a63aff1a77943419e5dd8}
-    user: "100:101"
+    # The Debian image, because the Alpine one is not built for arm64. Its user `clamav` is 1000.
+    image: ${CLAMD_IMAGE:-clamav/clamav-debian:1.4.6@sha256:03a2f641117f0a8c908bac65a63c5e1e4695badc52a340c9d30397d7cebb9154}
+    user: "1000:1000"
     entrypoint: [/init-unprivileged]  # the usual one writes outside of /tmp
     mem_limit: 4g
     tmpfs: ["/tmp:size=1g,mode=1777", "/var/log/clamav:size=64m,mode=1777"]
@@ -447,13 +448,13 @@ services:
       start_period: 300s
     networks: [antivirus, outside]  # fetches signatures
     volumes:
-      - signatures:/var/lib/clamav
+      - clamd-signatures:/var/lib/clamav
       - ./deploy/compose/antivirus/clamd.conf:/etc/clamav/clamd.conf:ro
 
   openbao:  # must be made ready and opened by people before the rest starts: docs/guides/containers.md
     <<: *hardened
     profiles: [openbao]
-    image: ${OPENBAO_IMAGE:-quay.io/openbao/openbao:2.5.3@sha256:fdc6da21ca6963560c32336fd7feb9cf2d5e52668f1a1647205a4b41171f0806}
+    image: ${OPENBAO_IMAGE:-quay.io/openbao/openbao:2.7.3@sha256:ba4b133eb9586630024e71a617e66f37f29cc3534cdd46a6233e098ceded8dc9}
     user: "100:1000"
     entrypoint: [bao]
     command: [server, -config=/etc/lockgate/openbao.hcl]
@@ -469,7 +470,7 @@ services:
       start_period: 120s
     networks: [key-server]
     volumes:
-      - openbao-data:/openbao/file
+      - openbao-database:/openbao/file  # a folder that the image gives to its user
       - {type: volume, source: openbao-keys, target: /prepared, read_only: true, volume: {nocopy: true}}
       - ./deploy/compose/openbao:/etc/lockgate:ro
     depends_on:
@@ -564,7 +565,7 @@ volumes:
   transparency-log: {}
   mail-data: {}
   panel-data: {}
-  signatures: {}
-  openbao-data: {}
+  clamd-signatures: {}
+  openbao-database: {}
   prometheus-data: {}
   grafana-data: {}

@@ -24,7 +24,7 @@ from tests.server_processes.process import NotInstalled
 
 POSTGRES = "LOCKGATE_TEST_POSTGRES_IMAGE"
 RABBITMQ = "LOCKGATE_TEST_RABBITMQ_IMAGE"
-_PUBLIC = {POSTGRES: "postgres:17", RABBITMQ: "rabbitmq:4.0-management"}
+_PUBLIC = {POSTGRES: "postgres:17", RABBITMQ: "rabbitmq:4.3.6"}
 _PATIENCE = 90.0
 
 

@@ -317,6 +317,17 @@ def test_the_key_server_can_be_spoken_to():
     assert '"/prepared/server.pem"' in shown
 
 
+def test_the_key_server_reads_the_storage_that_old_keys_are_converted_to():
+    """The same kind and folder, on a volume: anywhere else it would start without its root key."""
+    folder = PROJECT / "deploy" / "compose" / "openbao"
+    kind_and_path = r' "(\w+)" \{\s+path = "(.+)"'
+    [served] = re.findall("storage" + kind_and_path, (folder / "openbao.hcl").read_text())
+    converted = re.findall("destination" + kind_and_path, (folder / "migrate.hcl").read_text())
+    assert converted == [served]
+    _, path = served
+    assert path.startswith(mounts("openbao")["openbao-database"]["target"] + "/")
+
+
 def test_antivirus_has_looked_at_what_it_calls_clean():
     """The engine takes no larger stream than it looks at, nor than there is room for."""
     text = (PROJECT / "deploy" / "compose" / "antivirus" / "clamd.conf").read_text()
