@@ -47,6 +47,7 @@ from services.storage.transparency.publishing import Publishing
 from shared.adapters import holidays_govuk
 from shared.adapters.keyring_blobs import BlobKeyring
 from shared.adapters.keys_file import FileKeys
+from shared.domain.errors import Invalid
 from shared.domain.policy import Target
 from shared.ports.bus import DeadLetter, Message
 from shared.service import Service
@@ -313,6 +314,16 @@ def _web(mount: str) -> WebSettings:
 def storage(world: World) -> Tested:
     """Releases, each with its case and recipient, and the log."""
     units = world.make_database("storage", storage_bootstrap.RECORDS)
+    senders = {
+        "doc-own": Target(case=CASE, agency=AGENCY),
+        "doc-other": Target(case=OTHER_CASE, agency=OTHER_AGENCY),
+    }
+
+    def find_sender(document: str) -> Target:  # in place of intake
+        if document not in senders:
+            raise Invalid("document-missing", "There is no such document.")
+        return senders[document]
+
     service, _ = storage_bootstrap.build(
         units=units,
         blobs=MemoryBlobs(),
@@ -325,6 +336,7 @@ def storage(world: World) -> Tested:
         web=_web(storage_bootstrap.MOUNT),
         verify=world.keys.verify,
         publishing=Publishing(world.folder),
+        find_sender=find_sender,
     )
     now = world.clock.now()
     for case in (CASE, OTHER_CASE):
@@ -336,10 +348,11 @@ def storage(world: World) -> Tested:
         Thing("rel-own", Target(case=CASE, people=frozenset({OWNER}))),
         Thing("rel-other", Target(case=OTHER_CASE, people=frozenset({STRANGER}))),
     )
+    document = thing_set(*(Thing(name, sender) for name, sender in senders.items()))
     return _tested(
         world,
         service,
-        {**COMMON, "release": release},
+        {**COMMON, "release": release, "document": document},
         {"item": "itm-1", "place": "0/000", "page": "1", "passage": "psg-1"},
     )
 
