@@ -69,12 +69,12 @@ def span_colour(picture, colour) -> tuple[float, float]:
 
 def test_an_unredacted_rebuild_looks_like_its_source_and_its_ground_has_no_words():
     """Faces, sizes, colours, a raised ending, a bullet, Polish letters and a shaded cell."""
-    pdfmetrics.registerFont(TTFont("Wide", FONT_FILES / "faces/carlito-regular.ttf"))
+    pdfmetrics.registerFont(TTFont("Carlito", FONT_FILES / "faces/carlito-regular.ttf"))
 
     def letter(page):
         page.setFont("Times-Bold", 16)
         page.drawString(40, 205, "Record of the visit")
-        page.setFont("Wide", 12)
+        page.setFont("Carlito", 12)
         page.setFillColorRGB(0.7, 0, 0)
         page.drawString(40, 180, "The family comes from Łódź, and paid £14.")
         page.setFillGray(0.85)
