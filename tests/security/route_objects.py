@@ -40,7 +40,7 @@ from services.intake.people.records import (
 from services.notification import bootstrap as notification_bootstrap
 from services.notification.domain.records import Delivery, Pack
 from services.redaction import bootstrap as redaction_bootstrap
-from services.redaction.domain.records import Item, Region, Review
+from services.redaction.domain.records import CaseRegister, Item, Region, Review
 from services.storage import bootstrap as storage_bootstrap
 from services.storage.domain.records import CaseFact, Release
 from services.storage.transparency.publishing import Publishing
@@ -379,6 +379,7 @@ def redaction(world: World) -> Tested:
         documents.append(Thing(f"doc-{name}", Target(case=case, agency=agency)))
         _keep(
             units,
+            filled(CaseRegister, now, id=case),
             filled(Review, now, id=f"doc-{name}", case=case, agency=agency),
             filled(Item, now, id=f"itm-{name}", document=f"doc-{name}", case=case),
             filled(Region, now, id=f"reg-{name}", document=f"doc-{name}", case=case),
