@@ -102,9 +102,11 @@ def _render_proxy(variables: Mapping[str, str]) -> str:
     )
     if address.port == _HTTP_PORT:
         return site
+    # Debian's welcome page listens on IPv6 too, which a browser tries first.
+    listen = "listen 80; listen [::]:80;" if Path("/proc/net/if_inet6").exists() else "listen 80;"
     redirect = Template((_DEPLOY / "systemd/nginx/redirect.conf").read_text())
     return site + redirect.safe_substitute(
-        HOST=address.hostname, ORIGIN=f"https://{address.netloc}"
+        LISTEN=listen, HOST=address.hostname, ORIGIN=f"https://{address.netloc}"
     )
 
 
