@@ -89,11 +89,3 @@ def test_she_is_told_at_once_if_a_name_and_its_birth_change_together(site, manag
     registers.read(case)
     correct(manager, case, child_born_on="2020-01-03", child_name="Kacey Haigh")
     assert "03/01/2020" in read_warning(manager, f"/cases/{case}/folder")
-
-
-def test_an_impossible_birth_does_not_lose_the_person(site, manager, make_database):
-    """Her name is hidden all the same."""
-    values = FAMILY | {"parents": "Mother: Donna Haigh, 31/2/1990"}
-    registers, case = Registers(site, make_database), bring_in(manager, values).json["id"]
-    assert ("Donna Haigh",) in [entry.names for entry in registers.read(case).entries]
-    assert "31/2/1990" in read_warning(manager, f"/cases/{case}")

@@ -95,7 +95,7 @@ def _parse_relative(line: str) -> tuple[str, str, PersonDetails, str] | None:
     try:
         born_on = date(int(born[3]), int(born[2]), int(born[1])) if born else None
     except ValueError:
-        born, born_on = None, None  # the name still counts, and the date is reported as unread
+        return None
     address = _ADDRESS.search(rest, born.end() if born else 0)
     person = PersonDetails(" ".join(words), born_on, address[0] if address else "")
     unread = rest[born.end() if born else 0 :].replace(person.address, "", 1).strip(" ,.;")
