@@ -187,7 +187,8 @@ def test_the_manager_closes_a_twin_that_arrived_later(twins, name, content):
     twins.decide("closed")
 
     assert twins.find_ways(WORD, theirs) == set()
-    assert "closed" in twins.read_request("hospital")
+    said = "Withdrawn: nobody can open it" if content is WRONG else "closed"
+    assert said in twins.read_request("hospital")
     assert "held file" not in twins.read_page("manager", f"/cases/{twins.case.id}")
     assert twins.upload("hospital", "b.csv", WRONG)["state"] == "refused"
     twins.site.run_timers()

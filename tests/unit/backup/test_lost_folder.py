@@ -42,6 +42,7 @@ def test_no_root_key_is_made_while_a_mirror_holds_keys(full, tmp_path):
     assert "lockgate setup --restore" in started.stderr
     assert not (lost.folder / "keys" / "root.key").exists()
 
+    (lost.folder / "keys").mkdir(exist_ok=True)
     shutil.copy(full.folder / "keys" / "root.key", lost.folder / "keys")
     assert lost.run("restore", tmp_path / "backups").exit_code == 0
     assert lost.reads("case-1", 0)
