@@ -38,6 +38,7 @@ def check_answers(variables: Mapping[str, str], settings: Settings) -> None:
     if variables["CERTIFICATE"]:
         host = str(urlsplit(settings.base_url).hostname)
         _check_certificate(Path(variables["CERTIFICATE"]), Path(variables["CERTIFICATE_KEY"]), host)
+    _check_ports(settings)
     settings = _without_files_to_be_made(settings, variables["SITE"])
     _check_files_can_be_read(settings)
     _open_what_a_start_opens(settings)
@@ -91,7 +92,8 @@ def check_pilot_is_empty() -> None:
             "pilot-has-cases",
             f"The pilot still holds {count} case{'s' if count > 1 else ''}. Before you go live, "
             "have its manager destroy each under Retention, with a second person to confirm: "
-            "docs/runbooks/destroying-a-case.md",
+            "docs/runbooks/destroying-a-case.md\nOr, if its pages no longer show them all, destroy "
+            f"the whole pilot: systemctl stop lockgate; rm -r /var/lib/{PILOT} /srv/{PILOT}-*",
         )
 
 
@@ -114,6 +116,8 @@ def _check_certificate(file: Path, key: Path, host: str) -> None:
     try:
         certificate = x509.load_pem_x509_certificates(file.read_bytes())[0]
     except ValueError as error:
+        if b"PRIVATE KEY" in file.read_bytes():
+            raise _wrong(f"{file} is a key, not a certificate. Are the two swapped?") from error
         raise _wrong(
             f"The certificate {file} is not in PEM form. If it is DER, convert it: "
             f"openssl x509 -inform DER -in {file} -out site.pem"
@@ -159,6 +163,16 @@ def _is_for_host(certificate: x509.Certificate, host: str) -> bool:
 
 
 # --- the other settings ---------------------------------------------------------------------------
+def _check_ports(settings: Settings) -> None:
+    own = {settings.port, settings.manage_port}
+    of_nginx = {80, urlsplit(settings.base_url).port or 443}
+    if own & of_nginx or settings.port == settings.manage_port:
+        raise _wrong(
+            "The answers port and manage_port are behind nginx. They must differ from each other, "
+            "from 80 and from the port of the site's address."
+        )
+
+
 def _without_files_to_be_made(settings: Settings, site: str) -> Settings:
     """Setup makes the passphrase, and the recovery key and authority in its own folder."""
     settings = replace(settings, root_passphrase_file=None)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shutil
 import time
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -24,7 +25,7 @@ from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keys_file import FileKeys, read_passphrase
 from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, unprotect_root
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.durable import keep_first, write_whole
 from shared.runtime import compose
 from shared.settings import Settings, read_secret
@@ -85,11 +86,19 @@ def _read_root_key(settings: Settings, given: Restore, passphrase: str | None) -
     files = [file for file in (given.root_key, placed) if file and file.exists()]
     if files and passphrase is None:
         raise Invalid("setup-answer", "Give the root key's passphrase with --passphrase-file.")
-    # A copy on a memory stick cannot be private to its owner, so its mode is not looked at.
-    roots = {unprotect_root(file.read_bytes(), passphrase) for file in files}
+    roots = {_open_root_key(file, passphrase) for file in files}
     if len(roots) > 1:
         raise Conflict("file-exists", f"{placed} is another root key. Move it aside first.")
     return roots.pop() if roots else None
+
+
+def _open_root_key(file: Path, passphrase: str | None) -> bytes:
+    """A copy on a memory stick cannot be private to its owner, so its mode is not looked at."""
+    try:
+        return unprotect_root(file.read_bytes(), passphrase)
+    except Corrupt as error:
+        said = f"{file} is not a root key, or is damaged. Check that you gave the file root.key."
+        raise Corrupt(error.code, said) from error
 
 
 def _choose_lock(settings: Settings, root: bytes | None, recovery: RecipientSecret | None) -> Lock:
@@ -103,6 +112,27 @@ def _choose_lock(settings: Settings, root: bytes | None, recovery: RecipientSecr
         "root-key-missing",
         "Give your copy of the root key with --root-key, or the recovery key with --recovery.",
     )
+
+
+def list_new_keys(variables: Mapping[str, str], plan: RestorePlan) -> list[str]:
+    """Return a warning for each key of the lost site that the restored one will not have."""
+    folder, warnings = Path("/etc", variables["SITE"]), []
+    public = Path(variables["LOCKGATE_BACKUP_RECOVERY_KEY_FILE"])
+    if plan.recovery is None and not public.exists():
+        warnings.append(
+            f"The site gets a new recovery key, because there is no {public}. The one that you "
+            "have kept will open no later backup."
+        )
+    if not variables["CERTIFICATE"] and not (folder / "authority.pem").exists():
+        warnings.append(f"Browsers must trust a new authority: {folder}/authority.pem")
+    return warnings
+
+
+def place_recovery_key(variables: Mapping[str, str], plan: RestorePlan) -> None:
+    """Have later backups made for the recovery key that was given, and not for a new one."""
+    public = Path(variables["LOCKGATE_BACKUP_RECOVERY_KEY_FILE"])
+    if plan.recovery is not None:
+        keep_first(public, f"{plan.recovery.public.to_text()}\n".encode())
 
 
 def place_passphrase(site: str, plan: RestorePlan) -> None:

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 from shared.adapters.mail_message import is_address
 from shared.adapters.mail_none import NO_MAIL
 from shared.domain.errors import Invalid
-from shared.settings import Settings, variable
+from shared.settings import _HIGHEST_PORT, Settings, variable
 
 LIVE, PILOT = "lockgate", "lockgate-pilot"
 """What a site's folders are called. A pilot's can therefore never become the live site's."""
@@ -32,6 +32,11 @@ def _is_file(path: str) -> bool:
     return bool(re.fullmatch(r"/[\w./@+-]+", path)) and Path(path).is_file()
 
 
+def _is_site_address(url: str) -> bool:
+    found = re.fullmatch(r"https://[A-Za-z0-9.-]+(?::(\d{1,5}))?/?", url)
+    return found is not None and 0 < int(found[1] or 443) <= _HIGHEST_PORT
+
+
 def _names_relay(url: str) -> bool:
     return url.startswith("smtp") and bool(urlsplit(url).hostname)
 
@@ -39,7 +44,7 @@ def _names_relay(url: str) -> bool:
 _QUESTIONS = {
     "base_url": _Question(
         "The site's address, such as https://reviews.council.example",
-        re.compile(r"https://[A-Za-z0-9.-]+(:\d{1,5})?/?").fullmatch,
+        _is_site_address,
     ),
     "certificate": _Question("The full path of its TLS certificate", _is_file),
     "certificate_key": _Question("The full path of that certificate's key", _is_file),

@@ -22,7 +22,9 @@ from services.commands.setup import _machine as machine
 from services.commands.setup._restoring import (
     Restore,
     RestorePlan,
+    list_new_keys,
     place_passphrase,
+    place_recovery_key,
     plan_restore,
     restore_data,
 )
@@ -60,7 +62,8 @@ def set_up_site(
             if plan is None:
                 checks.check_root_key(site, settings)
             files = installing.find_changed_files(variables)
-            _show_plan(site, files, plan)
+            warnings = list_new_keys(variables, plan) if plan else []
+            _show_plan(site, files, plan, warnings)
             if asks:
                 click.confirm("Go on?", abort=True)
             with _undoing_on_failure(files, starts=starts):
@@ -68,7 +71,7 @@ def set_up_site(
                 is_whole = plan is None or restore_data(site, settings, plan)
                 invitation = _start(settings, starts=starts)
     _say_what_is_left(site, is_running=starts and machine.has_systemd())
-    click.echo(invitation)
+    click.echo("\n".join([*warnings, invitation]))
     if not is_whole:
         raise SystemExit(1)
 
@@ -138,7 +141,9 @@ def _follow_certificate(variables: dict[str, str]) -> None:
         del variables["LOCKGATE_INNER_CA_FILE"]
 
 
-def _show_plan(site: str, files: Mapping[Path, str], plan: RestorePlan | None) -> None:
+def _show_plan(
+    site: str, files: Mapping[Path, str], plan: RestorePlan | None, warnings: list[str]
+) -> None:
     click.echo(re.sub(r"(?<=://)[^\s/:]+:[^\s/]+@", "", files.get(SETTINGS, "")))
     new_folders = [folder for folder in installing.list_folders(site) if not folder.exists()]
     for path in [*files, *new_folders]:
@@ -147,6 +152,8 @@ def _show_plan(site: str, files: Mapping[Path, str], plan: RestorePlan | None) -
     if plan:
         made = f"{plan.manifest.made_at:%Y-%m-%d %H:%MZ}"
         click.echo(f"Will restore the backup {plan.manifest.id}, made {made}")
+    for warning in warnings:
+        click.echo(warning)
 
 
 def _install(
@@ -161,6 +168,7 @@ def _install(
     installing.make_user_and_folders(variables["SITE"])
     if plan:
         place_passphrase(variables["SITE"], plan)
+        place_recovery_key(variables, plan)
     installing.make_keys(variables)
     installing.write_files(files)
     if starts:
@@ -198,7 +206,7 @@ def _undoing_on_failure(files: Mapping[Path, str], *, starts: bool) -> Iterator[
             with machine.using_variables({"SITE": LIVE, **earlier_variables}) as earlier_settings:
                 machine.start_site(earlier_settings)
             click.echo("The site runs again, with its earlier settings.", err=True)
-        click.echo("Setup did not finish. Mend this, and run the same command again:", err=True)
+        click.echo("Setup did not finish. Mend any fault below, and run it again.", err=True)
         raise
 
 

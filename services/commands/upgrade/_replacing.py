@@ -41,8 +41,8 @@ def replace_site(home: Path, variables: Mapping[str, str], archive: Path) -> Non
                 f"Mend the fault below, and finish with:\n  {again}\nOr go back, {back}"
             )
             raise
-    releases.remove_other_releases(home, PROGRAM, Path(way_back.program))
     say(f"The site runs Lockgate {__version__}. If you must, you can go back, {back}")
+    releases.remove_other_releases(home, PROGRAM, Path(way_back.program))
 
 
 def _check_site(home: Path, variables: Mapping[str, str], settings: Settings) -> None:
@@ -51,6 +51,8 @@ def _check_site(home: Path, variables: Mapping[str, str], settings: Settings) ->
     checks.check_answers(variables, settings)
     checks.check_root_key(variables["SITE"], settings)
     machine.run("nginx", "-t")
+    if not (backups := machine.name_backups(variables["SITE"])).is_dir():
+        raise machine.failed(f"There is no {backups} for the backup. The site is as it was.")
     # A migration copies a table, and the database's journal holds it once more.
     check_room(settings.data_dir, 2 * measure(settings.under_data("databases")))
     # Backups share their objects, so the one for which the site is stopped will be quick.

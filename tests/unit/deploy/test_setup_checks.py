@@ -10,8 +10,10 @@ import sys
 
 import pytest
 
+from services.commands.setup import command as set_up
 from services.commands.setup.answers import LIVE, gather_variables
-from tests.builders.deploy.layers import SETUP, make_certificate
+from shared.domain.errors import Invalid
+from tests.builders.deploy.layers import SETUP, make_certificate, run
 
 STATE = "find /etc/lockgate /etc/nginx /etc/systemd/system -type f | sort | xargs sha256sum"
 SHELL = "deploy/systemd/shell.sh lockgate -c"
@@ -135,3 +137,44 @@ def test_a_lost_data_folder_is_restored_and_never_replaced(made, root):
     assert "never overwrites" in again
     assert all(answer.endswith("refused\n") for answer in (plain, wrong, again))
     assert account.split() == ["case-1", "directory"]
+
+
+@pytest.mark.slow
+def test_a_restore_with_the_recovery_key_keeps_that_key(made, root):
+    """The one in the safe must open later backups too. Without it, the new one is announced."""
+    restore = f"{SETUP} --restore"
+    kept, announced = root(f"""{made}
+        {as_lockgate("-m services.cli backup make /srv/lockgate-backups")} > /dev/null
+        mv /etc/lockgate /etc/safe; cp /var/lib/lockgate/keys/root.key /etc/safe
+        rm -r /var/lib/lockgate
+        setsid --wait {restore} --recovery /etc/safe/recovery.key < /etc/safe/recovery.passphrase
+        cmp /etc/safe/recovery.key.public /etc/lockgate/recovery.key.public
+        test ! -e /etc/lockgate/recovery.key; echo ---
+        rm -r /var/lib/lockgate /etc/lockgate
+        {restore} --root-key /etc/safe/root.key --passphrase-file /etc/safe/root.passphrase
+    """).split("---\n")
+    assert "new recovery key" not in kept
+    assert "new recovery key" in announced
+
+
+@pytest.mark.parametrize(
+    ("changes", "words"),
+    [
+        ({"base_url": "https://reviews.wharfe.example:99999"}, "base_url is missing or wrong"),
+        ({"port": "443"}, "must differ"),
+        ({"certificate": "{key}", "certificate_key": "{pem}"}, "swapped"),
+        ({"certificate_key": "{locked}"}, "has a passphrase"),
+        ({"base_url": "https://other.wharfe.example"}, "is not for other.wharfe.example"),
+        ({"port": "eighty"}, "LOCKGATE_PORT cannot be used"),
+        ({"dfe_mailbox": "nobody"}, "LOCKGATE_DFE_MAILBOX must be"),
+    ],
+)
+def test_each_wrong_answer_is_named(changes, words, tmp_path):
+    """These checks only read, so they are tried without a machine."""
+    lock = "openssl pkey -in site.key -aes256 -passout pass:secret -out site.locked"
+    run(f"{make_certificate('site')}; {lock}", tmp_path)
+    files = {kind: tmp_path / f"site.{kind}" for kind in ("pem", "key", "locked")}
+    given = ANSWERS | {"certificate": "{pem}", "certificate_key": "{key}"} | changes
+    given = {name: answer.format(**files) for name, answer in given.items()}
+    with pytest.raises(Invalid, match=words):
+        set_up._settle_answers(LIVE, given, {}, asks=False)

@@ -85,7 +85,7 @@ def test_what_is_started_is_there(unit: Path) -> None:
 def test_every_unit_is_whole() -> None:
     """Sections are known ones, and each timer has its service."""
     for unit in UNITS:
-        assert parsed(unit).keys() <= {"Unit", "Service", "Timer", "Install"}, unit.name
+        assert parsed(unit).keys() <= {"Unit", "Service", "Timer", "Path", "Install"}, unit.name
         assert dict(parsed(unit)["Unit"])["Description"]
         if unit.suffix == ".timer":
             assert unit.with_suffix(".service").exists()
