@@ -64,6 +64,7 @@ def holding_site() -> Iterator[int]:
 
     Raises Conflict ``setup-busy``.
     """
+    _LOCK.touch(0o600)  # whoever could read it could hold it
     with _LOCK.open("w") as lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)

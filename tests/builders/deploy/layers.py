@@ -11,6 +11,7 @@ from tests.builders.project import PROJECT
 
 OWN_LAYERS = """
 mount -t tmpfs layers "$LAYERS"
+mount -t tmpfs run /run
 for folder in etc srv opt var/lib; do
   mkdir -p "$LAYERS/$folder/upper" "$LAYERS/$folder/work"
   mount -t overlay layers "/$folder" \\
