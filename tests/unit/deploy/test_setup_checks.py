@@ -112,7 +112,7 @@ def test_the_proxy_reaches_freshclam_and_http_is_redirected(made, root):
     assert said.endswith("\n0\n")
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_lost_data_folder_is_restored_and_never_replaced(made, root):
     """Backups and mirror come back as root copied them, and the key as a memory stick shows it."""
     restore = f"{SETUP} --restore --root-key /etc/copy.key"
@@ -139,7 +139,7 @@ def test_a_lost_data_folder_is_restored_and_never_replaced(made, root):
     assert account.split() == ["case-1", "directory"]
 
 
-@pytest.mark.slow
+@pytest.mark.long
 def test_a_restore_with_the_recovery_key_keeps_that_key(made, root):
     """The one in the safe must open later backups too. Without it, the new one is announced."""
     restore = f"{SETUP} --restore"
