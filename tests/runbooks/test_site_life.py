@@ -316,7 +316,8 @@ def test_a_wrong_answer_to_setup_leaves_the_site_running(site):
     before = site.run(main)
     site.run(f"""{make_certificate("/etc/ssl/other")}
         echo 'certificate_key = "/etc/ssl/other.key"' > key.toml
-        echo 'port = 443' > port.toml""")
+        echo 'port = 8090' > port.toml
+        systemd-run --unit=other python3 -m http.server -d /mnt -b 127.0.0.1 8090""")
     assert "is not the key" in site.machine.refuse(f"{LOCKGATE} setup --yes --answers key.toml")
     assert site.run(main) == before
     said = site.machine.refuse(f"{LOCKGATE} setup --yes --answers port.toml")
