@@ -44,12 +44,20 @@ def read_answer(player: Player, path: str) -> Any:
         return _read_copies_pages(answer.content)
     if path.endswith("/pack/download"):  # holds the log's newest checkpoint, and its digest
         return {
-            name: sha256(content).hexdigest()
+            name: _read_pack_file(name, content)
             for name, content in unzipped(answer.content).items()
             if name not in {"log-checkpoint.txt", "manifest.json", "manifest.sig"}
         }
     is_json = answer.headers.get("Content-Type") == "application/json"
     return answer.json() if is_json else sha256(answer.content).hexdigest()
+
+
+def _read_pack_file(name: str, content: bytes) -> Any:
+    """Return a file's digest. The pack's own PDF is joined at each download, with new tags' ids."""
+    if not name.endswith("rapid-review.pdf"):
+        return sha256(content).hexdigest()
+    pages = pypdf.PdfReader(io.BytesIO(content)).pages
+    return " ".join(sha256(page.get_contents().get_data()).hexdigest() for page in pages)
 
 
 def _read_copies_pages(single_pdf: bytes) -> dict[str, Any]:
