@@ -67,11 +67,11 @@ def _place(template: str, site: str) -> str:
     return re.sub(folders, site, text).replace("/opt/lockgate", str(_find_home()))
 
 
-def _find_home() -> Path:
-    """Return where units start this program: its folder, or the link that an upgrade switches."""
-    if PROGRAM.parent.name.endswith(_RELEASES):
-        return Path(str(PROGRAM.parent).removesuffix(_RELEASES))
-    return PROGRAM
+def _find_home(program: Path = PROGRAM) -> Path:
+    """Return where units start a program: its folder, or the link that an upgrade switches."""
+    if program.parent.name.endswith(_RELEASES):
+        return Path(str(program.parent).removesuffix(_RELEASES))
+    return program
 
 
 def _render_freshclam(variables: Mapping[str, str]) -> dict[Path, str]:

@@ -19,6 +19,7 @@ from services.commands.upgrade import _releases as releases
 from services.commands.upgrade._building import check_room, measure
 from services.commands.upgrade._command import read_site
 from services.commands.upgrade._progress import outlast_terminal, say
+from services.commands.upgrade._replacing import _COMMAND, _VERIFY
 from services.hosting.restore_marker import MARK
 from shared.domain.errors import Invalid
 from shared.durable import sync_folder, write_whole
@@ -44,8 +45,7 @@ def go_back(*, asks: bool) -> None:
     ):
         if home.resolve() == PROGRAM:
             _check_and_confirm(home, way_back, settings, asks=asks)
-            again = f"{PROGRAM}/.venv/bin/lockgate upgrade --back"
-            say(f"If this is interrupted, finish it with:\n  {again}")
+            say(f"If this is interrupted, finish it with:\n  {_COMMAND} upgrade --back")
             say("Stopping the site")
             machine.stop_site()
             say(f"The newer data is kept in {_set_data_aside(settings, way_back.backup)}")
@@ -73,8 +73,7 @@ def _check_and_confirm(
             "docs/runbooks/upgrade.md#other-installations",
         )
     check_room(settings.data_dir, sum(measure(settings.under_data(name)) for name in _RESTORED))
-    verify = '.venv/bin/lockgate backup verify --backup "$0" "$BACKUPS"'
-    say(machine.run_as_site(home, verify, way_back.backup).rstrip())
+    say(machine.run_as_site(home, _VERIFY, way_back.backup).rstrip())
     say("The site will be as it was at that time. Whatever was uploaded since must be sent again.")
     if asks:
         click.confirm("Go back?", abort=True)

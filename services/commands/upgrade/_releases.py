@@ -15,7 +15,13 @@ import shutil
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from services.commands.setup.configuration import _RELEASES, _UNIT_FOLDER, UNITS, read_file
+from services.commands.setup.configuration import (
+    _RELEASES,
+    _UNIT_FOLDER,
+    UNITS,
+    _find_home,
+    read_file,
+)
 from shared.domain.errors import Invalid
 from shared.durable import sync_folder, write_whole
 
@@ -38,10 +44,7 @@ def find_site_home() -> Path:
     if found is None:
         said = "No site that 'lockgate setup' made is on this machine: docs/runbooks/upgrade.md"
         raise Invalid("upgrade-site", said)
-    folder = Path(found[1])
-    if folder.parent.name.endswith(_RELEASES):  # the setup of 0.5.0 writes where the link leads
-        return Path(str(folder.parent).removesuffix(_RELEASES))
-    return folder
+    return _find_home(Path(found[1]))  # the setup of 0.5.0 writes where the link leads
 
 
 def name_releases(home: Path) -> Path:
