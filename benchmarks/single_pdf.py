@@ -16,7 +16,7 @@ from pathlib import Path
 import pikepdf
 
 from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
-from shared.typesetting import section, typeset
+from shared.pdf.typesetting import section, typeset
 
 PAGES = 2000
 

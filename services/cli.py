@@ -22,9 +22,9 @@ from services.commands.dead_letters import dead_letters
 from services.commands.keys import keys
 from services.commands.models.cli import models
 from services.commands.packages.cli import open_, recipient_key
-from shared.cores import ONE_THREAD, count_cores
 from shared.domain.errors import Invalid, LockgateError
-from shared.heap import collector_paused, share_heaps
+from shared.system.cores import ONE_THREAD, count_cores
+from shared.system.heap import collector_paused, share_heaps
 from shared.version import __version__
 
 if TYPE_CHECKING:

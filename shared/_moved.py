@@ -3,6 +3,14 @@
 # (old package, new package): its modules, as ``name`` or as ``old name>new name``.
 # What lies inside a package moves with it, and a module that moved twice has two rows.
 MODULES = {
+    ("shared", "shared.files"): "durable zip_stream",
+    ("shared", "shared.pdf"): "fonts glyphs pdf_binding script_rules typesetting",
+    ("shared", "shared.ports"): "sandbox_pool",
+    ("shared", "shared.records"): "chronologies lease newest restore_holds",
+    ("shared", "shared.sealed"): (
+        "edition_guesses edition_pictures edition_titles label_roles sealed_text"
+    ),
+    ("shared", "shared.system"): "cores heap priority syscalls",
     ("shared.domain", "shared.text"): "date_names",
     ("services.redaction.domain", "shared.text"): "date_ranges>date_lists",
     ("services.redaction.handlers.reading", "services.redaction"): "caches>_cache",
@@ -278,7 +286,7 @@ NAMES = {
         "read_dates": "shared.text.date_lists:read_dates",
     },
     "services.redaction.domain.comparison": {"merged": "merge_ranges"},
-    "shared.typesetting": {"fonts": "bundled_fonts"},
+    "shared.pdf.typesetting": {"fonts": "bundled_fonts"},
     "shared.ports.retry": {"RACES": "COMMIT_RACES", "lasting": "commit_with_retry"},
     "shared.ports.unit_of_work": {
         "RACES": "shared.ports.retry:DEFAULT_RACES",

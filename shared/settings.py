@@ -198,7 +198,7 @@ class Settings:
     partnership_logo_file: Path | None = None
     """A picture of the partnership's logo, for its reports and letters."""
     cores: int = 0
-    """Files and pages to work on at once; 0: by the limits. ``shared.cores`` reads it."""
+    """Files and pages to work on at once; 0: by the limits. ``shared.system.cores`` reads it."""
     mail_token_url: str = ""
     """The OAuth token endpoint at which Lockgate gets Microsoft 365's token for mail."""
     mail_client_id: str = ""

@@ -27,8 +27,8 @@ from services.redaction.ner.wordpiece import Vocabulary
 from services.redaction.readers.recognition.ppocr import models
 from services.redaction.readers.recognition.ppocr.detection import find_lines
 from services.redaction.readers.recognition.ppocr.lines import cut_quick
-from shared.cores import count_cores
 from shared.settings import load_settings
+from shared.system.cores import count_cores
 
 
 def measure_floor(papers: Sequence[Paper]) -> dict[str, float]:

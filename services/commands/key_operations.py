@@ -20,7 +20,7 @@ from shared.adapters.migrate import migrate
 from shared.crypto.root import protect_root, root_key_id
 from shared.crypto.shares import Share, combine, split
 from shared.domain.errors import Conflict, Invalid
-from shared.durable import keep_first, write_whole
+from shared.files.durable import keep_first, write_whole
 from shared.runtime.compose import (
     open_blobs,
     open_keyring,

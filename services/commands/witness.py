@@ -35,7 +35,7 @@ from shared.crypto.notes import (
     verify_checkpoint,
 )
 from shared.domain.errors import Corrupt, Unavailable
-from shared.durable import write_whole
+from shared.files.durable import write_whole
 from shared.ports.clock import Clock
 from shared.web.server import make_server
 

@@ -71,7 +71,6 @@ from shared.adapters.texts_notify import open_texter
 from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.adapters.witness_http import ask_witness
 from shared.contracts.events import SERVICES
-from shared.cores import count_cores
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
@@ -96,6 +95,7 @@ from shared.runtime import compose
 from shared.runtime.runner import Lanes, Running, run_service
 from shared.service import Service
 from shared.settings import Settings, read_secret
+from shared.system.cores import count_cores
 from shared.web.settings import WebSettings
 
 RECORDS: dict[str, Sequence[Record]] = {

@@ -34,13 +34,13 @@ from services.hosting.monitoring import loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
 from services.hosting.worker import Worker, open_worker
 from shared.domain.errors import Conflict, Unavailable
-from shared.durable import data_folder
-from shared.heap import stand
+from shared.files.durable import data_folder
 from shared.observe.log import configure, logger
 from shared.observe.log_file import LogFile, outlive_rotation
 from shared.runtime.compose import _refuse_lost_root_file
 from shared.runtime.runner import Running
 from shared.settings import WEB_THREADS, Settings
+from shared.system.heap import stand
 from shared.web.server import make_server
 
 THREADS = WEB_THREADS

@@ -30,7 +30,7 @@ from shared.crypto.keys import (
     signing_key_from_pem,
 )
 from shared.domain.errors import Conflict, Invalid
-from shared.durable import data_folder, keep_first, write_whole
+from shared.files.durable import data_folder, keep_first, write_whole
 from shared.ports.keys import Keys
 
 LOG_KEY = "log"

@@ -8,8 +8,8 @@ from services.redaction.ner.processes import ModelProcesses
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from shared.adapters.sandbox_process import ProcessSandbox
-from shared.cores import count_cores
 from shared.settings import Settings
+from shared.system.cores import count_cores
 
 
 def open_name_model(settings: Settings, jobs: int = 1) -> Scorer | None:

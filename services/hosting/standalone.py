@@ -38,17 +38,17 @@ from shared.adapters.uow_sql import SqlUnits
 from shared.adapters.vault_http import HttpVault
 from shared.contracts.inner_wire import RELAYED_RETURNS, RETURNS
 from shared.domain.errors import Invalid
-from shared.heap import stand
 from shared.observe.log import configure, logger
 from shared.observe.log_file import outlive_rotation
 from shared.ports.vault import Vault
-from shared.priority import GIVES_WAY as GIVES_WAY  # noqa: PLC0414 - a released name
-from shared.priority import lower_priority
 from shared.runtime import compose
 from shared.runtime.manage import Part
 from shared.runtime.runner import Lanes, queues_of, run_service
 from shared.service import Service, Tick
 from shared.settings import WEB_THREADS, Settings, variable
+from shared.system.heap import stand
+from shared.system.priority import GIVES_WAY as GIVES_WAY  # noqa: PLC0414 - a released name
+from shared.system.priority import lower_priority
 from shared.web.server import make_server
 from shared.web.tokens import service_token
 

@@ -29,7 +29,6 @@ from services.storage.sealing.vault import StorageVault
 from shared.adapters.bus_sql import SqlBus
 from shared.adapters.uow_sql import SqlUnits
 from shared.domain.errors import Unavailable
-from shared.heap import stand
 from shared.observe.metrics import METRICS
 from shared.runtime import compose
 from shared.runtime.forking import Start, open_fork_server
@@ -38,6 +37,7 @@ from shared.runtime.supervisor import Health, State
 from shared.runtime.ticks import Ticks
 from shared.service import Service, Tick
 from shared.settings import Settings
+from shared.system.heap import stand
 
 NAME = "lockgate-worker"
 PATIENCE = 30.0

@@ -29,7 +29,6 @@ from services.notification.web import api, pages
 from services.notification.web.case_pack import PackDesk
 from services.notification.web.desk import Desk
 from services.notification.web.pack_pages import COLLECT
-from shared import restore_holds
 from shared.contracts.envelope import Event
 from shared.contracts.events import QUEUES
 from shared.crypto.packages import seal_package
@@ -44,6 +43,7 @@ from shared.ports.mail import MailSender
 from shared.ports.panel import Mailbox, Mailboxes, PanelGateway
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.records import restore_holds
 from shared.service import Consumer, Service, Tick
 from shared.settings import PANEL_NAME
 from shared.web import projection

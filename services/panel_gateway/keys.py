@@ -8,7 +8,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from shared.crypto.keys import new_signing_key, signing_key_from_pem, signing_key_to_pem
 from shared.crypto.recipients import RecipientSecret, Suite
-from shared.durable import keep_first
+from shared.files.durable import keep_first
 
 
 def load_or_create(folder: Path) -> tuple[RecipientSecret, Ed25519PrivateKey]:

@@ -24,7 +24,7 @@ from shared.crypto.packages import PackageReader
 from shared.crypto.receipts import sign_receipt
 from shared.crypto.recipients import RecipientSecret
 from shared.domain.errors import Conflict, Invalid
-from shared.durable import sync_folder, write_whole
+from shared.files.durable import sync_folder, write_whole
 
 _ID = re.compile(r"[a-z0-9][a-z0-9-]{0,63}")
 MAX_BYTES = 4 << 30

@@ -68,7 +68,6 @@ from services.redaction.web.pages import _paper_check, chronology, file_titles
 from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
 from services.redaction.web.wrong_child import close_wrong_files
 from shared.contracts.envelope import Event
-from shared.cores import count_cores
 from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.access_tokens import Verify
@@ -79,9 +78,10 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.service import Consumer, Service, Tick
 from shared.settings import load_settings
+from shared.system.cores import count_cores
 from shared.web import projection, titles
 from shared.web.app import create_app
 from shared.web.retry import READS_FIRST

@@ -51,7 +51,6 @@ from services.storage.web.key_desk import KeyDesk
 from services.storage.web.packaging import Packaging
 from services.storage.web.retention_desk import RetentionDesk
 from services.storage.web.seen_desk import SeenDesk
-from shared import chronologies, restore_holds
 from shared.crypto.notes import NoteSigner
 from shared.domain.access_tokens import Verify
 from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
@@ -61,6 +60,7 @@ from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.records import chronologies, restore_holds
 from shared.service import Consumer, Service, Tick
 from shared.web import projection, titles
 from shared.web.app import create_app

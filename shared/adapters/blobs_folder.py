@@ -21,7 +21,7 @@ from pathlib import Path
 
 from shared.adapters.blob_keys import check_key, check_prefix, missing
 from shared.domain.errors import Corrupt, Unavailable
-from shared.durable import advice, write_all
+from shared.files.durable import advice, write_all
 from shared.ports.blobs import BlobInfo
 
 _SUFFIX = "="

@@ -36,7 +36,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 from sqlalchemy.pool import ConnectionPoolEntry
 
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
-from shared.durable import advice
+from shared.files.durable import advice
 from shared.observe.changes import expect_changes, is_change_expected
 
 BUSY_SECONDS = 10

@@ -7,8 +7,8 @@ from threading import Thread
 from types import TracebackType
 from typing import Self
 
-from shared.cores import count_cores
-from shared.durable import write_all
+from shared.files.durable import write_all
+from shared.system.cores import count_cores
 
 _BUFFERS = 4
 

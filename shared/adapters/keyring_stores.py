@@ -22,7 +22,7 @@ from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.blobs_s3 import S3Blobs
 from shared.adapters.client_s3 import store_errors
 from shared.domain.errors import Invalid, Unavailable
-from shared.durable import advice
+from shared.files.durable import advice
 from shared.ports.blobs import Blobs
 
 _UPDATE = os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC

@@ -26,7 +26,7 @@ from shared.crypto.keys import new_signing_key, signing_key_from_pem, signing_ke
 from shared.crypto.passphrase import Cost
 from shared.crypto.wrap import make_key_error, unwrap_key, wrap_key, wrapping_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.durable import advice, keep_first, sync_folder, write_whole
+from shared.files.durable import advice, keep_first, sync_folder, write_whole
 from shared.settings import is_credential
 
 _BIGGEST_FILE = 64 * 1024

@@ -6,7 +6,7 @@ import os
 import secrets
 from pathlib import Path
 
-from shared.lease import Lease as Lease  # noqa: PLC0414 - part of this module's interface
+from shared.records.lease import Lease as Lease  # noqa: PLC0414 - part of this module's interface
 
 
 def lease_token() -> str:

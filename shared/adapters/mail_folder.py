@@ -9,7 +9,7 @@ from pathlib import Path
 
 from shared.adapters.mail_message import compose
 from shared.domain.errors import Unavailable
-from shared.durable import advice
+from shared.files.durable import advice
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail
 

@@ -13,7 +13,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from shared.domain.errors import Unavailable
-from shared.durable import write_whole
+from shared.files.durable import write_whole
 from shared.observe.log import logger
 
 FILE = "refused-pins"

@@ -29,14 +29,14 @@ from typing import Any
 from shared.adapters import sandbox_fork_server, sandbox_landlock, sandbox_seccomp
 from shared.adapters import sandbox_wire as wire
 from shared.adapters.sandbox_scratch import Scratch
-from shared.cores import ONE_THREAD
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.domain.refusals import refusal_message
 from shared.ports.program import is_machine_fault
 from shared.ports.sandbox import Answering, Frame, Limits
 from shared.ports.source import BytesSource, Source
-from shared.priority import pass_on_priority
-from shared.syscalls import open_pidfd
+from shared.system.cores import ONE_THREAD
+from shared.system.priority import pass_on_priority
+from shared.system.syscalls import open_pidfd
 
 _ROOT = str(Path(__file__).resolve().parents[2])
 _START = (

@@ -16,7 +16,7 @@ from shared.crypto.framing import object_corrupt
 from shared.crypto.sealed import FILE_MAGIC, file_opener, file_sealer
 from shared.crypto.stream import CHUNK_SIZE, ROOM, Opener, Sealer
 from shared.domain.errors import Unavailable
-from shared.durable import advice, write_all, writing_whole
+from shared.files.durable import advice, write_all, writing_whole
 
 _STEP = 64 * CHUNK_SIZE
 

@@ -22,7 +22,7 @@ from typing import Any
 import pypdfium2
 import pypdfium2.raw as pdfium
 
-from shared.fonts import ARABIC
+from shared.pdf.fonts import ARABIC
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 from shared.reader.merged_cells import Cell, align_rows, read_cell
 from shared.reader.page_content import list_drawn, read_runs

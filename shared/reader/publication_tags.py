@@ -15,7 +15,7 @@ from itertools import groupby, takewhile
 
 import pypdfium2
 
-from shared.fonts import CHINESE
+from shared.pdf.fonts import CHINESE
 from shared.ports.program import ProgramSource
 from shared.reader.drawing_order import DrawnText
 from shared.reader.html_publication import STYLES, HtmlPublication, Part, walk_parts

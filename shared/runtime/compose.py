@@ -41,7 +41,7 @@ from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
 from shared.domain.bodies import Body
 from shared.domain.errors import Conflict, Invalid
-from shared.durable import data_folder, keep_first
+from shared.files.durable import data_folder, keep_first
 from shared.observe.trace import hand_to
 from shared.ports.blobs import Blobs
 from shared.ports.bus import Bus

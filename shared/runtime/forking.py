@@ -19,7 +19,7 @@ from typing import NoReturn
 
 from shared.adapters.sandbox_isolation import die_with_caller
 from shared.observe.log import logger
-from shared.priority import lower_priority, pass_on_priority
+from shared.system.priority import lower_priority, pass_on_priority
 
 Main = Callable[[socket.socket], None]
 """What a child does, given its end of a socket that keeps the boundaries of messages."""

@@ -28,7 +28,7 @@ MAY_READ_ENVIRONMENT = {
     "services/commands/setup/_machine.py",
     "services/redaction/proof/_libtesseract.py",
     "services/cli.py",
-    "shared/cores.py",
+    "shared/system/cores.py",
 }
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 

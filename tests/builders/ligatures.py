@@ -8,7 +8,7 @@ from collections.abc import Mapping
 import pikepdf
 import typst
 
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 
 PRINTED = {"ti": "\u019f", "tt": "\u01a9", "tti": "\u01ab", "ft": "\u014c"}
 """What a Windows printer driver stores for Calibri's."""

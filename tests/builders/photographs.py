@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 from PIL import Image, ImageDraw, ImageFont
 
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 
 SIZE = (900, 1200)
 SHEET_SIZE = (840, 1100)

@@ -17,7 +17,7 @@ from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
 from services.commands.demo.story import Story
 from services.hosting.worker import NAME
-from shared.priority import GIVES_WAY
+from shared.system.priority import GIVES_WAY
 from tests.installations import Lockgate, fresh_settings
 from tests.server_processes.process_tree import list_family, list_parents, read_name
 from tests.simulators.held_recogniser import HELD, WORD

@@ -25,7 +25,7 @@ from services.redaction.domain.register import load_register
 from services.redaction.engine import pipeline
 from services.redaction.readers.host.client import render_pages
 from shared.domain.audience import Audience
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.platform_kit import START

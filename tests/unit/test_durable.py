@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from shared.durable import keep_first, write_whole
+from shared.files.durable import keep_first, write_whole
 
 
 def test_a_write_that_fails_leaves_what_was_there(tmp_path: Path) -> None:

@@ -5,8 +5,8 @@ import time
 
 from sqlalchemy import create_engine, create_mock_engine
 
-from shared import sandbox_pool
 from shared.adapters._polling import choose_pause
+from shared.ports import sandbox_pool
 
 
 def test_an_idle_sandbox_ends_and_the_next_question_starts_another(monkeypatch):

@@ -6,8 +6,8 @@ from contextlib import ExitStack
 import pytest
 from pikepdf import Array, Dictionary, Name, NameTree, Pdf
 
-from shared.pdf_binding import TaggedPages
-from shared.typesetting import section, typeset
+from shared.pdf.pdf_binding import TaggedPages
+from shared.pdf.typesetting import section, typeset
 
 
 def make_report(heading):

@@ -8,9 +8,9 @@ from unicodedata import is_normalized
 import pypdfium2
 import pytest
 
-from shared import typesetting
-from shared.glyphs import all_covered
-from shared.typesetting import _draw_outlines, section, typeset
+from shared.pdf import typesetting
+from shared.pdf.glyphs import all_covered
+from shared.pdf.typesetting import _draw_outlines, section, typeset
 
 WORDS = (
     "Health visitor officer 1 2 12 0.5 -3 1,200 3/12 14:05 £40 ≤ ⩽ → μg 38°C m² ½ Ștefan Nguyễn "

@@ -5,7 +5,7 @@ from __future__ import annotations
 import io
 import zipfile
 
-from shared.zip_stream import stream_zip
+from shared.files.zip_stream import stream_zip
 
 
 def test_the_archive_holds_what_went_in():

@@ -37,7 +37,7 @@ from shared.contracts.events import SERVICES
 from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, root_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
-from shared.durable import advice, data_folder, keep_first
+from shared.files.durable import advice, data_folder, keep_first
 from shared.ports.keys import Keys
 from shared.runtime.compose import open_blobs, open_database, open_keyring, open_keys, root_files
 from shared.settings import Settings

@@ -20,7 +20,7 @@ from shared.adapters.db import reading
 from shared.adapters.uow_sql import SqlUnits
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
-from shared.restore_holds import HoldKind, RestoreHold
+from shared.records.restore_holds import HoldKind, RestoreHold
 
 _Found = tuple[HoldKind, str, str]
 """The kind of a hold, its case, and what it is about."""

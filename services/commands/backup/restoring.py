@@ -23,7 +23,7 @@ from shared.adapters.db import database_errors, reading, writing
 from shared.adapters.migrate import migrate
 from shared.adapters.routes import routing_table
 from shared.domain.errors import Conflict, Corrupt, Invalid
-from shared.durable import data_folder, sync_folder, write_whole
+from shared.files.durable import data_folder, sync_folder, write_whole
 from shared.ports.blobs import Blobs
 
 _REVISION_TABLE = "schema_version"

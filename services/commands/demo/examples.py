@@ -22,7 +22,7 @@ from services.commands.demo.sending import send_to_folder
 from services.commands.demo.story import UPLOADS, Story
 from services.commands.demo.trial import Trial
 from shared.domain.errors import LockgateError
-from shared.durable import keep_first
+from shared.files.durable import keep_first
 from shared.observe.log import logger
 
 _AGENCIES, _SENDER = "/api/v1/agencies", {"name": "Files that you tried", "kind": "other"}

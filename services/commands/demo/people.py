@@ -18,7 +18,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from shared.domain.errors import Invalid
 from shared.domain.policy import Role
-from shared.durable import keep_first
+from shared.files.durable import keep_first
 from shared.settings import Settings
 
 AGENCIES = (

@@ -31,7 +31,7 @@ from services.storage.sealing.vault import StorageVault
 from shared.adapters.migrate import state
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.domain.policy import Action, Membership, Role, Subject, Target, allows
-from shared.durable import advice
+from shared.files.durable import advice
 from shared.ports.unit_of_work import UnitOfWork
 from shared.runtime.compose import open_database
 from shared.settings import Settings

@@ -19,8 +19,8 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.storage.sealing.streams import Measured
 from shared.crypto.age import encrypt_stream, parse_recipient
 from shared.crypto.keys import public_key_to_pem
-from shared.durable import sync_folder
-from shared.zip_stream import stream_zip
+from shared.files.durable import sync_folder
+from shared.files.zip_stream import stream_zip
 
 MANIFEST, UNFINISHED = "SHA256SUMS", "unfinished"
 Digests = dict[str, str]

@@ -19,7 +19,7 @@ from services.redaction.ner.installed import find_installed, hash_file, install_
 from services.redaction.ner.published import Published
 from shared.adapters.http_client import advise_on, find_proxy_refusal, open_session, unreachable
 from shared.domain.errors import Corrupt, Invalid, Unavailable
-from shared.durable import advice
+from shared.files.durable import advice
 
 Progress = Callable[[int], None]
 """Hears how many bytes of the model's files are there."""

@@ -20,7 +20,7 @@ from shared.crypto.recipients import (
 )
 from shared.crypto.shares import Share, combine, split
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.durable import keep_first
+from shared.files.durable import keep_first
 
 FEWEST_LETTERS = 12
 _BIGGEST = 64 * 1024

@@ -25,7 +25,7 @@ from shared.crypto.packages import PackageHeader, PackageReader
 from shared.crypto.recipients import RecipientSecret
 from shared.crypto.stream import STEP_SIZE
 from shared.domain.errors import Conflict, Corrupt, Unavailable
-from shared.durable import sync_folder, write_all
+from shared.files.durable import sync_folder, write_all
 
 MOST_FILES = 10_000
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,99}(?:/[A-Za-z0-9][A-Za-z0-9._-]{0,99}){0,3}")

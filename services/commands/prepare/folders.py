@@ -32,7 +32,7 @@ from services.hosting.identity import PACKS_KEY, complete
 from services.panel_gateway import keys as panel_keys
 from shared.contracts.events import SERVICES
 from shared.crypto.keys import public_key_to_pem
-from shared.durable import keep_first, write_whole
+from shared.files.durable import keep_first, write_whole
 
 DATABASE = "lockgate"
 SERVERS = ("database", "broker", "object-store", "openbao")

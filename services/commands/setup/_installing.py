@@ -15,7 +15,7 @@ from services.commands.prepare.certificates import authority, certify
 from services.commands.setup._machine import USER, has_user, name_backups, run
 from services.commands.setup.configuration import PROGRAM, SETTINGS, read_file, render_files
 from shared.crypto.recipients import Suite
-from shared.durable import keep_first, write_all, writing_whole
+from shared.files.durable import keep_first, write_all, writing_whole
 from shared.settings import read_secret
 
 _READ_BY_THE_SITE = (".venv", "deploy", "services", "shared")

@@ -26,7 +26,7 @@ from shared.adapters.keys_file import FileKeys, read_passphrase
 from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, unprotect_root
 from shared.domain.errors import Conflict, Corrupt, Invalid
-from shared.durable import keep_first, write_whole
+from shared.files.durable import keep_first, write_whole
 from shared.runtime import compose
 from shared.settings import Settings, read_secret
 

@@ -23,7 +23,7 @@ from services.commands.upgrade._releases import (
     read_version,
 )
 from shared.domain.errors import Invalid, Unavailable
-from shared.durable import write_whole
+from shared.files.durable import write_whole
 
 _BUILT = ".built"
 _MODELS = ".venv/share/lockgate/models"

@@ -22,7 +22,7 @@ from services.commands.upgrade._progress import outlast_terminal, say
 from services.commands.upgrade._replacing import _COMMAND, _VERIFY
 from services.hosting.restore_marker import MARK
 from shared.domain.errors import Invalid
-from shared.durable import sync_folder, write_whole
+from shared.files.durable import sync_folder, write_whole
 from shared.runtime.compose import _IN_USE
 from shared.settings import Settings
 

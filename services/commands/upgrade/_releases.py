@@ -23,7 +23,7 @@ from services.commands.setup.configuration import (
     read_file,
 )
 from shared.domain.errors import Invalid
-from shared.durable import sync_folder, write_whole
+from shared.files.durable import sync_folder, write_whole
 
 _WAY_BACK = ".way-back.json"
 _AT_FDCWD, _RENAME_EXCHANGE = -100, 2

@@ -43,9 +43,9 @@ from services.intake.domain.standing import DueChange, Standing
 from services.intake.domain.text_checks import SecretsNote, TextCheck
 from services.intake.domain.timings import Timing
 from services.intake.domain.uploads import Upload, UploadPart
-from shared import chronologies
 from shared.domain._wrong_child import WrongFile
 from shared.ports.records import Record
+from shared.records import chronologies
 
 RECORDS: tuple[Record, ...] = (
     Record(

@@ -21,8 +21,8 @@ from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
 from shared.domain._wrong_child import FileAccess, WrongFile, judge_file, name_wrong_file
 from shared.domain.policy import Role
-from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.records.newest import keep_newest
 
 DELETION_KIND = "file-deletion"
 _WHOLE = "0"

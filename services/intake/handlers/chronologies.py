@@ -5,10 +5,10 @@ from __future__ import annotations
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.people.records import Agency
-from shared import chronologies
 from shared.contracts.envelope import Event
 from shared.domain.public_services import answered_for
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records import chronologies
 
 
 def on_chronology_read(event: Event, uow: UnitOfWork) -> None:

@@ -54,7 +54,7 @@ from shared.domain.ids import new_id
 from shared.domain.typed_text import SIN_REFERENCE
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry
-from shared.sealed_text import open_unless_destroyed, seal_unless_destroyed
+from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
 REASON = "clock-reason"
 BATCH = 100

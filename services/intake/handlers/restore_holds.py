@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.intake.log_entries import log_made_again
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.restore_holds import RestoreHold
+from shared.records.restore_holds import RestoreHold
 
 
 def lift_hold(hold: RestoreHold, *, reopened: bool, by: str, uow: UnitOfWork, vault: Vault) -> None:

@@ -17,7 +17,7 @@ from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
 from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def find_deletion_state(document: str, at: Recording) -> str:

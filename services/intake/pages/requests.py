@@ -34,10 +34,10 @@ from services.intake.review.kinds.questions import QUESTION, waited_for
 from services.intake.views.held_texts import find_held_texts
 from services.intake.views.own_requests import visible_requests
 from services.intake.words import number_called, role_called
-from shared.chronologies import chronologies_in
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.chronologies import chronologies_in
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 

@@ -9,8 +9,8 @@ from enum import StrEnum
 from services.intake.people.guest import Guest
 from services.intake.people.relatives import Advocate, EmailChoice
 from services.intake.people.team import FormerMember, LeaveCover, TeamMember, TeamSeat
-from shared import restore_holds
 from shared.ports.records import Record
+from shared.records import restore_holds
 
 
 class AgencyKind(StrEnum):

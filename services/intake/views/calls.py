@@ -15,7 +15,7 @@ from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.taking_part import load_contact_wishes
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 @dataclass(frozen=True, slots=True)

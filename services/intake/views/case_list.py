@@ -19,7 +19,7 @@ from services.intake.review.handlers.progress import by
 from services.intake.review.kinds.working_title import WORKING_TITLE
 from shared.domain.policy import Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_case
 from shared.web.guard import may, subject
 

@@ -10,7 +10,7 @@ from services.intake.review.handlers.case_details import _split_name, load_case_
 from services.intake.review.handlers.referrals import find_closed_as
 from services.intake.views.case_list import CaseList
 from shared.domain.policy import Action, Role, Target
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.guard import may
 
 

@@ -14,7 +14,7 @@ from services.intake.people.relatives import Advocate
 from services.intake.review.handlers.pool import list_entries
 from shared.domain.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import HoldKind, RestoreHold
+from shared.records.restore_holds import HoldKind, RestoreHold
 from shared.web.guard import may
 
 _READERS = {

@@ -40,7 +40,7 @@ from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
 from shared.domain.calendar import local_date
 from shared.domain.policy import Action, Role, Target
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.guard import may, subject
 
 _AFTER_THE_REPORT = frozenset({"publication", "learning"})

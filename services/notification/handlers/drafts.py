@@ -5,9 +5,9 @@ from __future__ import annotations
 from services.notification.domain.records import Draft
 from services.notification.handlers.references import seal_reference
 from shared.contracts.envelope import Event
-from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
+from shared.records.newest import keep_newest
 
 
 def on_pack_drafted(event: Event, uow: UnitOfWork, *, vault: Vault | None = None) -> None:

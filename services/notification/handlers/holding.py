@@ -21,10 +21,10 @@ from services.notification.handlers.telling import tell_all
 from services.notification.pack.pack_parts import signature_ids
 from shared.contracts.envelope import Event
 from shared.domain.policy import Role
-from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
+from shared.records.newest import keep_newest
 
 _TEXT, _ANNEX, _REGISTER = "decision-blocked", "annex-gone", "register-differs"
 """Why a pack is held back; the e-mail that says so has the same name."""

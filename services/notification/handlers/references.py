@@ -11,7 +11,7 @@ from services.notification.pack.pack_parts import read_reference
 from shared.domain.typed_text import IN_COVER, SIN_REFERENCE
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import open_unless_destroyed, seal_unless_destroyed
+from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
 _Row = TypeVar("_Row", Pack, Draft)
 _READER = Actor("notification", "read-reference")

@@ -9,7 +9,7 @@ from services.notification.handlers.sending import report_notice
 from shared.contracts.envelope import Event
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
+from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 
 
 def on_hold_decided(event: Event, uow: UnitOfWork, *, clock: Clock) -> None:

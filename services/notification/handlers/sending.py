@@ -31,13 +31,13 @@ from services.notification.handlers.email_choices import is_unwanted
 from services.notification.handlers.telling import people_with, say_settled, tell_all
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.policy import Role
-from shared.lease import Lease
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail, MailSender
 from shared.ports.retry import retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
-from shared.restore_holds import HoldKind, RestoreHold
+from shared.records.lease import Lease
+from shared.records.restore_holds import HoldKind, RestoreHold
 
 Carry = Callable[[Delivery], None]
 """Carries one delivery out; raises a LockgateError when it could not."""

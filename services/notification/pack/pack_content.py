@@ -20,8 +20,8 @@ from services.notification.pack.pack_parts import (
 from services.notification.pack.pack_pdf import pack_pdf
 from services.notification.pack.typesetting import decision_pdf
 from shared.contracts.envelope import canonical
+from shared.files.zip_stream import stream_zip
 from shared.ports.vault import ObjectContext
-from shared.zip_stream import stream_zip
 
 __all__ = ["FORMAT", "OpenObject", "PackParts", "build_content", "described", "signature_ids"]
 

@@ -19,7 +19,7 @@ from services.notification.pack.pack_parts import (
 from services.notification.pack.pack_pdf import pack_pdf
 from shared.contracts.envelope import canonical
 from shared.crypto.keys import signing_key_id
-from shared.zip_stream import stream_zip
+from shared.files.zip_stream import stream_zip
 
 FORMAT = "lockgate-panel-files/1"
 MANIFEST, SIGNATURE = "manifest.json", "manifest.sig"

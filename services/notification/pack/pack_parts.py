@@ -11,9 +11,9 @@ from typing import Any
 from services.notification.domain.packs import Annex, Enclosure, enclosures
 from services.notification.domain.records import Pack, PanelEdition
 from shared.domain.errors import Corrupt
-from shared.edition_titles import read_title
 from shared.ports.source import Source
 from shared.ports.vault import ObjectContext
+from shared.sealed.edition_titles import read_title
 
 OpenObject = Callable[[str, ObjectContext], Source]
 Listing = dict[str, dict[str, str | int]]

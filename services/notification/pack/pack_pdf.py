@@ -18,8 +18,8 @@ from services.notification.pack import typesetting
 from services.notification.pack.date_styles import explain_dates
 from services.notification.pack.pack_parts import OpenObject, Signed, edition_chunks
 from shared.domain.errors import Corrupt
-from shared.edition_pictures import is_paper_picture
-from shared.pdf_binding import TaggedPages, make_bookmark
+from shared.pdf.pdf_binding import TaggedPages, make_bookmark
+from shared.sealed.edition_pictures import is_paper_picture
 
 
 def pack_pdf(

@@ -9,7 +9,7 @@ from typing import Any
 
 from services.notification.pack.date_styles import DAY_ZERO_NOTE
 from shared.domain.errors import Corrupt
-from shared.typesetting import section, typeset, typeset_pdf
+from shared.pdf.typesetting import section, typeset, typeset_pdf
 from shared.web.layout import uk_date, uk_time
 
 _DRAFT_MARK = rb"""

@@ -14,7 +14,7 @@ from shared.domain.errors import Unavailable
 from shared.domain.policy import Action, Target
 from shared.observe.log import logger
 from shared.ports._mailings import ShownMailing
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.guard import get_case_target, guarded, identity, may
 
 

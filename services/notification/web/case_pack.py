@@ -38,7 +38,7 @@ from services.notification.web.desk import Desk
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, LogEntry
-from shared.restore_holds import PAUSED, HoldKind, find_held
+from shared.records.restore_holds import PAUSED, HoldKind, find_held
 from shared.web.guard import identity
 
 _BY_LINK = "panel-link"

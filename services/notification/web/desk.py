@@ -28,7 +28,7 @@ from shared.ports.clock import Clock
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
-from shared.restore_holds import PAUSED, HoldKind, RestoreHold
+from shared.records.restore_holds import PAUSED, HoldKind, RestoreHold
 from shared.web.guard import identity, may
 
 MOST_SHOWN = 500

@@ -33,7 +33,7 @@ from services.redaction.editions.apply import edited_blocks
 from services.redaction.editions.table_edition import shown_cell
 from services.redaction.engine import pipeline
 from shared.domain.audience import Audience, AudienceKind
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 
 HIDDEN, BIRTH = "hidden", "birth"
 COVERED = "[Covered]"

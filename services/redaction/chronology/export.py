@@ -20,7 +20,7 @@ from services.redaction.editions.kept import KeptMention, kept_mentions
 from services.redaction.editions.table_edition import as_csv, fitting, inert, notice
 from services.redaction.editions.text_edition import build_text_edition
 from services.redaction.editions.workbook_writer import Sheet, write_workbook
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 
 TYPES = ("csv", "xlsx", "pdf")
 COLUMNS = (

@@ -17,7 +17,7 @@ from services.redaction.domain.crossed_out import list_other_notes
 from services.redaction.domain.guesses import make_quoter
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.senders_words import SendersWords
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 
 _LOOK_AHEAD = 4
 _Tuple = TypeVar("_Tuple", bound=tuple[object, ...])

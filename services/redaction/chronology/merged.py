@@ -19,7 +19,7 @@ from services.redaction.chronology.rows import FLAGS, GUESSES, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place, strip_headings
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
 from services.redaction.domain.register import DateStyle
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 from shared.text.folding import fold_case
 
 _DATES = (Column.DATE, Column.END_DATE)

@@ -46,7 +46,7 @@ from services.redaction.chronology.when import (
     read_time,
     read_when,
 )
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 
 _BLANK = re.compile(
     r"(?i)[-\u2013\u2014. ]*|n/?a|dd/mm/yy(?:yy)?|choose an item\.?|"

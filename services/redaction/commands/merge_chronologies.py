@@ -25,7 +25,7 @@ from services.redaction.domain.policy import replacements
 from services.redaction.domain.reading import PageSource
 from services.redaction.engine import pipeline
 from shared.domain.errors import Invalid
-from shared.durable import write_whole
+from shared.files.durable import write_whole
 
 _MOST_LISTED = 10
 _NONE_FOUND = (

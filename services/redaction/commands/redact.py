@@ -77,7 +77,6 @@ from services.redaction.readers.host.client import (
     read_document,
     render_pages,
 )
-from shared.cores import map_in_order
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
@@ -85,9 +84,10 @@ from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid, LockgateError
 from shared.domain.filetypes import PICTURES
 from shared.domain.refusals import REFUSALS
-from shared.durable import write_whole
+from shared.files.durable import write_whole
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource, Source
+from shared.system.cores import map_in_order
 from shared.unlocking.client import fingerprint_file, unlock_outermost
 
 MAX_DEPTH = 4

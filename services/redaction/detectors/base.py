@@ -75,7 +75,7 @@ from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Detect, Findings, Span, stamped
-from shared.heap import collector_paused
+from shared.system.heap import collector_paused
 from shared.text.folding import fold
 
 _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})

@@ -18,8 +18,8 @@ from PIL import Image
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import Face
 from services.redaction.editions.pdf_writer import Placed
-from shared.glyphs import drawable
-from shared.typesetting import typeset_picture
+from shared.pdf.glyphs import drawable
+from shared.pdf.typesetting import typeset_picture
 
 _TEMPLATE = rb"""
 #let d = json(bytes(sys.inputs.content))

@@ -21,7 +21,7 @@ from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import find_plain_face
 from services.redaction.editions.pdf_writer import LEFTWARD, Placed
 from services.redaction.editions.pixels import REMOVED, Region
-from shared.glyphs import drawable
+from shared.pdf.glyphs import drawable
 
 HEADINGS = _ABOUT, _COMMENTS = "About this copy", "Comments in the original"
 COMMENTS_LEFT_OUT = "Comments that the pages do not show are left out."

@@ -35,9 +35,9 @@ from services.redaction.editions.columns import (
 from services.redaction.editions.diagrams import DiagramBlock
 from services.redaction.editions.pieces import choose_size, describe_look, find_usual_size
 from services.redaction.editions.table_grid import Grid, Placed, count_lines, merge_down
-from shared.fonts import SHAPED
-from shared.glyphs import drawable
 from shared.office.text_styles import PLAIN
+from shared.pdf.fonts import SHAPED
+from shared.pdf.glyphs import drawable
 
 _Item = TypeVar("_Item")
 Node = dict[str, Any]

@@ -9,7 +9,7 @@ from weakref import WeakValueDictionary
 
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 
 # The first four have the widths of Arial, Times New Roman, Calibri and Courier New.
 _FAMILIES = ("Arimo", "Tinos", "Carlito", "Cousine", "DejaVu Sans", "DejaVu Serif")

@@ -51,8 +51,8 @@ from services.redaction.editions.pixels import Region, _shows_picture
 from services.redaction.editions.segments import Segmenter
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
-from shared.heap import give_back
-from shared.typesetting import forget
+from shared.pdf.typesetting import forget
+from shared.system.heap import give_back
 
 __all__ = ["Region", "build_page_edition"]
 

@@ -26,8 +26,8 @@ from services.redaction.editions.paper_outline import (
     Role,
     measure_type,
 )
-from shared.glyphs import drawable
 from shared.office.text_styles import PLAIN
+from shared.pdf.glyphs import drawable
 
 NO_PICTURE, NOTES = "[Picture not shown]", "Notes"
 _FIGURE = re.compile(r"\[(picture, part|diagram) \d{1,3}\]")

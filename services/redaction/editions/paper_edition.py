@@ -27,8 +27,8 @@ from services.redaction.editions.paper_content import (
 from services.redaction.editions.paper_outline import ORNAMENT, Role, make_outline
 from services.redaction.editions.paper_template import PAPER_TEMPLATE
 from services.redaction.editions.text_edition import STANDARDS, describe_scripts, list_losses
-from shared.glyphs import drawable
-from shared.typesetting import typeset_pdf
+from shared.pdf.glyphs import drawable
+from shared.pdf.typesetting import typeset_pdf
 
 LONGEST_PAPER = 600_000  # characters, about 200 pages: a paper is typeset all at once
 _CONTENTS, _LOGO = "Contents", "Logo"

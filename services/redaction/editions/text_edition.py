@@ -27,9 +27,9 @@ from services.redaction.editions.figures import Figure, describe_figures, insert
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.editions.text_template import TEXT_TEMPLATE
-from shared.glyphs import drawable
-from shared.heap import give_back
-from shared.typesetting import typeset_pdf
+from shared.pdf.glyphs import drawable
+from shared.pdf.typesetting import typeset_pdf
+from shared.system.heap import give_back
 
 _WHOLE = 400_000  # characters of layout: up to here there is memory to typeset all at once
 _LEFTWARD = re.compile("[\u0590-\u06ff]")

@@ -26,7 +26,7 @@ from services.redaction.editions.paper_content import NO_DIAGRAM, NO_PICTURE, NO
 from services.redaction.editions.paper_outline import NOTE_NUMBER, ORNAMENT, Role, make_outline
 from services.redaction.editions.text_edition import list_losses
 from services.redaction.proof._paper_text import PARAGRAPH_BREAK, Choices, PaperText, Wording
-from shared.glyphs import drawable
+from shared.pdf.glyphs import drawable
 
 RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
 _OTHER_SCRIPT = re.compile("[^\0-\u024f\u2000-\u206f]+")

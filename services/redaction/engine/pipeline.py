@@ -56,8 +56,8 @@ from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.proof.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.audience import Audience, AudienceKind
-from shared.heap import give_back
-from shared.syscalls import create_memfd
+from shared.system.heap import give_back
+from shared.system.syscalls import create_memfd
 
 DPI = 150
 _SHEETS = frozenset(("xlsx", "csv"))

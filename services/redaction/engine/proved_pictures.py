@@ -17,7 +17,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.encode import EncodedImage
 from services.redaction.editions.figures import Figure
-from shared.syscalls import create_memfd
+from shared.system.syscalls import create_memfd
 
 _DOTS_TO_A_POINT = 300 / 72
 _MOST_DOTS = 60_000_000  # of all the pictures in one copy

@@ -25,7 +25,7 @@ from services.redaction.editions.pixels import as_image
 from services.redaction.engine.verifier_requests import ask_verifier
 from services.redaction.readers.host.client import RenderedPage
 from shared.ports.source import Source
-from shared.syscalls import create_memfd
+from shared.system.syscalls import create_memfd
 
 MOST_BYTES = 1024 * 1024 * 1024
 _TOGETHER = 48  # pages to one run of the verifier, which has a limit of time

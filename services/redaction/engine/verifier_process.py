@@ -26,9 +26,9 @@ from services.redaction.proof.fork_wire import (
     NUMBER,
     REQUEST,
 )
-from shared.cores import count_cores
-from shared.priority import pass_on_priority, raise_oom_score
-from shared.sandbox_pool import IdleTimer
+from shared.ports.sandbox_pool import IdleTimer
+from shared.system.cores import count_cores
+from shared.system.priority import pass_on_priority, raise_oom_score
 
 _ENDING_SECONDS = 5.0
 _ENVIRONMENT = {

@@ -37,7 +37,7 @@ from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def note_roles(case: str, rows: Sequence[Row], uow: UnitOfWork) -> None:

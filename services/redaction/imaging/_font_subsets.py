@@ -10,7 +10,7 @@ import zlib
 from dataclasses import dataclass
 from functools import cache
 
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 
 PLAIN_FACE, BOLD_FACE = "arimo-regular", "arimo-bold"
 _FOLDER = FONT_FILES / "subsets"

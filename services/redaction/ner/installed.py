@@ -13,7 +13,7 @@ from pathlib import Path
 
 from services.redaction.ner.published import CONFIG, MODELS, VOCABULARY, WEIGHTS, Published
 from shared.domain.errors import Corrupt
-from shared.durable import sync_folder
+from shared.files.durable import sync_folder
 
 RECIPE = 1
 """Raise it when ``graph.py`` makes another graph of the same weights."""

@@ -14,10 +14,10 @@ from services.redaction.ner._judge import LAYER, Judge
 from services.redaction.ner.installed import Installed
 from services.redaction.ner.program import KINDS
 from services.redaction.ner.scoring import Answer
-from shared.cores import map_in_order
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.sandbox import Frame, Limits, Sandbox
-from shared.sandbox_pool import SandboxPool
+from shared.ports.sandbox_pool import SandboxPool
+from shared.system.cores import map_in_order
 
 PROGRAM = "services.redaction.ner.program"
 LIMITS = Limits(wall_seconds=14_400.0, cpu_seconds=14_400, frame_bytes=1 << 20)

@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import Any, cast
 
 from services.redaction.ner.installed import hash_file
-from shared.cores import map_in_order
 from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource
+from shared.system.cores import map_in_order
 
 KINDS = ("PER", "LOC", "ORG", "MISC")
 """The model's names for the fields of a ``Score``."""

@@ -42,9 +42,9 @@ from services.redaction.proof.search import View
 from services.redaction.proof.signature import signature_of
 from services.redaction.proof.specimen import Line, reads_alike
 from services.redaction.proof.views import Found, Unreadable
-from shared.cores import count_cores
 from shared.domain.errors import Unavailable
-from shared.syscalls import create_memfd
+from shared.system.cores import count_cores
+from shared.system.syscalls import create_memfd
 
 DPI = 150
 _SPECIMEN_DPI = 150

@@ -53,7 +53,6 @@ from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.rules.case_secrets import get_version
 from services.redaction.handlers.rules.reconciling import catch_up
 from services.redaction.readers.host.client import RenderedPage, render_pages
-from shared.cores import count_cores
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -62,6 +61,7 @@ from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
+from shared.system.cores import count_cores
 from shared.web.guard import identity, may
 
 _CHANGED = "The decisions changed while you were reading. Look at what changed, then approve."

@@ -9,7 +9,7 @@ from shared.contracts.envelope import Event
 from shared.domain.audience import AudienceKind
 from shared.domain.derived_access import Access
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import is_person_held
+from shared.records.restore_holds import is_person_held
 from shared.web.projection import PersonAccess
 
 

@@ -8,10 +8,10 @@ from typing import NamedTuple
 from services.storage.domain.citations import OriginalPages, PageStarts
 from services.storage.domain.records import EditionFact
 from services.storage.handlers.reading import ReleaseView
-from shared.edition_titles import ContentsEntry, read_entry
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.edition_titles import ContentsEntry, read_entry
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _PURPOSE, _ORDER = "edition-title", "edition-order"
 _LISTER = Actor("storage", "list-title")

@@ -25,10 +25,10 @@ from shared.contracts.envelope import Event
 from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Corrupt
 from shared.domain.ids import new_id
-from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD, LogEntry, ObjectContext, Vault
+from shared.records.newest import keep_newest
 from shared.web import projection
 
 

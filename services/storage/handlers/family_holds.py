@@ -12,10 +12,10 @@ from services.storage.handlers.releases import is_family, say_open, settle
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
 from shared.domain.ids import new_id
-from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
+from shared.records.newest import keep_newest
 
 
 def on_family_hold_changed(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:

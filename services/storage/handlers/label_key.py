@@ -19,10 +19,10 @@ from services.storage.handlers.logbook import harmless
 from services.storage.handlers.reading import ReleaseView
 from services.storage.handlers.search_index import PAGE_END
 from shared.contracts.envelope import Event
-from shared.label_roles import read_roles
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.label_roles import read_roles
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _LISTER = Actor("storage", "list-roles")
 _BRACKETED = re.compile(r"\[([^\[\]]{1,60})\]")

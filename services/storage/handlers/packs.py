@@ -6,9 +6,9 @@ from services.storage.domain.reader_records import PackFact
 from services.storage.handlers.releases import settle
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
-from shared.newest import keep_newest
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 
 def on_pack_readable(event: Event, uow: UnitOfWork, log: Log, clock: Clock) -> None:

@@ -31,11 +31,11 @@ from shared.domain.document_names import (
 )
 from shared.domain.errors import Refused
 from shared.domain.policy import Subject
-from shared.edition_titles import ATTACHED
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ObjectContext
-from shared.restore_holds import PAUSED, is_person_held
+from shared.records.restore_holds import PAUSED, is_person_held
+from shared.sealed.edition_titles import ATTACHED
 from shared.web.titles import DocumentTitle, titles_of
 
 Only = tuple[str, ...] | None

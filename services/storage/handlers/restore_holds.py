@@ -7,7 +7,7 @@ from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import recall_one
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
+from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 
 
 def on_hold_decided(event: Event, uow: UnitOfWork, log: Log) -> None:

@@ -18,13 +18,13 @@ from services.storage.domain.citations import PageStarts, note_page_starts
 from services.storage.domain.reader_records import IndexSegment, IndexState, SearchIndex
 from services.storage.domain.records import CaseKey, EditionFact, KeyState
 from shared.domain.errors import Conflict, Corrupt, Invalid
-from shared.edition_guesses import NOTES, read_guesses
 from shared.observe.log import logger
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
 from shared.reader.pages import Page
 from shared.reader.released import TYPES, released_pages
+from shared.sealed.edition_guesses import NOTES, read_guesses
 
 PAGE_END = "\f"
 SLICE_SECONDS = 5.0

@@ -12,7 +12,7 @@ from contextvars import copy_context
 from queue import Queue
 from threading import Event, Thread
 
-from shared.cores import count_cores
+from shared.system.cores import count_cores
 
 LARGE = 4 << 20
 _PIECES = 4

@@ -28,7 +28,7 @@ from shared.crypto.merkle import (
 )
 from shared.crypto.notes import Checkpoint, parse_note
 from shared.domain.errors import Corrupt, Unavailable
-from shared.durable import advice, write_whole
+from shared.files.durable import advice, write_whole
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 WIDTH = 256

@@ -11,8 +11,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from services.storage.domain.records import ReleaseItem
+from shared.files.zip_stream import stream_zip
 from shared.ports.source import Source
-from shared.zip_stream import stream_zip
 
 FORMAT = "lockgate-bundle/1"
 CONTENTS = "contents.pdf"

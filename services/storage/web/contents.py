@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from services.storage.domain.records import ReleaseItem
 from services.storage.handlers.label_key import Label
 from services.storage.handlers.reading import ReleaseView
-from shared.typesetting import section, typeset
+from shared.pdf.typesetting import section, typeset
 
 ABOUT_LABELS = (
     "A label with a number or letter means the same person or place in every document.",

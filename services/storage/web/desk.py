@@ -41,6 +41,7 @@ from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
 from shared.domain.errors import Conflict, Refused, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject, Target
+from shared.files.zip_stream import stream_zip
 from shared.ports.clock import Clock
 from shared.ports.retry import is_write_conflict
 from shared.ports.sandbox import Sandbox
@@ -48,7 +49,6 @@ from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext, Vault
 from shared.reader.released import TYPES
-from shared.zip_stream import stream_zip
 
 T = TypeVar("T")
 BUNDLE = "bundle.zip"

@@ -17,7 +17,7 @@ from services.storage.transparency.release_entries import log_release
 from services.storage.web.desk import Desk
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import PAUSED
+from shared.records.restore_holds import PAUSED
 from shared.web.titles import titles_of
 
 LONGEST = 20_000

@@ -37,11 +37,11 @@ from services.storage.web.words import (
     kind_called,
     object_called,
 )
-from shared.chronologies import chronologies_in
 from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.purposes import purpose_called
+from shared.records.chronologies import chronologies_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, identity, may, subject
 

@@ -26,7 +26,7 @@ from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.domain.ids import new_id
 from shared.ports.vault import RELEASE_READ, Actor
 from shared.reader.pages import Box, Page
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.cited_passages import CitedPassage, seal_passage
 from shared.web.titles import titles_of
 

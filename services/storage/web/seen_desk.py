@@ -16,10 +16,10 @@ from shared.crypto.framing import Json, canonical_json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.ids import new_id
 from shared.domain.policy import Target
+from shared.files.zip_stream import stream_zip
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import LogEntry, LogReceipt, Vault
-from shared.zip_stream import stream_zip
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,8 +25,8 @@ from pikepdf import Array, Dictionary, Name, Pdf
 from services.storage.web.deferred_pictures import append_pictures, defer_pictures, open_pdf
 from services.storage.web.encrypted_file import EncryptedFile
 from shared.domain.errors import Corrupt, Unavailable
-from shared.heap import give_back
-from shared.pdf_binding import TaggedPages, make_bookmark
+from shared.pdf.pdf_binding import TaggedPages, make_bookmark
+from shared.system.heap import give_back
 
 _MOST_TAGGED = 40_000  # objects of all the copies; each costs some kilobytes of memory
 _BAND = 22  # points added below a page for its number, so that this covers nothing

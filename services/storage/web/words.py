@@ -13,7 +13,7 @@ from shared.domain._closing_reasons import IN_WORDS
 from shared.domain._wrong_child import TWIN_REASONS_IN_WORDS
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
-from shared.restore_holds import ENDED_AFTER_RESTORE
+from shared.records.restore_holds import ENDED_AFTER_RESTORE
 
 REASONS = {
     **MANAGER_REASONS,

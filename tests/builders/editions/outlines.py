@@ -7,7 +7,7 @@ from functools import cache
 
 import pikepdf
 
-from shared.typesetting import typeset_pdf
+from shared.pdf.typesetting import typeset_pdf
 
 
 @cache

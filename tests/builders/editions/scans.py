@@ -19,7 +19,7 @@ from services.redaction.proof.evidence import Changes, Evidence, SourcePage
 from services.redaction.proof.morphology import Box
 from services.redaction.proof.placed_words import PageReading, Word
 from services.redaction.proof.report import Report
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 
 DPI = 150
 SIZE = (900, 260)

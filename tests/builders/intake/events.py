@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 
 from shared.contracts.envelope import Event
-from shared.restore_holds import HoldKind, RestoreHold
+from shared.records.restore_holds import HoldKind, RestoreHold
 from tests.builders.intake.room import START
 
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import lxml.html
 
+from shared.pdf.typesetting import typeset_pdf
 from shared.reader.released import PROGRAM
-from shared.typesetting import typeset_pdf
 from tests.build_once import SANDBOX
 from tests.builders.intake.publications import Publishing
 

@@ -16,7 +16,7 @@ from services.intake.review.handlers.pool import check_pool
 from services.notification.domain.records import DeliveryState
 from shared.domain.ids import new_id
 from shared.domain.policy import Role
-from shared.restore_holds import RestoreHold
+from shared.records.restore_holds import RestoreHold
 from tests.builders.intake.publications import BLOG, CHECKS, FIRST, Publishing
 from tests.builders.intake.room import POLICE
 from tests.builders.intake.site import Site

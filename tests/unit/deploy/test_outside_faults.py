@@ -17,9 +17,9 @@ from werkzeug.serving import make_server
 from deploy.assets import build
 from services.commands.doctor import examination
 from services.commands.prepare import certificates
-from shared import cores
 from shared.adapters.http_client import open_session
 from shared.settings import load_settings
+from shared.system import cores
 from tests.builders.deploy import systemd
 from tests.builders.project import PROJECT
 from tests.platform_kit import served

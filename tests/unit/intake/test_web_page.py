@@ -12,8 +12,8 @@ from PIL import Image
 from services.intake.review.handlers import public_files
 from shared.domain.errors import Invalid, Refused, Unavailable
 from shared.domain.policy import Role
+from shared.pdf.typesetting import section, typeset
 from shared.ports.vault import COPY_WITHDRAWN
-from shared.typesetting import section, typeset
 from tests.builders import files
 from tests.builders.intake.events import hold_after_restore
 from tests.builders.intake.information_requests import TRIAL

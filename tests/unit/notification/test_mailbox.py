@@ -25,9 +25,9 @@ from shared.adapters.mail_smime import read_certificate
 from shared.adapters.mail_smtp import SmtpMail, SmtpPlace
 from shared.crypto.keys import public_key_to_pem
 from shared.domain.policy import Role
-from shared.edition_titles import seal_title
 from shared.ports.vault import Actor
-from shared.restore_holds import PAUSED, HoldKind, RestoreHold
+from shared.records.restore_holds import PAUSED, HoldKind, RestoreHold
+from shared.sealed.edition_titles import seal_title
 from tests.builders.notification.mailbox import (
     FILES,
     MAILBOX,

@@ -23,7 +23,7 @@ from shared.crypto.keys import public_key_to_pem, signing_key_id
 from shared.crypto.packages import seal_package
 from shared.crypto.recipients import RecipientSecret, Suite, fingerprint
 from shared.domain.errors import Conflict, Corrupt, LockgateError, Refused, Unavailable
-from shared.zip_stream import stream_zip
+from shared.files.zip_stream import stream_zip
 
 AT = datetime(2026, 2, 4, 10, 30, tzinfo=UTC)
 SENDER = Ed25519PrivateKey.from_private_bytes(b"s" * 32)

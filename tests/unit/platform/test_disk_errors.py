@@ -14,7 +14,7 @@ from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
 from shared.adapters.db import database_errors, open_engine, scrub, writing
 from shared.domain.errors import Unavailable
-from shared.durable import advice, data_folder
+from shared.files.durable import advice, data_folder
 from shared.observe.log_file import LogFile, SteadyFile
 
 

@@ -10,7 +10,7 @@ import pytest
 
 _MANY = """
 import ctypes, sys, threading
-from shared.heap import share_heaps
+from shared.system.heap import share_heaps
 if sys.argv[1] == "shared":
     share_heaps()
 here = threading.Barrier(12)
@@ -42,7 +42,7 @@ def test_twelve_threads_have_two_heaps() -> None:
 
 def test_what_stands_is_not_searched_again() -> None:
     """What a server is made of is left out, and what comes later is still looked through."""
-    look = "import gc; from shared.heap import stand; stand(); print(gc.get_freeze_count(), gc.isenabled())"
+    look = "import gc; from shared.system.heap import stand; stand(); print(gc.get_freeze_count(), gc.isenabled())"
     done = subprocess.run([sys.executable, "-c", look], capture_output=True, check=True, text=True)
     count, enabled = done.stdout.split()
     assert int(count) > 1000
@@ -51,7 +51,7 @@ def test_what_stands_is_not_searched_again() -> None:
 
 _QUIET = """
 import threading, weakref
-from shared.heap import stand
+from shared.system.heap import stand
 class Connection: pass
 stand(tidy_seconds=0.01)
 gone, closed = threading.Event(), Connection()

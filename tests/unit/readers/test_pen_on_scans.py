@@ -11,7 +11,7 @@ from PIL import Image, ImageDraw, ImageFont
 
 from services.redaction.domain.reading import Reading
 from services.redaction.editions.pixels import cover_spot
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from tests.builders.handwriting import FONT as HAND
 
 pytestmark = pytest.mark.slow

@@ -8,7 +8,7 @@ import pytest
 from PIL import Image, ImageDraw, ImageFont
 
 from services.redaction.readers.host.client import read_document
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 

@@ -14,10 +14,10 @@ import pytest
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.text_edition import build_text_edition
 from services.storage.domain.citations import OriginalPages, note_page_starts
-from shared.edition_titles import ATTACHED, ContentsEntry, seal_title
-from shared.label_roles import seal_roles
 from shared.reader.pages import Page
 from shared.reader.screens import Passage, Section
+from shared.sealed.edition_titles import ATTACHED, ContentsEntry, seal_title
+from shared.sealed.label_roles import seal_roles
 from tests.build_once import SANDBOX
 from tests.builders.redaction.room import paragraphs
 from tests.builders.storage.reader import Recipient, at_rest, edition_of

@@ -17,7 +17,7 @@ from services.storage.transparency.log import read_facts
 from shared.crypto.packages import PackageReader
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Conflict, Invalid, Refused
-from shared.edition_titles import seal_title
+from shared.sealed.edition_titles import seal_title
 from tests.builders.crypto import Ranges
 from tests.builders.storage.room import ACTOR, Room
 from tests.builders.storage.site import HERE, Site, form_token, items_of, post, release_of

@@ -18,10 +18,10 @@ from services.storage.domain.search import Query, citation_in, folded
 from services.storage.handlers.search_index import Indexer
 from services.storage.web.reader import highlights
 from shared.domain.errors import Refused
-from shared.edition_guesses import NOTES, seal_guesses
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from shared.reader.released import released_page, released_picture
+from shared.sealed.edition_guesses import NOTES, seal_guesses
 from tests.build_once import SANDBOX
 from tests.builders.storage.reader import (
     DISCLOSURE,

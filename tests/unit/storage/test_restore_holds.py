@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from shared.restore_holds import HoldKind, RestoreHold
+from shared.records.restore_holds import HoldKind, RestoreHold
 from tests.builders.storage.advocates import Pair
 from tests.builders.storage.room import Room
 

@@ -26,7 +26,7 @@ from services.intake.review.kinds import declared
 from services.intake.views.review_tasks import describe_step
 from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED
 from shared.domain.policy import Action, Target
-from shared.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, find_held
 from shared.web.forms import Form
 from shared.web.guard import guarded, may, subject
 

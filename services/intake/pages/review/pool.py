@@ -19,7 +19,7 @@ from services.intake.review.handlers.pool import (
     remove_reviewer,
 )
 from shared.domain.policy import Action
-from shared.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, find_held
 from shared.web.forms import Form
 from shared.web.guard import guarded
 

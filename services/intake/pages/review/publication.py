@@ -20,7 +20,7 @@ from shared.domain.errors import Refused
 from shared.domain.policy import Action
 from shared.ports.vault import COPY_WITHDRAWN
 from shared.reader.html_publication import PICTURE_TYPES
-from shared.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, find_held
 from shared.web._receipts import Shown, make_receipt
 from shared.web.guard import guarded
 from shared.web.headers import allow_indexing

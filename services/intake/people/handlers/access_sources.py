@@ -12,7 +12,7 @@ from shared.domain.audience import AudienceKind
 from shared.domain.derived_access import Access
 from shared.domain.policy import Membership, Role
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import RestoreHold, is_person_held
+from shared.records.restore_holds import RestoreHold, is_person_held
 
 _READERS = (Role.REVIEWER, Role.FAMILY, Role.PANEL)
 _ROLE_REMOVED = "membership-revoked"

@@ -40,7 +40,7 @@ from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, ObjectContext, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _NAME, _EMAIL = "person-name", "person-email"
 _DESTROYED_NAME = "A guest (details destroyed)"

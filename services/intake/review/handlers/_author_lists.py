@@ -9,12 +9,12 @@ from services.intake.domain.documents import OwnDocument
 from services.intake.domain.drafts import AuthorListNote
 from services.intake.notices import send_notice
 from services.intake.review.handlers.own_documents import Sent, sent_as
-from shared._author_lists import Sentence, load_sentences, make_list_context, may_read_list
 from shared.contracts.envelope import Event
 from shared.domain.policy import Subject
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed._author_lists import Sentence, load_sentences, make_list_context, may_read_list
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 @dataclass(frozen=True, slots=True)

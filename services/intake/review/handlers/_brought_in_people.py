@@ -18,7 +18,7 @@ from services.intake.review.handlers.register_offer import (
     _build_offer,
     _send_register,
 )
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def send_entered_people(record: CaseRecord, at: Recording) -> None:

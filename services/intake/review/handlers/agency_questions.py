@@ -38,7 +38,7 @@ from shared.domain.ids import new_id
 from shared.domain.typed_text import REQUEST_LETTER
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.cited_passages import open_passage
 
 UNDECIDED = (MessageState.OPEN, MessageState.STOPPED)

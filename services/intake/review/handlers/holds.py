@@ -16,7 +16,7 @@ from shared.domain.audience import AudienceKind
 from shared.domain.document_names import REQUEST_ANSWER
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
-from shared.restore_holds import HoldKind, find_held
+from shared.records.restore_holds import HoldKind, find_held
 
 TAKEDOWN = "takedown"
 IDENTIFIES = "somebody-can-be-identified"

@@ -39,9 +39,9 @@ from services.intake.review.handlers.public_reviews import PUBLIC, find_publishe
 from services.intake.review.handlers.reviewers import appointed
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Role
-from shared.edition_pictures import is_paper_picture
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
+from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
+from shared.sealed.edition_pictures import is_paper_picture
 
 PLAN = "publication-plan"
 COPIES = "publication-copies"

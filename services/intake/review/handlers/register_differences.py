@@ -13,7 +13,7 @@ from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.register_people import read_register
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 TWO_DATES = (
     "The notification and the register have different dates for the incident: correct the wrong one"

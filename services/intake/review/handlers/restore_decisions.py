@@ -11,7 +11,7 @@ from services.intake.people.handlers import directory, guests, sessions
 from services.intake.review.handlers import pool, publication
 from shared.domain.errors import Conflict
 from shared.domain.policy import Role
-from shared.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
+from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 
 
 def decide_holds(reopen: Mapping[str, bool], at: Recording) -> None:

@@ -18,7 +18,7 @@ from services.intake.handlers.desk import Desk
 from shared.domain.errors import Invalid
 from shared.domain.typed_text import SEAT_BODY
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import open_unless_destroyed, seal_unless_destroyed
+from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
 POST = "signatory-post"
 """The purpose under which an appointment's post is sealed."""

@@ -75,7 +75,7 @@ def whole_record(
 
     It ends the unit of work before it asks the log and sets the type.
     """
-    from shared.typesetting import section, typeset  # noqa: PLC0415 - seldom needed, and large
+    from shared.pdf.typesetting import section, typeset  # noqa: PLC0415 - seldom needed, and large
 
     case = deadlines.open_case_record(at.case, at.uow)
     documents = at.uow.find(Document, case=at.case, order_by="accepted_at")

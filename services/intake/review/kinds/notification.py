@@ -26,7 +26,7 @@ from services.intake.review.handlers.notification_pack import answers, children
 from services.intake.review.handlers.partners import empty_seats, tell_partners
 from shared.domain.errors import Conflict
 from shared.domain.policy import Action, Role
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _PACK = "/notification-pack"
 _LATER = "Save what you know. You can add the rest later."

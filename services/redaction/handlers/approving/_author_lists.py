@@ -17,19 +17,19 @@ from services.redaction.handlers.documents.authorship import writers_of
 from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.transactions import join_transaction
-from shared._author_lists import (
-    Sentence,
-    Words,
-    dump_sentences,
-    make_list_context,
-    may_read_list,
-)
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Subject
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, Vault
+from shared.sealed._author_lists import (
+    Sentence,
+    Words,
+    dump_sentences,
+    make_list_context,
+    may_read_list,
+)
 from shared.text.sentences import find_sentence
 from shared.web.projection import ProjectedAccess
 

@@ -20,7 +20,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 RecordRecipients = Mapping[str, tuple[Audience, ...]]
 """The chosen recipients of some records, by the id of the document."""

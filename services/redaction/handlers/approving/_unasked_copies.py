@@ -32,7 +32,7 @@ from shared.domain.ids import new_id
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,8 +6,8 @@ from datetime import date
 
 from services.redaction.domain.second_reading import Deadline
 from shared.contracts.envelope import Event
-from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 SUBJECT_ACCESS, FOI = "C13", "C14"
 DUTIES = {

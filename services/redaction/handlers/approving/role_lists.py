@@ -30,10 +30,10 @@ from services.redaction.handlers.rules.role_changes import (
 from services.redaction.handlers.rules.word_rules import WordRules, load_word_rules
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
-from shared.label_roles import seal_roles
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.label_roles import seal_roles
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 READERS = (AudienceKind.REVIEWER, AudienceKind.PARTNER, AudienceKind.PANEL)
 _LISTER = Actor("redaction", "list-roles")

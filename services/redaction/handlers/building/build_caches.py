@@ -22,7 +22,7 @@ from services.redaction.handlers.documents.reviews import reading_context
 from services.redaction.handlers.reading.sealed_caches import ignore_damaged_cache
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, Vault
-from shared.syscalls import create_memfd
+from shared.system.syscalls import create_memfd
 
 _ROOT = Path(__file__).resolve().parents[4]
 _CODE = ("services/redaction/**/*.py", "shared/*.py", "shared/domain/*.py")

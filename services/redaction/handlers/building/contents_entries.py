@@ -16,9 +16,9 @@ from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle
 from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.reviews import current_items
-from shared.edition_titles import ATTACHED, ContentsEntry
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.sealed.edition_titles import ATTACHED, ContentsEntry
 
 
 def make_entry(

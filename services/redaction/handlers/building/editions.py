@@ -90,13 +90,13 @@ from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
 from shared.domain.audience import Audience
 from shared.domain.errors import Corrupt, Invalid
-from shared.edition_pictures import PICTURE_SUFFIX
-from shared.edition_titles import seal_title
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, SealedObject, Vault
+from shared.sealed.edition_pictures import PICTURE_SUFFIX
+from shared.sealed.edition_titles import seal_title
 
 _BUILDER = Actor("redaction", "build-edition")
 _MOST_PLACES = 50

@@ -18,10 +18,10 @@ from services.redaction.editions.withheld import with_covers
 from services.redaction.engine import pipeline
 from services.redaction.handlers.documents.stored_register import linked_part
 from services.redaction.proof.report import Report
-from shared.edition_guesses import NOTES, seal_guesses
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
+from shared.sealed.edition_guesses import NOTES, seal_guesses
 
 _SEALER = Actor("redaction", "build-edition")
 _GAP = " | "  # no phrase is found across it

@@ -29,9 +29,9 @@ from services.redaction.handlers.documents.wrong_child import list_twin_items
 from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
+from shared.records.newest import keep_newest
 
 MERGER = Actor("redaction", "merge-chronology")
 _ROWS = "chronology-rows"

@@ -38,11 +38,11 @@ from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
 from shared.domain.policy import Role, Subject
 from shared.domain.purposes import REDACTED_COPY, WITH_NAMES
-from shared.heap import collector_paused
 from shared.ports.releases import Released, Releases
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
+from shared.system.heap import collector_paused
 from shared.web.titles import titles_of
 
 MOST_PRINTED = 5_000

@@ -31,7 +31,7 @@ from services.redaction.handlers.reading.open_files import OpenFile
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 UNDO_KIND = "Labels"
 _UNDO = "redaction-labels-undo"

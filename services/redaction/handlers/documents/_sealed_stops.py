@@ -13,7 +13,7 @@ from services.redaction.domain.records import Edition
 from services.redaction.engine._stops import Stop
 from shared.domain.document_names import name_key_set
 from shared.ports.vault import Vault
-from shared.sealed_text import open_unless_destroyed, seal_unless_destroyed
+from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
 _PURPOSE = "redaction-stops"
 

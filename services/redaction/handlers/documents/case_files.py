@@ -21,7 +21,7 @@ from services.redaction.handlers.documents.reviews import reading_context
 from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 SEARCHER = Actor("redaction", "find-secrets")
 

@@ -25,7 +25,7 @@ from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 @dataclass(frozen=True, slots=True)

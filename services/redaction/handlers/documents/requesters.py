@@ -5,8 +5,8 @@ from __future__ import annotations
 from services.redaction.domain.second_reading import Requester
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience
-from shared.newest import keep_newest
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 
 def on_requester_changed(event: Event, uow: UnitOfWork) -> None:

@@ -16,7 +16,7 @@ from services.redaction.handlers.reading._version_before import find_earlier_ite
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def carry_selections(

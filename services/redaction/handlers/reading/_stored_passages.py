@@ -20,7 +20,7 @@ from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def hash_older_passages(units: UnitOfWorkFactory, vault: Vault) -> None:

@@ -48,7 +48,7 @@ from shared.domain._wrong_child import (
 from shared.domain.filetypes import PICTURES
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 class _Verdict(NamedTuple):

@@ -9,7 +9,7 @@ from dataclasses import replace
 from services.redaction.domain.passages import TO_THE_END, Passage, repeats
 from services.redaction.domain.records import Item
 from shared.ports.unit_of_work import UnitOfWorkFactory
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def carried_passages(

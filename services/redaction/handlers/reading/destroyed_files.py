@@ -58,7 +58,7 @@ from shared.domain.errors import Corrupt, Invalid
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _CHECKER = Actor("redaction", "check-copies")
 _TEXTS: Cache[str] = Cache(None, 15 * MINUTE, 16 << 20, len)

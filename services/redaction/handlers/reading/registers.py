@@ -49,7 +49,7 @@ from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 LABELS = labels.LABELS
 MOST_LISTED = 300

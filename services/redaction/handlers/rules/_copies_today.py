@@ -72,7 +72,7 @@ from shared.domain._wrong_child import TWIN_REASONS
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 @dataclass(frozen=True, slots=True)

@@ -23,7 +23,7 @@ from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.version import __version__
 
 

@@ -33,7 +33,7 @@ from services.redaction.handlers.rules._passage_questions import list_older_ques
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 
 def count_as_chosen(

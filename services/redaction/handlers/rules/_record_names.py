@@ -14,7 +14,7 @@ from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.rules.found_names import _load_file_names
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD
 

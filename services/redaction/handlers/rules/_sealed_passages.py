@@ -19,7 +19,7 @@ from services.redaction.domain.secret_records import (
 from services.redaction.engine.secret_matching import hash_wording
 from shared.domain.document_names import SOURCE_KEYS
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key, seal_unless_destroyed
+from shared.sealed.sealed_text import ignore_destroyed_key, seal_unless_destroyed
 
 _WORDING = "redaction-passage-wording"
 _HASHES = "redaction-passage-hashes"

@@ -32,7 +32,7 @@ from shared.domain.audience import AudienceKind
 from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _OLDER_PURPOSE = "redaction-secret"
 EVERYBODY = tuple(str(kind) for kind in AudienceKind if kind is not AudienceKind.OWN)

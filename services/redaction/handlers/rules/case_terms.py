@@ -62,7 +62,7 @@ from services.redaction.handlers.rules.word_rules import WordRules, load_decisio
 from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.sentences import Layout
 
 _PURPOSE = "redaction-file-terms"

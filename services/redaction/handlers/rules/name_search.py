@@ -75,7 +75,7 @@ from shared.domain.errors import Corrupt
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 SEARCHER = Actor("redaction", "find-names")
 _OUTDATED = "outdated"

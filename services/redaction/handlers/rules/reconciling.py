@@ -82,7 +82,7 @@ from shared.domain.audience import Audience
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _T = TypeVar("_T")
 # A request and the worker beside it would both do the same search; it is correct without the lock.

@@ -21,7 +21,7 @@ from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.rules.secret_origins import find_origins
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 WHOLE_FILE = SecretPlace(0, TO_THE_END)
 _WHOLE_RANGE = (WHOLE_FILE.start, WHOLE_FILE.end)

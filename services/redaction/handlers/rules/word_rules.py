@@ -38,7 +38,7 @@ from services.redaction.handlers.rules.taken_words import (
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_letters
 
 _ROWS_WITH_LABELS = frozenset({str(Owner.LABEL), str(Owner.ENTRY)})

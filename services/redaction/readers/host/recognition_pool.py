@@ -14,11 +14,11 @@ from services.redaction.readers.host._wrapped_source import WrappedSource
 from services.redaction.readers.host.checking import crash
 from services.redaction.readers.recognition.ppocr.program import PAGE
 from services.redaction.readers.recognition.prefetch import MOST_JOBS
-from shared.cores import count_cores
 from shared.domain.errors import Invalid
 from shared.ports.sandbox import Limits, Sandbox
+from shared.ports.sandbox_pool import SandboxPool
 from shared.ports.source import Source
-from shared.sandbox_pool import SandboxPool
+from shared.system.cores import count_cores
 
 PROGRAM = "services.redaction.readers.recognition.ppocr.program"
 LIMITS = Limits(wall_seconds=14_400.0, cpu_seconds=14_400, memory_bytes=3 << 30)

@@ -17,7 +17,7 @@ from typing import Any, Never, cast
 
 from services.redaction.readers.office.stored_fields import with_stored_fields
 from shared.domain.office_files import fault_of, has_password_record
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.program import (
     SCRATCH,
     ProgramRefusal,

@@ -27,9 +27,9 @@ from services.redaction.web.pages import chronology_files
 from services.redaction.web.pages.read import VIEWS
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.domain.policy import Action
-from shared.heap import collector_paused
 from shared.ports.releases import Releases
 from shared.reader.screens import label_pieces, number_in, screen_of
+from shared.system.heap import collector_paused
 from shared.web.downloads import download
 from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, subject

@@ -15,7 +15,7 @@ from services.redaction.web.pages._held_back import explain_held_back
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.reader.screens import Screen, number_in
-from shared.sealed_text import ignore_destroyed_key
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.guard import guarded, identity
 
 VIEWS = {

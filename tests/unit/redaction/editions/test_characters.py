@@ -6,8 +6,8 @@ import json
 
 import typst
 
-from shared.glyphs import all_covered, covered, drawable
-from shared.typesetting import bundled_fonts
+from shared.pdf.glyphs import all_covered, covered, drawable
+from shared.pdf.typesetting import bundled_fonts
 
 
 def typeset(text: str) -> None:

@@ -19,8 +19,8 @@ from services.redaction.proof.pdf_pages import page_texts
 from services.redaction.proof.register import Value, Values
 from services.redaction.proof.search import search
 from services.redaction.proof.withheld import Runs, Withheld
-from shared import typesetting
-from shared.glyphs import drawable
+from shared.pdf import typesetting
+from shared.pdf.glyphs import drawable
 from shared.reader import program
 from tests.builders.editions.making import ReadingBuilder, replace_all
 

@@ -20,8 +20,8 @@ from services.redaction.editions.text_template import TEXT_TEMPLATE
 from services.redaction.proof import ocr
 from services.redaction.proof.looking import look
 from services.redaction.proof.verify import verify_files
-from shared import typesetting
 from shared.domain.errors import Invalid
+from shared.pdf import typesetting
 from tests.builders.editions.making import ReadingBuilder, replace_all
 
 K = BlockKind

@@ -14,7 +14,7 @@ from reportlab.pdfbase.ttfonts import TTFont
 
 from services.redaction.editions.pixels import Region
 from services.redaction.engine._grounds import Grounds
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX

@@ -15,7 +15,7 @@ from services.redaction.editions._type import Bar, Piece
 from services.redaction.editions.pixels import Region
 from services.redaction.engine import pipeline
 from services.redaction.engine._grounds import Grounds
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders.editions.typed import NAME, REVIEWER, Source, list_ways, type_pages

@@ -33,7 +33,7 @@ from services.redaction.handlers.building import build_caches
 from services.redaction.handlers.building.build_caches import SealedBuildCache
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Corrupt
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from shared.ports.vault import Actor
 from tests.builders.editions import scans
 from tests.builders.editions.scans import DPI, SIZE, scan

@@ -13,8 +13,8 @@ from services.redaction.domain.records import EditionState
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.deciding import file_titles
 from shared.domain.errors import Refused
-from shared.edition_titles import read_title, seal_title
 from shared.ports.vault import Actor
+from shared.sealed.edition_titles import read_title, seal_title
 from tests.builders.redaction.room import CASE, FOUND, Room
 from tests.builders.redaction.second_reading import seen_on
 from tests.builders.redaction.site import APPROVER, OFFICER, Site

@@ -18,8 +18,8 @@ from services.redaction.handlers.deciding import file_titles
 from services.redaction.handlers.deciding.own_titles import quote_opening, write_own_title
 from services.redaction.handlers.reading import readings
 from shared.domain.audience import Audience
-from shared.edition_titles import ATTACHED, ContentsEntry, read_entry
 from shared.ports.vault import Actor
+from shared.sealed.edition_titles import ATTACHED, ContentsEntry, read_entry
 from tests.builders.redaction.room import CASE, FOUND, REGISTER, worded_pages
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, make_site
 from tests.plain_words import said

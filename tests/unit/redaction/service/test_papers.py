@@ -8,9 +8,9 @@ from services.redaction.domain.papers import Publisher
 from services.redaction.domain.records import EditionState
 from services.redaction.engine.logo import load_logo
 from shared.domain.errors import Invalid
-from shared.edition_pictures import is_paper_picture
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
+from shared.sealed.edition_pictures import is_paper_picture
 from tests.build_once import SANDBOX
 from tests.builders import word_report
 from tests.builders.editions.papers import NAME, list_pages, list_tags

@@ -24,8 +24,8 @@ from services.redaction.domain.spans import Reason as Why
 from services.redaction.engine import pipeline
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
 from shared.domain.audience import Audience
-from shared.edition_guesses import NOTES, read_guesses
 from shared.ports.vault import Actor
+from shared.sealed.edition_guesses import NOTES, read_guesses
 from tests.builders.redaction.handwritten import (
     API,
     ITEM,

@@ -6,8 +6,8 @@ import json
 
 import pytest
 
-from shared.label_roles import read_roles
 from shared.ports.vault import Actor
+from shared.sealed.label_roles import read_roles
 from tests.builders.redaction.case_table import FIRST, PAGE, CaseTable, table
 from tests.builders.redaction.room import APPROVER, CASE, REGISTER
 from tests.plain_words import said

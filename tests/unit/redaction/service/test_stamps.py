@@ -25,7 +25,7 @@ from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.recognition import ocr
 from services.redaction.readers.recognition._stamps import add_stamps
 from shared.domain.audience import Audience
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from tests.build_once import SANDBOX
 from tests.platform_kit import START
 

@@ -15,7 +15,7 @@ from services.redaction.proof.evidence import Changes
 from services.redaction.proof.pixel_check import ExpectedPage
 from services.redaction.proof.written_check import WrittenCheck
 from services.redaction.web import desk
-from shared.fonts import FONT_FILES
+from shared.pdf.fonts import FONT_FILES
 from tests.builders.editions.printed import engine
 from tests.builders.files import pdf_form
 from tests.builders.redaction.copies import open_certificate

@@ -11,8 +11,8 @@ import sys
 from collections.abc import Mapping
 from typing import Any, cast
 
-from shared.heap import give_back
 from shared.ports.program import Asking, Emit, ProgramSource
+from shared.system.heap import give_back
 
 PAGE = struct.Struct(">IIdB")
 """Before a page's grey pixels: width, height, dots to the inch, and threads that may read it."""

@@ -6,9 +6,9 @@ from collections.abc import Collection
 from dataclasses import dataclass
 
 from shared.contracts.envelope import Event
-from shared.newest import keep_newest
 from shared.ports.records import Record
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 
 @dataclass(frozen=True, slots=True)

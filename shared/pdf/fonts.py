@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from PIL.ImageFont import FreeTypeFont
 
-FONT_FILES = Path(__file__).parent / "font_files"
+FONT_FILES = Path(__file__).parents[1] / "font_files"
 
 # Character classes, valid in Python's and the typesetter's regular expressions.
 ARABIC = "\u0600-\u06ff\u0750-\u077f\u08a0-\u08ff"

@@ -5,7 +5,7 @@ a screen reader nor the verifier could read a name. So each word is drawn as out
 letters are laid over it in reading order, in a font without ink.
 """
 
-from shared.fonts import ARABIC, CHINESE, SHAPED
+from shared.pdf.fonts import ARABIC, CHINESE, SHAPED
 
 # The verifier knows an emoji's name only in one piece.
 EMOJI_RULE = rb"""#show regex("\[emoji: [^\]]+\]"): box

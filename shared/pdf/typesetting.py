@@ -13,10 +13,10 @@ from typing import Any, cast
 import typst
 
 from shared.domain.errors import Invalid
-from shared.fonts import CHINESE, FONT_FILES, SHAPED, find_script_font
-from shared.glyphs import can_draw, drawable
-from shared.heap import give_back
-from shared.script_rules import EMOJI_RULE, OUTLINES_TEMPLATE, PDF_RULES, PICTURE_RULES
+from shared.pdf.fonts import CHINESE, FONT_FILES, SHAPED, find_script_font
+from shared.pdf.glyphs import can_draw, drawable
+from shared.pdf.script_rules import EMOJI_RULE, OUTLINES_TEMPLATE, PDF_RULES, PICTURE_RULES
+from shared.system.heap import give_back
 
 # The library remembers what its last ten runs worked out, with the texts in it and about a
 # megabyte a page. Empty runs make it forget.

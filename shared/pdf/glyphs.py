@@ -14,7 +14,7 @@ from functools import cache
 from itertools import groupby
 from typing import Any
 
-from shared.fonts import CHINESE, SHAPED, find_script_font
+from shared.pdf.fonts import CHINESE, SHAPED, find_script_font
 
 # The code points, in hexadecimal, of Libertinus Serif and DejaVu Sans Mono (regular and bold) in
 # the typesetting library. A test typesets them all, so an update that drops one is noticed.

@@ -1,0 +1,1 @@
+"""Making Lockgate's own PDFs: the fonts, the typesetter, and joining what it has set."""

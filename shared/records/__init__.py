@@ -1,0 +1,1 @@
+"""Rows that several services keep in the same way, each in its own database."""

@@ -1,0 +1,1 @@
+"""What the services keep under a case's key besides documents, such as titles and typed text."""

@@ -1,0 +1,1 @@
+"""What a process asks of the operating system: cores, memory, priority and system calls."""
