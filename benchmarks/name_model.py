@@ -27,8 +27,8 @@ _TEXT = """\
 Measured by `python -m benchmarks.name_model` on commit {commit}: {machine}.
 
 {words:,} words of the model-written case notes, one document from each case in turn, go through
-one process of the model. CPU seconds are the caller's and that process's together. Only the whole
-case and the workbench during reading include the model: elsewhere, add this cost for each page.
+one process of the model. The CPU seconds are those of that process and its caller together. Where
+another section says that it does not use the model, add the cost of 500 words for each page.
 
 {table}
 """

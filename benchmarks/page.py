@@ -25,9 +25,14 @@ SECTIONS = (
 _HEAD = """\
 # Benchmarks
 
-Written by `make bench`; do not edit. The command prints further figures, and `QUICK=1`
-measures on less. Compare figures by their ratios within one section. [Load](load.md) has the
-services under many people.
+This page shows what Lockgate costs in machine time and in people's work. `make bench` writes it,
+so do not edit it. That command also prints further figures, and `QUICK=1` measures on less
+material.
+
+Machines differ, so compare figures by their ratios within one section. A ratio is Lockgate's figure
+divided by the one beside it, which comes from another program, from the last release, or from the
+floor: the bare work that no program could avoid. [Load](load.md) shows the services under many
+people, and the [model card](model-card.md) shows how well names are found.
 """
 _DETAILS = re.compile(
     r"^\| (limit:|SHA-256|\w+ a buffer|open a file|log (entries in|written|verified)|consistency"

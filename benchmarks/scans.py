@@ -1,4 +1,4 @@
-"""What a scanned page costs in the service, beside release 0.3.0, and a long scan's memory.
+"""What a scanned page costs in the service, beside the last release, and a long scan's memory.
 
 python -m benchmarks.scans [--long | --changed] [--out FILE]
 """
@@ -14,9 +14,9 @@ from pathlib import Path
 from benchmarks.case.measure import measure_change, measure_scan
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed import release
+from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import Row, table
 
-COMMIT, NAME = "c3768a0e", "0.3.0"
 _PAGES, _CHANGED, _LONG = 10, 100, 300
 _RUN = "Measured by `python -m benchmarks.scans{option}` on commit {commit}: {machine}."
 _TEXT = """\
@@ -25,7 +25,7 @@ _TEXT = """\
 {run}
 
 A clean scan of {pages} full pages at 200 dpi goes through one `lockgate run`, with tesseract
-installed. It is approved for one recipient and, once they have it, for four more. Figures are CPU
+and without the name model. It is approved for one recipient and then for four more. Figures are CPU
 seconds a page, of all the service's processes and the requests that people make, in one run of
 each version. A scan of one page goes first, so that starting up is not counted.
 

@@ -17,12 +17,12 @@ from contextlib import suppress
 from pathlib import Path
 from statistics import median
 
-from benchmarks.case.__main__ import COMMIT, NAME
 from benchmarks.case.measure import measure_sharing
 from benchmarks.case.papers import Family, _type
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed import release
 from benchmarks.speed.cost import costing
+from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import format_cells
 from services.redaction.domain.register import dump_register
 

@@ -18,26 +18,28 @@ from benchmarks.case.measure import make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
 from benchmarks.page import PAGE, PROJECT, describe_run, write_section
 from benchmarks.speed import release
+from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import Row, table
 
-COMMIT, NAME = "d81e7267", "0.5.0"
 _LOTS = 10
 _TEXT = """\
 ## A whole case
 
 {run}
 
-Eight agencies send {pages:,} pages in {files} files, made from a seed: typed PDFs with a logo
-and a ruled table on each page, Word files, mail chains and sheets.
-A tenth is scanned, a quarter of that by fax. A quarter is repeated. One
-`lockgate run`, with both recognition engines and the name model, takes them from upload to five
-recipients' downloads. People never pause, take out all that is proposed, mend what comes back and
-approve every document for all five.
+Eight agencies send {pages:,} made-up pages in {files} files: typed PDFs with a logo and a ruled
+table on each page, Word files, chains of emails and spreadsheets. A tenth of the pages are scans,
+and a quarter of those are faxes. A quarter of the pages repeat others.
+
+One `lockgate run`, with both text recognition engines and the name model, takes them from upload to
+five recipients' downloads. A program plays the people without pausing, so the times are the
+machine's alone. It accepts every suggestion, mends any document that the verifier sends back, and
+approves every document for all five recipients.
 
 {table}
 
-Each figure is of one run. CPU and memory are of all the service's processes. The floor is PP-OCR,
-tesseract, pdfium and the name model, bare, once on each distinct page or chosen passage.
+Each figure is of one run. CPU and memory are of all the service's processes. The floor runs
+PP-OCR, tesseract, pdfium and the name model by themselves, once on each distinct page or passage.
 """
 _TENTH = "a tenth of the case"
 

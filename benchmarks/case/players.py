@@ -1,7 +1,6 @@
 """An officer and a second reader who work through a whole case by what is on the screen.
 
 They take out all that is proposed, give each question its first answer, and count as they go.
-``Today`` works the present pages, and ``Release`` those of commit c3768a0e.
 """
 
 from __future__ import annotations
@@ -14,8 +13,6 @@ from playwright.sync_api import Error, Page
 
 from services.commands.demo.client import Player
 from services.redaction.domain.residual import BY_PARAGRAPH
-from tests.browser.approval_steps import tick
-from tests.browser.workbench_steps import saved
 
 _MOST_STEPS = 5000
 _WAIT = """async () => {{
@@ -58,7 +55,6 @@ _APPROVAL = _WAIT.format(
         unanswered: [...new Set(all('#questions [type=radio]').map((radio) => radio.name))]
             .filter((name) => !one(`[name="${name}"]:checked`))""",
 )
-_UNDECIDED = "Waiting for decisions"
 _DOUBTS = ("not sure about this suggestion", "fits more than one person", "Is this ")
 
 
@@ -127,10 +123,6 @@ class Reader:
             left.remove(here := self.page.url.partition("?")[0])
             yield here
 
-
-class Today(Reader):
-    """At the present pages: the table first, then the documents."""
-
     def open_board(self) -> None:
         """Go to the board of the only case."""
         self.page.goto("/redaction/")
@@ -172,7 +164,7 @@ class Today(Reader):
         assert "chosen for" in self.page.inner_text("main")
 
     def pass_passages(self, relatives: Sequence[str], which: slice) -> None:
-        """Choose every passage of these of the board's documents through the API, uncounted."""
+        """Choose every passage of these of the board's documents through the API, and count."""
         boxes = self.page.locator("[name=document]")
         for number in range(1, boxes.count() + 1)[which]:
             document = self.page.locator(f"#tick-{number}").get_attribute("value")
@@ -183,6 +175,7 @@ class Today(Reader):
                 for risk in asked["risks"]
                 if risk["kind"] in BY_PARAGRAPH
             ]
+            self.counts["passages"] += len(answers)
             if answers:
                 self.player.api("POST", path, json={"audiences": relatives, "answers": answers})
 
@@ -209,59 +202,3 @@ class Today(Reader):
                 return
             else:
                 self.press("n", "next")
-
-
-class Release(Reader):
-    """At the pages of commit c3768a0e: one document after another."""
-
-    def choose_key(self, screen: dict[str, Any]) -> str:
-        """Take out everywhere, unless "Take out all" would take other words too."""
-        if "e" in screen["keys"] and "also takes" not in screen["card"]:
-            self.counts["everywhere"] += 1
-            return "e"
-        return super().choose_key(screen)
-
-    def decide_case(self) -> None:
-        """Decide each document and send it on, until none has come back."""
-        self.page.goto("/redaction/")
-        while self.page.get_by_text(_UNDECIDED, exact=True).count():
-            for _ in self.visit_documents(_UNDECIDED):
-                self._send_on()
-            self.page.goto("/redaction/")
-
-    def _send_on(self) -> None:
-        while not self.page.locator("#workbench-sent[open]").count():
-            self.decide_document()
-            saved(self.page)
-            if self.look(_WORKBENCH)["title"] == "Ready to send":
-                self.page.locator("#workbench-send").click()
-                self.page.locator("#workbench-sent[open]").wait_for()
-        self.counts["sent on"] += 1
-
-    def approve_case(self, recipients: Sequence[str]) -> None:
-        """See every screen, answer every question, and approve for all recipients."""
-        self.page.goto("/redaction/")
-        for _ in self.visit_documents("Waiting for approval"):
-            tick(self.page, recipients)
-            self.page.locator("#workbench-pages").focus()
-            for screen in self.take_steps(_APPROVAL):
-                if screen["atQuestion"] or screen["focus"] == "approve":
-                    break
-                self.press("n", "next")
-            self.counts["approved" if self._answer_and_approve() else "not approved"] += 1
-
-    def _answer_and_approve(self) -> bool:
-        """A long list of questions comes in parts; copies that differ cannot be approved."""
-        answered: set[str] = set()
-        while True:
-            asked = self.look(_APPROVAL)["unanswered"]
-            self.press("d")
-            for _ in asked:
-                self.press("1", "questions")
-            assert not self.look(_APPROVAL)["unanswered"]
-            answered.update(asked)
-            with self.page.expect_navigation():
-                self.page.locator("#approve").click()
-            screen = self.look(_APPROVAL)
-            if not screen["refused"] or answered.issuperset(screen["unanswered"]):
-                return not screen["refused"]

@@ -7,6 +7,7 @@ import platform
 from typing import Any
 
 from benchmarks.load.figures import Slope
+from benchmarks.speed.report import format_cells
 
 OBJECTS = "objects in"
 """Stands among the figures of each scenario: where the objects lay when it was measured."""
@@ -14,79 +15,127 @@ COMMIT = "commit"
 """So does this: the source that it was measured on."""
 _HEAD = """# Load and growth
 
-Written by `make load`; do not edit. The services run apart, two processes each, on one machine
-with PostgreSQL, RabbitMQ, SeaweedFS if `weed` is on the path, and the clients. Arrivals are
-open-loop (Poisson), and each is timed from when it was due. Times are in seconds.
-`python -m benchmarks.load --only NAME` repeats one scenario, and [load.json](load.json) has the
-details. The name model runs only with `LOCKGATE_NER=true`, as it did for `partnership`.
+This page shows how Lockgate behaves when many people and files arrive at once. `make load` writes
+it, so do not edit it. `python -m benchmarks.load --only NAME` repeats one scenario, and
+[load.json](load.json) has further figures.
 
-Machine: {cores} cores, Python {python}.
+The four services run apart, with two processes each. They share one machine ({cores} cores,
+Python {python}) with PostgreSQL, RabbitMQ and the clients. Sealed files go to SeaweedFS if `weed`
+is on the path, and otherwise to a folder. The name model runs only with `LOCKGATE_NER=true`.
+
+Requests arrive at random (a Poisson process), whether or not earlier ones have been answered. Each
+is timed from the moment when it was due, so time spent in a queue counts.
 """
-_DETAILS = (
-    "CPU seconds, ",
-    "of these, ",
-    "requests to ",
-    "transactions",
-    "disk waits",
-    "stored ",
-    "Today ",
-    "case page ",
-    "database ",
-    "answer p50",
-    "p99",
-    "pages",
-    "published ",
-)
-"""How the figures begin that only explain a total; load.json has them, and the page the totals."""
-_CALLED = {
-    "cost": "What one file of 500 KB costs, without reading it",
-    "receipts": "Files of 500 KB for ten minutes, from due to the signed receipt",
-    "uploads": "Files of 500 KB for ten minutes, while each is read for redaction",
-    "partnership": "A large partnership: 50 people at their cases, while 200 pages are read",
-    "board": "People looking at a list of 30 cases, a page every 10 s each, one in five a case",
-    "growth": "The same, with 2,000 cases and 200,000 documents more in the database",
-    "dashboard": "One person opening the dashboard; half of the cases had a local review",
-    "backlog": "A backlog of events about documents, worked off",
-    "soak": "Memory over time",
+_SCENARIOS = {
+    "partnership": (
+        "A large partnership",
+        (
+            "People work at their cases while the 200 pages of [a whole "
+            "case](benchmarks.md#a-whole-case) are uploaded and read. Each person opens a page "
+            "every 10 seconds on average."
+        ),
+    ),
+    "board": (
+        "Many people at once",
+        (
+            "Each person opens a page every 10 seconds on average. Most pages are the list of 30 "
+            "cases. One in five is a case, and one in five is Today."
+        ),
+    ),
+    "growth": (
+        "Many people, after years of cases",
+        (
+            "The same people open the same pages, with 2,000 more cases and 200,000 more "
+            "documents in the database."
+        ),
+    ),
+    "dashboard": (
+        "The dashboard",
+        "One person opens the dashboard several times. Half of the cases had a local review.",
+    ),
+    "cost": (
+        "What one upload costs",
+        "Files of 500 KB are uploaded, four at a time, and are not read for redaction.",
+    ),
+    "receipts": (
+        "Uploads for ten minutes",
+        "Files of 500 KB keep arriving for ten minutes, and are not read for redaction.",
+    ),
+    "uploads": (
+        "Uploads for ten minutes, while each is read",
+        "Files of 500 KB keep arriving for ten minutes, and each is also read for redaction.",
+    ),
+    "backlog": (
+        "A backlog of events",
+        "Events about documents pile up while intake is stopped. Intake then works them off.",
+    ),
+    "soak": (
+        "Memory over time",
+        (
+            "For half an hour, a file arrives every 2 seconds and 50 people look at the list of "
+            "cases. After the first ten minutes, each process's memory is sampled every 10 "
+            "seconds, without the file cache. A process counts as growing if each minute's lowest "
+            "sample rises by more than three standard errors, so a slower leak would be missed."
+        ),
+    ),
 }
-_SOAK = """\
-Growth of each process in half an hour of a file every 2 s and 50 people at the list of cases.
-After the first third, its memory without the file cache is sampled every 10 s. A process grows if
-each minute's lowest sample rises by more than three standard errors; a slower leak would be missed.
-Files and pages that failed meanwhile: {failed}.
-
-"""
+"""The heading and the method of each scenario, in the page's order."""
+_COUNT, _RATE, _SECONDS = "{:,.0f}", "{:,.1f}", "{:,.2f} s"
+_FIGURES = {
+    "people": ("people signed in", _COUNT),
+    "cases": ("cases", _COUNT),
+    "events": ("events", _COUNT),
+    "files": ("files sent", _COUNT),
+    "sent": ("files sent", _COUNT),
+    "files a second": ("files a second", _RATE),
+    "sent a second": ("files a second", _RATE),
+    "drained a second": ("events worked off in a second", _RATE),
+    "failed": ("requests that failed", _COUNT),
+    "lost": ("files that were lost", _COUNT),
+    "p50": ("half of the lists of cases came within", _SECONDS),
+    "p95": ("95% of the lists of cases came within", _SECONDS),
+    "case page p95": ("95% of the cases' own pages came within", _SECONDS),
+    "answer p99": ("99% of the uploads were answered within", _SECONDS),
+    "receipt p50": ("half of the signed receipts came within", _SECONDS),
+    "receipt p99": ("99% of the signed receipts came within", _SECONDS),
+    "seconds, the first time": ("the first opening took", _SECONDS),
+    "seconds, median after that": ("half of the later openings came within", _SECONDS),
+    "seconds, slowest after that": ("the slowest later opening took", _SECONDS),
+    "CPU seconds": ("CPU time for one file", _SECONDS),
+    "CPU seconds per 1,000": ("CPU time for 1,000 {things}", "{:,.0f} s"),
+}
+"""The figures that the page shows, with their words and formats. load.json has the others too."""
+_THINGS = {"receipts": "files", "uploads": "files", "backlog": "events"}
 
 
 def page(found: dict[str, dict[str, Any]]) -> str:
     """The whole page."""
     parts = [_HEAD.format(cores=os.cpu_count(), python=platform.python_version())]
-    parts += [_section(name, found[name]) for name in _CALLED if name in found]
+    parts += [_describe_scenario(name, found[name]) for name in _SCENARIOS if name in found]
     return "\n".join(parts)
 
 
-def _section(name: str, found: dict[str, Any]) -> str:
-    head = (
-        f"## {_CALLED[name]}\n\n`{name}` on commit {found[COMMIT]}, {OBJECTS} {found[OBJECTS]}.\n\n"
-    )
+def _describe_scenario(name: str, found: dict[str, Any]) -> str:
+    heading, method = _SCENARIOS[name]
+    run = f"The scenario `{name}` ran on commit {found[COMMIT]}, with {OBJECTS} {found[OBJECTS]}."
+    paragraphs = [f"## {heading}", method, run, _tabulate_figures(name, found)]
     if name == "soak":
-        lines = (
-            _line(process, found["lows"][process], Slope(**one))
-            for process, one in sorted(found["slopes"].items())
-        )
-        return head + _SOAK.format(failed=found["failed"]) + "".join(lines)
-    rows = (
-        f"{what} **{_number(value)}**"
-        for what, value in found.items()
-        if what not in {OBJECTS, COMMIT} and not what.startswith(_DETAILS)
-    )
-    return head + "; ".join(rows) + ".\n"
+        paragraphs.append(_tabulate_memory(found))
+    return "\n\n".join(paragraphs) + "\n"
 
 
-def _number(value: float) -> str:
-    return f"{value:,}" if isinstance(value, int) else f"{value:,.3f}"
+def _tabulate_figures(name: str, found: dict[str, Any]) -> str:
+    cells = [("what", "figure")]
+    for key, (words, form) in _FIGURES.items():
+        if key in found:
+            cells.append((words.format(things=_THINGS.get(name, "pages")), form.format(found[key])))
+    return format_cells(cells)
 
 
-def _line(process: str, lows: list[float], line: Slope) -> str:
-    grows = f", growing by {line.each:,.0f} bytes a second" if line.grows else ""
-    return f"- {process}: {lows[0] / 1e6:.1f} to {lows[-1] / 1e6:.1f} MB{grows}\n"
+def _tabulate_memory(found: dict[str, Any]) -> str:
+    cells = [("process", "first minute", "last minute", "growing")]
+    for process, fitted in sorted(found["slopes"].items()):
+        slope, lows = Slope(**fitted), found["lows"][process]
+        growth = f"by {slope.each:,.0f} bytes a second" if slope.grows else "no"
+        cells.append((process, f"{lows[0] / 1e6:.1f} MB", f"{lows[-1] / 1e6:.1f} MB", growth))
+    return format_cells(cells)

@@ -1,4 +1,4 @@
-"""The source of an earlier release, from git's history, to be measured in the same run."""
+"""The source of the last release, from git's history, to be measured in the same run."""
 
 from __future__ import annotations
 
@@ -9,8 +9,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-COMMIT = "76543d53"
-NAME = "0.2.0"
+COMMIT = "d81e7267"
+NAME = "0.5.0"
+"""The last release: every benchmark that compares with a release takes this one."""
 _MODEL = "services/redaction/ner"
 _PROJECT = Path(__file__).resolve().parents[2]
 

@@ -29,8 +29,10 @@ The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
 
 {table}
 
-Presidio has no trained pipeline: *uk* is its six British and seven general recognisers.
-Lockgate runs all its rules, and *entries* are those of its register.
+Neither program uses a name model here. *Presidio uk* is Presidio's six British and seven general
+recognisers. Lockgate runs all its rules, and *entries* are the people, places and numbers on the
+case's register. The [UK case files](../benchmarks/uk_cases/README.md) are model-written and
+model-labelled. The rules were tuned on their open half, and not on the held-out half.
 The rows of editions run without OCR unless they name it.
 
 Rows beside {release} (commit {commit}) use tesseract and 16 entries. A further letter is the mean

@@ -108,11 +108,12 @@ def test_the_page_shows_every_scenario():
         },
     }
     written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
-    assert "`uploads` on commit 0123abcd, objects in SeaweedFS." in written
-    assert "receipt p99 **0.812**" in written
-    assert "CPU seconds **0.200**" in written
+    assert "`uploads` ran on commit 0123abcd, with objects in SeaweedFS." in written
+    rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in written.splitlines()]
+    assert ["99% of the signed receipts came within", "0.81 s"] in rows
+    assert ["CPU time for one file", "0.20 s"] in rows
     assert "proxy" not in written
-    assert "- intake web: 80.0 to 81.0 MB\n" in written
+    assert ["intake web", "80.0 MB", "81.0 MB", "no"] in rows
 
 
 def test_people_open_pages_while_a_scenario_is_prepared():
