@@ -39,6 +39,7 @@ from services.redaction.domain.person_labels import (
     label_people,
 )
 from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
+from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
 from services.redaction.domain.uncertain_labels import UNCERTAIN, is_uncertain, rename_within
 from shared.domain.audience import Audience, AudienceKind
@@ -108,7 +109,10 @@ _NUMBERED = frozenset(
 )
 _LABELLED = frozenset(["register", BY_HAND, BY_RESOLVER])
 """Who gives whole labels; those of rules are numbered."""
-_ADULTS = frozenset(["parent", "carer", "mother", "father", "partner", "adoptive", "foster"])
+_ADULTS = frozenset(
+    ["parent", "carer", "relative", "mother", "father", "partner", "adoptive", "foster"]
+)
+_CHILDREN = frozenset(["child", "sibling", "baby"])
 _OUTWARD = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?\d[A-Z]{2}\b", re.IGNORECASE)
 _OUTWARD_ONLY = re.compile(r"[A-Z]{1,2}\d[A-Z\d]?", re.IGNORECASE)
 _MONTH_OR_SEASON = "|".join((*MONTHS, *SEASONS))
@@ -206,7 +210,14 @@ def _words(entry: Entry) -> set[str]:
 
 
 def _another_adult(entry: Entry) -> bool:
-    return entry.kind is EntryKind.PERSON and bool(_words(entry) & _ADULTS)
+    """Return whether the entry is a person who is not known to be a child or a professional."""
+    if entry.kind is not EntryKind.PERSON:
+        return False
+    words = _words(entry)
+    # Asked first: "Father of Child A" is no child, and a father may be a police officer.
+    if words & _ADULTS:
+        return True
+    return not (words & _CHILDREN or is_professional(entry.role))
 
 
 def replacements(

@@ -17,11 +17,12 @@ from services.redaction.domain.policy import (
     age_band,
     date_style,
     days_from,
+    may_stay,
     no_longer_kept,
     replacements,
     treatment,
 )
-from services.redaction.domain.register import DateStyle, Register, load_register
+from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register, load_register
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from shared.domain.audience import Audience, AudienceKind
 
@@ -95,6 +96,25 @@ def test_another_adults_numbers_are_never_kept() -> None:
     """The mother's name may be kept for father B, her telephone never."""
     text = written("Ngozi Eze, 07700 900123, and Emeka Ude", "FAMILY:Father B")
     assert text == "Ngozi Eze, [telephone number], and Emeka Ude"
+
+
+@pytest.mark.parametrize("role", ["relative", "other", "lodger", ""])
+def test_of_any_other_adult_a_relative_reads_only_the_name(role):
+    """The limit does not depend on the label or the role having a word such as "parent"."""
+    father = Audience.parse("FAMILY:Father")
+    entry = Entry(label="Grandmother", kind=EntryKind.PERSON, role=role, keep_for=(father,))
+    assert may_stay(entry, Category.PERSON, father)
+    assert not may_stay(entry, Category.ADDRESS, father)
+
+
+@pytest.mark.parametrize(
+    ("label", "role"), [("Child A", "child"), ("Child A", ""), ("Worker 1", "social worker")]
+)
+def test_a_relative_may_read_the_details_of_a_child_or_a_professional(label, role):
+    """They stay where the register says so."""
+    father = Audience.parse("FAMILY:Father")
+    entry = Entry(label=label, kind=EntryKind.PERSON, role=role, keep_for=(father,))
+    assert may_stay(entry, Category.ADDRESS, father)
 
 
 @pytest.mark.parametrize(
