@@ -143,7 +143,7 @@ _FOUND = {
 }
 """By how an edition's ``places`` name it. Any other name is where a registered value was read."""
 _TO_MEND = {
-    "changes-not-chosen": "Decide them under Dates and ages.",
+    "changes-not-chosen": "Check the document again, and decide each date and age.",
     "lines-not-checked": "Cover it, or confirm the page.",
     "page-not-read": "Check the pages that could not be read, and confirm them.",
     **dict.fromkeys(("text-without-place", "region-invalid", "ink-lost"), _COVER_MORE),
