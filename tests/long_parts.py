@@ -64,6 +64,7 @@ PARTS: dict[str, list[str]] = {
         "tests/journeys/test_demo_with_a_mailbox.py",
         "tests/journeys/test_package.py",
         "tests/runbooks/",
+        "tests/unit/deploy/",
     ],
     "site-life": ["tests/runbooks/test_site_life.py"],
     "faults": ["tests/faults/", "tests/ports/"],

@@ -75,7 +75,7 @@ def test_the_whole_story_of_the_fourth_release_opens_with_nothing_lost(
         site.check_pages_copies_and_export()
 
 
-@pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("without_ocr")
 def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_path: Path) -> None:
     """It is listed beforehand and its manager told. An old Keep covers only what was approved."""

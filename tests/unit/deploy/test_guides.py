@@ -165,6 +165,7 @@ def settings_in(said: str, monkeypatch: pytest.MonkeyPatch) -> Settings:
     return load_settings()
 
 
+@pytest.mark.long
 def test_the_shell_of_the_runbooks_has_what_root_made(
     made: str, root: Callable[[str], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -181,6 +182,7 @@ def test_the_shell_of_the_runbooks_has_what_root_made(
     assert settings.data_dir == Path("/var/lib/lockgate")
 
 
+@pytest.mark.long
 def test_following_the_runbook_again_keeps_the_secrets(
     made: str, root: Callable[[str], str]
 ) -> None:
@@ -192,6 +194,7 @@ def test_following_the_runbook_again_keeps_the_secrets(
     assert after == before
 
 
+@pytest.mark.long
 def test_an_overwritten_passphrase_is_put_back(made: str, root: Callable[[str], str]) -> None:
     """From the copy that systemd holds for the running service, which a folder stands for here."""
     mended = typed("runbooks/lost-root-key.md", "The passphrase file was overwritten")

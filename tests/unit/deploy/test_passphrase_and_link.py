@@ -22,8 +22,7 @@ change_passphrase("a new one of six words")
 """
 
 
-@pytest.mark.slow
-@pytest.mark.gate
+@pytest.mark.long
 def test_the_key_opens_wherever_a_change_of_passphrase_is_killed(tmp_path):
     """Before each sync in turn; at the end the old passphrase no longer fits."""
     for step in itertools.count():

@@ -44,6 +44,7 @@ def as_lockgate(words: str) -> str:
     return f"{SHELL} {shlex.quote(f'{sys.executable} {words}')}"
 
 
+@pytest.mark.long
 def test_a_wrong_answer_changes_nothing(made, root):
     """Each is named, and the files of the site that works are as they were."""
     wrong = {
@@ -83,6 +84,7 @@ def test_earlier_answers_are_offered_and_can_be_changed():
     assert now == earlier | changed
 
 
+@pytest.mark.long
 def test_going_live_is_refused_while_the_pilot_holds_a_case(made, root):
     """The pilot stays as it is, so that the case can still be destroyed through its pages."""
     said = root(f"""{made} --pilot
@@ -95,6 +97,7 @@ def test_going_live_is_refused_while_the_pilot_holds_a_case(made, root):
     assert said.endswith('refused\nSITE="lockgate-pilot"\n')
 
 
+@pytest.mark.long
 def test_the_proxy_reaches_freshclam_and_http_is_redirected(made, root):
     """A proxy's password is for root alone. clamd is started when its signatures change."""
     said = root(f"""export HTTPS_PROXY=http://pat:secret@proxy.wharfe.example:3128
