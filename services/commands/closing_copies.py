@@ -30,6 +30,6 @@ def print_copies_to_close() -> None:
         units = sql_unit_of_work(NAME, engine, RECORDS, lambda _event: b"", vault.clock)
         lines = [f"{case}: {copies}" for case, copies in list_copies_to_close(units, vault)]
         unasked = [f"{case}: {copies}" for case, copies in name_unasked_copies(units, vault)]
-    click.echo("\n".join(lines) or "No copy will be closed.")
+    click.echo("\n".join(lines) or "No copy will be closed for showing hidden words.")
     if unasked:
         click.echo("\n".join(["", _UNASKED, *unasked]))

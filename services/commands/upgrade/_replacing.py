@@ -85,7 +85,7 @@ def _migrate_and_start(home: Path, variables: Mapping[str, str], settings: Setti
     installing.write_files(installing.find_changed_files(variables))
     machine.run_as_site(home, ".venv/bin/lockgate migrate")
     copies = machine.run_as_site(home, ".venv/bin/lockgate copies-to-close")
-    say(f"For the managers, the copies that the start will close:\n{copies.rstrip()}")
+    say(f"For the managers, the copies to check:\n{copies.rstrip()}")
     say("Starting the site")
     machine.start_servers()
     machine.start_site(settings)
