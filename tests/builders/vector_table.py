@@ -58,7 +58,7 @@ VECTORS: dict[int, Vector] = {
     24: Vector("Locked, damaged and exploding files", "refused with a reason; nothing is written", ("tests/security/test_hostile_files.py::test_hostile_file_ends_in_bounds",)),
     25: Vector("Signatures of a PDF", _READ),
     26: Vector("Blur or mosaic instead of cover", "masks are filled with one colour", (f"{_PAGE}test_no_ink_of_the_name_is_left",)),
-    27: Vector("Felt pen and correcting fluid on a scan", "nearly black becomes black and nearly white white in every page edition; a stroke of a felt pen is offered to a person as a region", ("tests/unit/readers/test_spots.py::test_a_stroke_of_a_felt_pen_is_offered",), "Words can show through thin correcting fluid. Lockgate turns nearly white into white, which removes them if they are within about 40 of the 255 steps from white to black. Anything darker stays in the copy, unless the person who checks the page covers it."),
+    27: Vector("Felt pen and correcting fluid on a scan", "nearly black becomes black and nearly white white in every page edition; a stroke of a felt pen is offered to a person as a region", ("tests/unit/readers/test_spots.py::test_a_stroke_of_a_felt_pen_is_offered",), "Words can show through thin correcting fluid. Lockgate turns nearly white into white, and [removes faint ink that it did not read](decisions/0046-scans-are-read-with-pp-ocr.md). A darker trace stays in the copy, so the person who checks the page must look for it and cover it."),
     28: Vector("Headers and footers", _READ),
     29: Vector("Tracked changes", "insertions are read, deletions left behind"),
     30: Vector("Comments, notes, people", _READ),
