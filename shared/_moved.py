@@ -12,6 +12,7 @@ MODULES = {
     ),
     ("shared", "shared.system"): "cores heap priority syscalls",
     ("shared.domain", "shared.text"): "date_names",
+    ("services.redaction.detectors.structured", "shared.text"): "checksums>identifiers",
     ("services.redaction.domain", "shared.text"): "date_ranges>date_lists",
     ("services.redaction.handlers.reading", "services.redaction"): "caches>_cache",
     ("services", "services.commands"): (
@@ -202,6 +203,23 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "shared.text.identifiers": {
+        "digits": "_keep_digits",
+        "nhs": "passes_nhs_check",
+        "uln": "passes_uln_check",
+        "upn": "passes_upn_check",
+        "nino": "passes_nino_check",
+        "luhn": "passes_luhn_check",
+        "iban": "passes_iban_check",
+        "pnc": "passes_pnc_check",
+        "cro": "passes_cro_check",
+        "asn": "passes_asn_check",
+    },
+    "services.redaction.detectors.structured.shapes": {
+        "C": "Category",
+        "in_postcode_area": "shared.text.identifiers:in_postcode_area",
+    },
+    "services.redaction.detectors.structured.labelled": {"C": "Category"},
     "services.redaction.detectors.ner.words": {
         "WORD": "shared.text.words:LETTER_WORD",
         "fold_word": "shared.text.folding:fold_word",

@@ -15,6 +15,7 @@ from services.intake.domain.uploads import (
 )
 from services.intake.inspection.reasons import REASONS
 from shared.ports.vault import WRONG_CHILD
+from shared.text.identifiers import KINDS
 
 _OWN = MappingProxyType(
     {
@@ -56,12 +57,7 @@ _ROLES = MappingProxyType(
     }
 )
 _NUMBERS = MappingProxyType(
-    {
-        "nhs": "NHS number",
-        "upn": "Unique pupil number",
-        "pnc": "Police National Computer number",
-        "nino": "National Insurance number",
-    }
+    {kind.register_types[0]: kind.page_name for kind in KINDS if kind.page_name}
 )
 
 

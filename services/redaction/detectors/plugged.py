@@ -28,6 +28,7 @@ from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Detect, Reason, Span
 from shared.domain.errors import Invalid
+from shared.text import identifiers
 
 SETTING = "LOCKGATE_DETECTORS"
 _C = Category
@@ -55,7 +56,7 @@ class Kind(NamedTuple):
 _PLACE, _DATE = Kind(_C.PLACE, "Place"), Kind(_C.DATE, "date")
 _PERSON, _ORGANISATION = Kind(_C.PERSON, "Person"), Kind(_C.ORGANISATION, "Organisation")
 _ADDRESS, _TRAIT = Kind(_C.ADDRESS, "address"), Kind(_C.TRAIT, "nationality or faith")
-_PHONE, _EMAIL = Kind(_C.PHONE, "telephone number"), Kind(_C.EMAIL, "email address")
+_EMAIL = Kind(_C.EMAIL, "email address")
 
 KINDS: dict[str, Kind | None] = {
     "PERSON": _PERSON, "PER": _PERSON, "NAME": _PERSON, "PERSON_NAME": _PERSON,
@@ -67,21 +68,16 @@ KINDS: dict[str, Kind | None] = {
     "NRP": _TRAIT, "NORP": _TRAIT, "OCCUPATION": Kind(_C.TRAIT, "occupation"),
     "EVENT": Kind(_C.EVENT, "event"), "DATE": _DATE, "DATE_TIME": _DATE, "TIME": _DATE,
     "DATE_OF_BIRTH": Kind(_C.DATE_OF_BIRTH, "date of birth"), "AGE": Kind(_C.AGE, "age"),
-    "PHONE_NUMBER": _PHONE, "PHONE": _PHONE, "EMAIL_ADDRESS": _EMAIL, "EMAIL": _EMAIL,
+    "EMAIL_ADDRESS": _EMAIL, "EMAIL": _EMAIL,
     "URL": Kind(_C.URL, "web address"), "USERNAME": Kind(_C.HANDLE, "user name"),
-    "IP_ADDRESS": Kind(_C.DEVICE, "network address"),
     "MAC_ADDRESS": Kind(_C.DEVICE, "device address"),
-    "IBAN_CODE": Kind(_C.FINANCIAL, "account number"),
-    "CREDIT_CARD": Kind(_C.FINANCIAL, "card number"),
-    "CRYPTO": Kind(_C.FINANCIAL, "account number"), "MONEY": Kind(_C.FINANCIAL, "amount"),
+    "MONEY": Kind(_C.FINANCIAL, "amount"),
     "MEDICAL_LICENSE": Kind(_C.STAFF_NUMBER, "professional number"),
-    "ID": Kind(_C.CASE_NUMBER, "reference number"),
-    "UK_NHS": Kind(_C.HEALTH_NUMBER, "NHS number"),
-    "UK_NINO": Kind(_C.STATE_NUMBER, "National Insurance number"),
-    "UK_PASSPORT": Kind(_C.STATE_NUMBER, "passport number"),
-    "UK_POSTCODE": Kind(_C.POSTCODE, "postcode"),
-    "UK_DRIVING_LICENCE": Kind(_C.STATE_NUMBER, "driving licence number"),
-    "UK_VEHICLE_REGISTRATION": Kind(_C.VEHICLE, "vehicle registration"),
+    **{
+        entity: Kind(Category(identifier.category), identifier.label)
+        for identifier in identifiers.KINDS
+        for entity in identifier.plug_in_entities
+    },
     "CARDINAL": None, "ORDINAL": None, "PERCENT": None, "QUANTITY": None, "PRODUCT": None,
     "LAW": None, "LANGUAGE": None, "WORK_OF_ART": None,
 }  # fmt: skip

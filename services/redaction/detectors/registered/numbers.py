@@ -4,7 +4,6 @@ The text is searched as its letters and digits alone. A value of six or more cou
 stands; a shorter one, and a postcode, unless it is plainly a piece of something else. That is
 everything the verifier stops, and a little more.
 """
-# ruff: noqa: E501 - a pattern is easier to check on one line
 
 from __future__ import annotations
 
@@ -24,6 +23,7 @@ from services.redaction.detectors.scoring.names import plain
 from services.redaction.detectors.text.folding import squash
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
+from shared.text.identifiers import KINDS
 
 _SURE = 0.98
 _SHORTEST = 3  # characters; shorter is noise, not a number
@@ -41,27 +41,6 @@ _DIGITLIKE = str.maketrans("oilsbz", "011582")
 _AS_FIGURES = bytes(ord(chr(code).lower().translate(_DIGITLIKE)) for code in range(128)) + bytes(
     128
 )
-_KINDS = {
-    "nhs": (Category.HEALTH_NUMBER, "NHS number"), "chi": (Category.HEALTH_NUMBER, "CHI number"),
-    "hospital": (Category.HEALTH_NUMBER, "hospital number"),
-    "mrn": (Category.HEALTH_NUMBER, "hospital number"),
-    "upn": (Category.EDUCATION_NUMBER, "UPN"), "uln": (Category.EDUCATION_NUMBER, "ULN"),
-    "nino": (Category.STATE_NUMBER, "National Insurance number"),
-    "insurance": (Category.STATE_NUMBER, "National Insurance number"),
-    "passport": (Category.STATE_NUMBER, "passport number"),
-    "driving": (Category.STATE_NUMBER, "driving licence number"),
-    "pnc": (Category.POLICE_NUMBER, "PNC number"), "cro": (Category.POLICE_NUMBER, "CRO number"),
-    "crime": (Category.POLICE_NUMBER, "crime reference"),
-    "asn": (Category.POLICE_NUMBER, "arrest summons number"),
-    "urn": (Category.POLICE_NUMBER, "police reference"),
-    "court": (Category.COURT_NUMBER, "court number"),
-    "case": (Category.CASE_NUMBER, "case number"), "lcs": (Category.CASE_NUMBER, "case number"),
-    "mosaic": (Category.CASE_NUMBER, "case number"),
-    "vrm": (Category.VEHICLE, "vehicle registration"),
-    "vehicle": (Category.VEHICLE, "vehicle registration"),
-    "iban": (Category.FINANCIAL, "account number"), "account": (Category.FINANCIAL, "account number"),
-    "card": (Category.FINANCIAL, "card number"), "imei": (Category.DEVICE, "device number"),
-}  # fmt: skip
 
 
 class _Held(NamedTuple):
@@ -258,7 +237,8 @@ def _with_prefix(text: str, start: int, category: Category) -> int:
 def kind_of(kind: str) -> tuple[Category, str]:
     """The category and plain label for an identifier type written by a person."""
     said = kind.lower().replace("_", " ").replace("-", " ")
-    for word, found in _KINDS.items():
-        if re.search(rf"\b{word}(?:s|number|no)?\b", said):
-            return found
+    for declared in KINDS:
+        for word in declared.register_types:
+            if re.search(rf"\b{re.escape(word)}(?:s|number|no)?\b", said):
+                return Category(declared.category), declared.label
     return Category.CASE_NUMBER, "reference number"

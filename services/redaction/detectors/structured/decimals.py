@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.structured import checksums, labelled
+from services.redaction.detectors.structured import labelled
+from shared.text.identifiers import passes_nhs_check
 
 _DECIMAL = re.compile(
     r"(?<![\w./])(?<!\w-)(?P<whole>0|[1-9][0-9]{0,5})\.(?P<part>[0-9]{3,20})(?:[Ee]-[0-9]{1,3})?"
@@ -28,7 +29,7 @@ def is_computed(text: str, start: int, end: int) -> bool:
 def _may_identify(text: str, found: re.Match[str]) -> bool:
     """Whether it has a label, begins with a year, or is an item of a list: "1.07700900123"."""
     whole, part = found["whole"], found["part"]
-    listed = _TELEPHONE.fullmatch(part) or (len(part) == _NHS and checksums.nhs(part))
+    listed = _TELEPHONE.fullmatch(part) or (len(part) == _NHS and passes_nhs_check(part))
     if _YEAR.fullmatch(whole) or (listed and 0 < int(whole) < _ITEM):
         return True
     return labelled.before(text, found.start()) is not None

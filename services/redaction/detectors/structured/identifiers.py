@@ -14,17 +14,18 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from services.redaction.detectors.scoring.case_citations import cited
-from services.redaction.detectors.structured import checksums, labelled
+from services.redaction.detectors.structured import labelled
 from services.redaction.detectors.structured.contacts import contacts
 from services.redaction.detectors.structured.decimals import is_computed
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.structured.shapes import Row, in_postcode_area, rows_in, shape
+from services.redaction.detectors.structured.shapes import Row, rows_in, shape
 from services.redaction.detectors.tables.helplines import HELPLINES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import MONTHS, SHORT_MONTHS
+from shared.text.identifiers import in_postcode_area, passes_nhs_check
 
 NAME = "identifiers"
 
@@ -123,7 +124,7 @@ def _as_thousands(text: str) -> Iterator[Span]:
     """NHS numbers that a spreadsheet wrote as amounts, known by their check digit."""
     for rest in _THOUSANDS.finditer(text):
         start = rest.start() - 1
-        if checksums.nhs(text[start : rest.end()]):
+        if passes_nhs_check(text[start : rest.end()]):
             yield Reading(start, rest.end(), _NHS).span()
 
 

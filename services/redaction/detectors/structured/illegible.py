@@ -23,6 +23,7 @@ from services.redaction.domain.overlap import DROP_BELOW
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import month_number
+from shared.text.identifiers import KINDS
 
 NAME = "unread"
 
@@ -37,10 +38,7 @@ class Kind(NamedTuple):
 _BIRTH = Kind(Category.DATE_OF_BIRTH, "date of birth")
 _BIRTHS = ("dob", "d.o.b", "d o b", "d of b", "date of birth", "day of birth", "date of binh", "date of bith", "date of blrth", "dale of birth", "birth date")  # fmt: skip
 # These say what follows by themselves, the other labels of numbers with "no." or "ref".
-_CLEAR = (
-    "nhs", "chi", "h&c", "hsc", "mrn", "upn", "uln", "nino", "national insurance", "passport", "brp", "crn", "pnc", "pncid",
-    "cro", "asn", "postcode", "post code", "tel", "telephone", "phone", "mobile", "mob", "fax", "whatsapp", "our ref", "your ref",
-)  # fmt: skip
+_CLEAR = [name for kind in KINDS for cue in kind.cues for name in cue.clear_words]
 _NUMBERED = ("no", "n0", "number", "num", "ref", "reference", "id")
 _TAIL = re.compile(  # what may stand between a label and its value
     r"(?i)(?:[ .]{0,2}(?:n[o0]s?|num|number|ref|reference|id|#)(?![a-z0-9]))?"

@@ -3,6 +3,7 @@
 ``before`` reads back from a number over words that merely join ("no.", "ref", "is", ":") to the
 word that says what the number is. A label that is also an everyday word ("report", "case") asks for
 a number that looks like a reference; three digits or a year after it are left to the sentence.
+The labels are declared in ``shared.text.identifiers``.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
@@ -14,14 +15,15 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
+from services.redaction.detectors.structured.shapes import choose_reason
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason
 from shared.text.date_names import SHORT_MONTH
+from shared.text.identifiers import KINDS
 
 _E = r"(?![A-Za-z0-9])"
 REACH = 52  # characters read back from a number
 AHEAD = 64  # characters a value may have
-C = Category
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,6 +36,7 @@ class Rule:
     confidence: float
     reason: Reason = Reason.DIRECT_ID
     short: bool = False
+    may_be_time: bool = False
 
     def match(self, text: str, start: int) -> re.Match[str] | None:
         """The value at ``start``; where a scan misread it, the longer reading."""
@@ -90,127 +93,26 @@ class Label(NamedTuple):
     joined: bool
 
 
-_CODE = r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})"
-# "log 212 of 8 Jan": calls are numbered anew each day
-_OF_DAY = r"\d{1,5} of (?:\d{2}[A-Z]{3}\d{2,4}|\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
-_LONG_TELEPHONE = r"[+(]?\d[\d \-().]{5,16}\d"
-# A local number has no area code: "555965", "555965 or 555966".
-_SIX_FIGURES = r"\d{6}(?:(?: or |/|, )\d{6})*"
-_TABLE: tuple[tuple[str, str, Category, str, float], ...] = (
-    ("nhs|chi|h&c|hsc|nhs patient|health and care", "NHS number", C.HEALTH_NUMBER, r"\d{6}\n\d{4}(?!\d)|(?=(?:[0-9OolISB][ .\-/]{0,2}){6})[0-9OolISB]{1,4}(?:[ .\-/]{0,2}[0-9OolISB]{1,4}){1,9}", 0.95),
-    ("hospital|hosp|mrn|unit|patient|medical record|emis|systmone|system one|rio|k|district|casenote|case note",
-     "hospital number", C.HEALTH_NUMBER, r"[A-Z]{0,3}[ \-]?\d{4,10}[A-Z]?", 0.9),
-    ("lab|laboratory|specimen|sample|accession|histology|pathology|pm|post-mortem|autopsy|study",
-     "laboratory number", C.HEALTH_NUMBER, r"[A-Z]{0,3}[ \-]?\d{2,4}[./\-]\d{3,8}|[A-Z]{0,3}[ \-]?\d{4,10}", 0.9),
-    ("crn|delius|nomis|probation|prison", "offender number", C.STATE_NUMBER, r"[A-Z]{0,3}\d{4,7}[A-Z]{0,2}|\d{2,6}/\d{2,6}", 0.9),
-    ("upn|unique pupil|former upn", "UPN", C.EDUCATION_NUMBER, r"[A-Za-z]?[ ]?\d[\d \-]{8,15}[A-Za-z]?", 0.95),
-    ("uln|unique learner|learner|candidate|pupil", "ULN", C.EDUCATION_NUMBER, r"\d{5}\n\d{5}|\d[\d ]{4,12}\d", 0.98),
-    ("ni|nino|national insurance|nat ins|n.i", "National Insurance number", C.STATE_NUMBER, r"[A-Za-z]{2}[ \-.\n]?\d[\d \-.\n]{4,9}[A-Da-d]?|TN\d{6}[A-Z]?", 0.95),
-    ("passport|brp|arc|biometric residence permit|residence permit|travel document|visa", "passport number", C.STATE_NUMBER,
-     r"[A-Z]{0,3}[ \-/]?\d[\d \-/]{5,10}[A-Z]?", 0.94),
-    ("home office|ho|cid|asylum|nass|case owner|immigration", "Home Office reference", C.STATE_NUMBER, r"[A-Z]{0,2}\d{6,8}(?:/\d{1,3})?", 0.92),
-    ("driving licence|driving license|driver|drivers|driver's|licence|license|dvla", "driving licence number", C.STATE_NUMBER,
-     r"[A-Za-z9]{2,5}[ \-\n]?\d{6}[ \-\n]?[A-Za-z0-9]{2,7}(?: \d{2})?", 0.94),
-    ("pnc|pncid", "PNC number", C.POLICE_NUMBER, r"\d{2,4}[ /]?\d{1,7} ?[A-Za-z]?", 0.95),
-    ("cro", "CRO number", C.POLICE_NUMBER, r"(?:SF)?\d{1,6}/?\d{1,6}[A-Z]?", 0.95),
-    ("asn|arrest summons|arrest/summons", "arrest summons number", C.POLICE_NUMBER, r"\d{2}[0-9A-Z/ ]{6,22}[A-Z]?", 0.95),
-    (
-        ("crime|crimed|crime report|incident|inc|misper|mfh|niche|occurrence|occ|niche occurrence|athena|police|urn|custody|custody record|op|connect|holmes|intel"
-         "|intelligence|vpa|ppn|dash|merlin|cris|report|exhibit|bail|warrant"),
-     "crime reference", C.POLICE_NUMBER, _OF_DAY + r"|[A-Z]{0,5}[ \-/]{0,2}\d[\dA-Z]*(?:[/\-][A-Z0-9]+){0,4}(?<=[0-9A-Z]{2})", 0.88),
-    ("court|claim|case no|application|applications|appl|docket|proceedings|petition|indictment|family court|familyman", "court number", C.COURT_NUMBER,
-     r"\d{1,6}/\d{2,4}|[A-Z]{0,3} ?\d{1,7}(?:[/\-]\d{2,4})?(?:[A-Z]?\d{3,6})?(?<=\d{3})", 0.85),
-    (
-        ("lcs|ics|mosaic|liquidlogic|liquid logic|carefirst|care first|pid|person|client|swis|azeus|ssid|paris|capita|synergy|ehm|early help"
-         "|eclipse|caseload|social care|service user|record|file|case|child|family|cpoms|myconcern|mos|swift|protocol|household"),
-     "case number", C.CASE_NUMBER, r"[A-Z]{2,6}(?:/[A-Z]{2,8}){1,2}/\d{1,6}|\d{1,6}/\d{2,6}(?:/\d{1,6})?|(?:[A-Z]{1,4}[ \-/]?)?\d{4,10}", 0.9),
-    (
-        ("sin|cdop|steis|strategic executive|lado|marac|mappa|datix|ulysses|psirf|lscp|cscpr|cspr|lcspr|dhr|sar|ncmd|ecdop|ehcp|mash|camhs|ref"
-         "|our ref|your ref|reference|complaint|referral|safeguarding|notification|leder|learning review|id|identifier|code"
-         "|booking|voucher|ticket|invoice|receipt|membership|parcel|tracking"),
-     "review reference", C.CASE_NUMBER, _CODE, 0.88),
-    ("uprn|usrn|property ref|property reference|property", "property reference", C.ADDRESS, r"\d{5,12}", 0.95),
-    ("grid ref|grid reference|os grid|grid", "grid reference", C.PLACE, r"[A-Z]{2} ?\d{2,5} ?\d{2,5}", 0.9),
-    ("lat|latitude|lon|lng|longitude", "coordinates", C.ADDRESS, r"\d{1,3}\.\d{3,16}", 0.9),
-    ("post code|postcode|postal code", "postcode", C.POSTCODE, r"[A-Za-z]{1,2}\d[A-Za-z\d]?(?: ?[0-9OI][A-Za-z]{2})?", 0.95),
-    ("sort code|sortcode|s/c|sort", "sort code", C.FINANCIAL, r"\d{2}[ \-\n]?\d{2}[ \-\n]?\d{2}", 0.96),
-    ("account|acc|acct|a/c|bank|iban|roll|building society", "account number", C.FINANCIAL, r"\d[\d ]{5,10}\d(?:-\d{1,3})?", 0.92),
-    ("card|debit card|credit card|amex|visa card", "card number", C.FINANCIAL, r"\d[\d \-\n]{11,20}\d", 0.97),
-    ("vrm|vrn|reg|registration|index|plate|number plate|vehicle|vehicle reg|car reg|car registration", "vehicle registration", C.VEHICLE,
-     r"[A-Z]{1,2} \d{2,3} [A-Z]{3}|[A-Za-z]{1,3}\d{1,4}(?:[ \-]?[A-Za-z]{1,3})?|\d{1,4}(?: ?[A-Z]{1,3}|[a-z]{1,3})|[A-Z]{1,3} \d{1,4}", 0.88),
-    ("letters|starting|starts|beginning|begins|partial", "vehicle registration", C.VEHICLE, r"[A-Z]{2}\d{2}", 0.7),
-    ("imei|meid", "device number", C.DEVICE, r"\d[\d \-\n]{12,18}\d", 0.97),
-    ("tel|telephone|phone|mob|mobile|fax|landline|whatsapp|tel/fax|tel home|tel work|telephone home|telephone work|phone home|phone work",
-     "telephone number", C.PHONE, rf"{_LONG_TELEPHONE}|{_SIX_FIGURES}|\d{{5}}", 0.92),
-    # These are everyday words too, so five figures after them may be a count.
-    ("ph|contact|call|text|ring|t|m", "telephone number", C.PHONE, rf"{_LONG_TELEPHONE}|{_SIX_FIGURES}", 0.92),
-)  # fmt: skip
-_SHORT: tuple[tuple[str, str, Category, str, float], ...] = (
-    (
-        "cad|log|storm|incident log|police log|stormlog",
-        "crime reference",
-        C.POLICE_NUMBER,
-        _OF_DAY
-        + r"|[A-Z]{0,4}[ \-]?\d{2,8}(?:[/\- ]?\d{1,2}(?i:[A-Z]{3})\d{2,4}|[/\-][A-Z0-9]{1,8}){0,3}",
-        0.9,
-    ),
-    (
-        "bleep|bleeped|pager|ext|extn|extension|dect|ending|no ends|number ends|nhs ends|phone ends|mobile ends|mob ends|card ends|last four|last four digits",
-        "telephone number",
-        C.PHONE,
-        r"\d{3,6}",
-        0.85,
-    ),
-    (
-        "job|repair|works order|work order|order|prf|epcr|crew|goc|emd|rrv|pnb|pocket book|notebook",
-        "reference",
-        C.CASE_NUMBER,
-        r"[A-Z]{0,4}[/-]?\d{2,8}(?:-\d{4,8})?",
-        0.6,
-    ),
-    (
-        "operator|call handler|veh|fleet|callsign|call sign|call-sign",
-        "call sign",
-        C.POLICE_NUMBER,
-        r"[A-Z]{0,3}\d{2,6}",
-        0.8,
-    ),
-)
-_STAFF: tuple[tuple[str, str, str, float], ...] = (
-    ("swe|social work england|sw", "professional registration", r"(?:[S5]W)? ?\d{3,6}", 0.93),
-    ("nmc|pin|nmc pin", "professional registration", r"\d{2}[A-Z]\d{4}[A-Z]|\d{4,8}[A-Z]?", 0.92),
-    (
-        "gmc|gdc|gphc|trn|teacher|teacher ref|teacher reference|qts|hcpc|bacp|sra|goc|gosc",
-        "professional registration",
-        r"[A-Z]{0,3} ?\d{5,7}|\d{2}/\d{5}",
-        0.93,
-    ),
-    (
-        "staff|employee|payroll|badge|assignment|phv|taxi|hackney",
-        "staff number",
-        r"[A-Z]{0,2}\d{3,8}",
-        0.9,
-    ),
-)
-_COLLAR = "pc|csi|wpc|pcso|dc|wdc|ps|ds|sgt|sergeant|insp|inspector|di|dci|constable|sc|tdc|collar|shoulder|epaulette|warrant card|fin"
 _UPPER = words("pc ps ds dc di sc pm fin")  # ranks that are words or grades in small letters
 
 
 def _rules() -> dict[str, tuple[Rule, ...]]:
+    """Return the rules of each word that announces an identifier, in the table's order."""
     made: dict[str, list[Rule]] = {}
-
-    def add(names: str, rule: Rule) -> None:
-        for name in names.split("|"):
-            made.setdefault(name, []).append(rule)
-
-    for names, label, category, value, sure in _TABLE:
-        add(names, Rule(label, category, re.compile(f"(?:{value}){_E}"), sure))
-    for names, label, category, value, sure in _SHORT:
-        add(names, Rule(label, category, re.compile(f"(?:{value}){_E}"), sure, short=True))
-    for names, label, value, sure in _STAFF:
-        add(names, Rule(label, C.STAFF_NUMBER, re.compile(f"(?:{value}){_E}"), sure, Reason.STAFF))
-    collar = re.compile(r"(?:[A-Z]{0,2}\d{2,5}|\d{2,5} ?[A-Z]{2})" + _E)
-    add(_COLLAR, Rule("collar number", C.STAFF_NUMBER, collar, 0.88, Reason.STAFF, short=True))
+    for kind in KINDS:
+        category = Category(kind.category)
+        for cue in kind.cues:
+            rule = Rule(
+                label=kind.label,
+                category=category,
+                value=re.compile(f"(?:{cue.value}){_E}"),
+                confidence=cue.confidence,
+                reason=choose_reason(category),
+                short=cue.short,
+                may_be_time=cue.may_be_time,
+            )
+            for name in (*cue.clear_words, *cue.words):
+                made.setdefault(name, []).append(rule)
     return {name: tuple(rules) for name, rules in made.items()}
 
 
@@ -232,7 +134,7 @@ _LAWS = words(
 )
 _ANY_NUMBER = Rule(
     "number",
-    C.CASE_NUMBER,
+    Category.CASE_NUMBER,
     re.compile(
         r"(?:[A-Z]{1,4}[ \-/]?)?\d{3,10}(?:/\d{1,6}|-\d{3,6}){0,2}(?![A-Za-z0-9/]|[ \-.]\d)(?<=\d{3}|\d/\d|/\d\d)"
     ),
@@ -376,7 +278,7 @@ def _reads_as_value(text: str, match: re.Match[str], rule: Rule, *, joined: bool
         return _DIGIT.search(value) is not None and (joined or not _SCORE.fullmatch(value))
     if len(value) > 4:  # noqa: PLR2004 - longer than a year
         return True
-    hour = rule.label == "hospital number" and not joined and _HOUR.fullmatch(value)
+    hour = rule.may_be_time and not joined and _HOUR.fullmatch(value)
     if hour or _COUNTED.match(text, match.end()) or _MONTH_NEXT.match(text, match.end()):
         return False  # "SCENE 1411   HOSP 1449"
     if rule.short or joined:

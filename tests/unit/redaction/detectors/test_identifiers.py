@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.detectors.structured import checksums
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables
+from shared.text import identifiers
 from tests.builders.detectors.case_register import EMPTY, at, category, covered, found
 from tests.builders.detectors.detecting import detect
 
@@ -125,38 +125,38 @@ def test_ordinary_numbers_are_left_alone(text: str) -> None:
 
 def test_checks_accept_published_values_and_refuse_altered_ones() -> None:
     """The checksum functions agree with published examples."""
-    assert checksums.nhs("999 000 0018")
-    assert not checksums.nhs("999 123 4560")
-    assert not checksums.nhs("999")
-    assert checksums.upn("P207000016049")
-    assert not checksums.upn("Q207000016049")
-    assert not checksums.upn("nothing")
-    assert checksums.upn("U38299992601A")
-    assert checksums.uln("1234567899")
-    assert not checksums.uln("0234567899")
-    assert checksums.pnc("2099/0000001G")
-    assert checksums.pnc("79123456T")
-    assert not checksums.pnc("79/123456A")
-    assert not checksums.pnc("/A")
-    assert checksums.cro("999999/99A")
-    assert checksums.cro("SF95/999999Z")
-    assert not checksums.cro("999999")
-    assert not checksums.cro("/A")
-    assert checksums.iban("GB82 WEST 1234 5698 7654 32")
-    assert checksums.luhn("4111 1111 1111 1111")
-    assert not checksums.luhn("")
-    assert checksums.nino("AB123456C")
-    assert not checksums.nino("QQ123456C")
-    assert not checksums.nino("BG123456C")
+    assert identifiers.passes_nhs_check("999 000 0018")
+    assert not identifiers.passes_nhs_check("999 123 4560")
+    assert not identifiers.passes_nhs_check("999")
+    assert identifiers.passes_upn_check("P207000016049")
+    assert not identifiers.passes_upn_check("Q207000016049")
+    assert not identifiers.passes_upn_check("nothing")
+    assert identifiers.passes_upn_check("U38299992601A")
+    assert identifiers.passes_uln_check("1234567899")
+    assert not identifiers.passes_uln_check("0234567899")
+    assert identifiers.passes_pnc_check("2099/0000001G")
+    assert identifiers.passes_pnc_check("79123456T")
+    assert not identifiers.passes_pnc_check("79/123456A")
+    assert not identifiers.passes_pnc_check("/A")
+    assert identifiers.passes_cro_check("999999/99A")
+    assert identifiers.passes_cro_check("SF95/999999Z")
+    assert not identifiers.passes_cro_check("999999")
+    assert not identifiers.passes_cro_check("/A")
+    assert identifiers.passes_iban_check("GB82 WEST 1234 5698 7654 32")
+    assert identifiers.passes_luhn_check("4111 1111 1111 1111")
+    assert not identifiers.passes_luhn_check("")
+    assert identifiers.passes_nino_check("AB123456C")
+    assert not identifiers.passes_nino_check("QQ123456C")
+    assert not identifiers.passes_nino_check("BG123456C")
 
 
 def test_arrest_summons_check_follows_its_letter() -> None:
     """Exactly one check letter fits a number; a short or odd number fits none."""
     letters = "ZABCDEFGHJKLMNPQRTUVWXY"
-    fits = [c for c in letters if checksums.asn(f"09/01ZD/01/123456{c}")]
+    fits = [c for c in letters if identifiers.passes_asn_check(f"09/01ZD/01/123456{c}")]
     assert len(fits) == 1
-    assert not checksums.asn("09")
-    assert not checksums.asn("0901ZD01ABCDEFG")
+    assert not identifiers.passes_asn_check("09")
+    assert not identifiers.passes_asn_check("0901ZD01ABCDEFG")
 
 
 @pytest.mark.parametrize("text", ["call him on 01484 22", "0", "07"])
