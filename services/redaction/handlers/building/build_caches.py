@@ -25,7 +25,7 @@ from shared.ports.vault import Actor, Vault
 from shared.system.syscalls import create_memfd
 
 _ROOT = Path(__file__).resolve().parents[4]
-_CODE = ("services/redaction/**/*.py", "shared/*.py", "shared/domain/*.py")
+_CODE = ("services/redaction/**/*.py", "shared/**/*.py")
 _LIBRARIES = ("numpy", "opencv-python-headless", "pillow", "pypdfium2", "typst")
 _LENGTH = 8  # bytes at the end of an object that say how long its index is
 _PIECE = 1 << 20

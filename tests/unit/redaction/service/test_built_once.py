@@ -293,3 +293,15 @@ def test_a_damaged_database_is_not_taken_for_endless_damaged_objects(site, monke
     cache = SealedBuildCache(site.items("doc-1")[0], DPI, site.vault, ACTOR)
     with cache, pytest.raises(Corrupt, match="database"):
         cache.fetch(["a"])
+
+
+@pytest.mark.parametrize("package", ["text", "pdf"])
+def test_pages_are_built_again_after_a_change_to_shared_code(package, tmp_path, monkeypatch):
+    """The digest that names a cache covers the packages of shared, which label and draw pages."""
+    monkeypatch.setattr(build_caches, "_ROOT", tmp_path)
+    source = tmp_path / "shared" / package / "module.py"
+    source.parent.mkdir(parents=True)
+    source.write_text("before")
+    before = build_caches._hash_code()
+    source.write_text("after")
+    assert build_caches._hash_code() != before
