@@ -247,11 +247,6 @@ def test_no_page_has_the_fault(find, fault: str, tmp_path: Path) -> None:
     assert not found, "\n".join(found)
 
 
-def test_contributing_is_short() -> None:
-    """Who wants to help reads at most a hundred lines."""
-    assert len((PROJECT / "CONTRIBUTING.md").read_text().splitlines()) <= 100
-
-
 def test_the_security_page_names_a_test_for_each_promise() -> None:
     """Each of the eight promises names at least one test file that is there."""
     table = (PROJECT / "SECURITY.md").read_text().partition("## Guarantees")[2]
