@@ -38,10 +38,11 @@ from services.hosting.identity import (
 from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
 from services.intake import queue_names
+from services.intake.api._client_description import Describe, describe_nothing
 from services.intake.domain.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
 from services.intake.pages._page_answers import get_answers
-from services.intake.people.handlers import directory
+from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
@@ -82,6 +83,7 @@ from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
+from shared.ports._reviewer_tokens import FindTokenHolder, TokenHolder, find_no_holder
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
@@ -96,6 +98,7 @@ from shared.runtime.runner import Lanes, Running, run_service
 from shared.service import Service
 from shared.settings import Settings, read_secret
 from shared.system.cores import count_cores
+from shared.web._descriptions import read_description
 from shared.web.settings import WebSettings
 
 RECORDS: dict[str, Sequence[Record]] = {
@@ -207,12 +210,24 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
     def find_sender(document: str) -> Target:  # asked only once intake, made below, is there
         return intake_answers.find_sender(document)
 
+    def find_token_holder(untrusted_secret: str) -> TokenHolder | None:  # as ``called``
+        return reviewer_tokens.find_holder(people, untrusted_secret)
+
     storage_service, vault = build_storage(
-        ground, units["storage"], keys, called, find_sender=find_sender
+        ground,
+        units["storage"],
+        keys,
+        called,
+        find_sender=find_sender,
+        find_token_holder=find_token_holder,
     )
+    people = people_desk(ground, units["intake"], vault)
     sandbox = open_sandbox(settings)
     viewers = viewers_of(viewings.over(units["storage"]))
-    intake_service = build_intake(ground, units["intake"], vault, sandbox, viewers)
+    describe_storage = partial(read_description, storage_service.web)
+    intake_service = build_intake(
+        ground, units["intake"], vault, sandbox, viewers, describe_storage=describe_storage
+    )
     intake_answers = get_answers(intake_service)
     others = OtherServices(
         find_returns=intake_answers.find_returns,
@@ -238,7 +253,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             partial(_shown_mailings.read_mailings, units["intake"], vault),
         ),
     )
-    return Site(ground, together, vault, people_desk(ground, units["intake"], vault))
+    return Site(ground, together, vault, people)
 
 
 def build_storage(
@@ -250,6 +265,7 @@ def build_storage(
     serve_vault: bool = False,
     find_returns: FindReturns = ask_nobody,
     find_sender: FindSender = ask_nobody,
+    find_token_holder: FindTokenHolder = find_no_holder,
 ) -> tuple[Service, StorageVault]:
     """Storage and its vault, with the directory's key made."""
     _settle_folders(ground.settings, units)
@@ -269,6 +285,7 @@ def build_storage(
         called=called,
         find_returns=find_returns,
         find_sender=find_sender,
+        find_token_holder=find_token_holder,
         publishing=_publishing(ground.settings),
         scrub_rate=ground.settings.scrub_mib_a_second << 20,
         rules=_rules(ground.settings),
@@ -321,6 +338,7 @@ def build_intake(
     viewers: Viewers,
     *,
     serve_inner: bool = False,
+    describe_storage: Describe = describe_nothing,
 ) -> Service:
     """Intake, which signs receipts and access tokens."""
     return intake.build(
@@ -337,6 +355,7 @@ def build_intake(
         verify=ground.identity.verify,
         viewers=viewers,
         serve_inner=serve_inner,
+        describe_storage=describe_storage,
         identity_provider=_identity_provider(ground.settings),
         texter=open_texter(ground.settings),
         partnership=Partnership(

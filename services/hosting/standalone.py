@@ -121,6 +121,7 @@ def _storage(ground: Ground, units: SqlUnits) -> Service:
         serve_vault=True,
         find_returns=partial(_page_facts_http.find_returns, asked, RETURNS),
         find_sender=partial(_page_facts_http.find_sender, asked),
+        find_token_holder=partial(questions_http.find_token_holder, asked),
     )
     return service
 
@@ -130,7 +131,15 @@ def _intake(ground: Ground, units: SqlUnits) -> Service:
     viewers = composition.viewers_of(partial(questions_http.viewings, asked))
     vault = vault_of(ground, intake.NAME)
     sandbox = composition.open_sandbox(ground.settings)
-    return composition.build_intake(ground, units, vault, sandbox, viewers, serve_inner=True)
+    return composition.build_intake(
+        ground,
+        units,
+        vault,
+        sandbox,
+        viewers,
+        serve_inner=True,
+        describe_storage=partial(questions_http.fetch_description, asked),
+    )
 
 
 def _redaction(ground: Ground, units: SqlUnits) -> Service:

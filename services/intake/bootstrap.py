@@ -7,7 +7,9 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake import api, inner_api, pages, queue_names
+from services.intake.api import _client_description
 from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.documents import ReleaseNote
 from services.intake.domain.records import RECORDS as OWN_RECORDS
 from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
@@ -20,6 +22,7 @@ from services.intake.handlers.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
 from services.intake.pages import _page_answers
 from services.intake.people.desk import front_desk
+from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
@@ -87,6 +90,7 @@ def build(
     texter: CodeTexter | None = None,
     identity_provider: IdentityProvider | None = None,
     uk_wide: Calendar | None = None,
+    describe_storage: _client_description.Describe = _client_description.describe_nothing,
 ) -> Service:
     """The service, ready to be run.
 
@@ -94,6 +98,7 @@ def build(
     blind indexes of people; ``calendar`` are the published bank holidays; ``viewers`` asks the
     transparency log who opened a document, where it can be asked. ``serve_inner`` adds what
     services that run apart ask; whatever stands in front must keep it from the internet.
+    ``describe_storage`` fetches storage's OpenAPI description, for the one that clients get.
     """
     people = PeopleDesk(
         uow_factory=units,
@@ -134,6 +139,7 @@ def build(
             *entrance.blueprints,
             pages.blueprint(front),
             api.blueprint(front),
+            _client_description.blueprint(describe_storage),
             names,
             *inner,
         ],
@@ -189,6 +195,16 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         if uow.count(Case, id=event.case, state=CaseState.OPEN):
             settle_differences(event.case, uow, desk)
 
+    def note_release_opened(event: Event, uow: UnitOfWork) -> None:
+        was_open_before = uow.count(ReleaseNote, id=event.body["release"]) > 0
+        if was_open_before:
+            reviewer_tokens.end_with_access(event, uow, desk.vault)
+        projections.release_opened(event, uow)
+
+    def note_release_recalled(event: Event, uow: UnitOfWork) -> None:
+        reviewer_tokens.end_with_access(event, uow, desk.vault)
+        projections.release_recalled(event, uow)
+
     return {
         "upload.received": check,
         "register.people-listed": note_register,
@@ -213,8 +229,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "edition.blocked": projections.edition_blocked,
         "edition.questioned": on_edition_questioned,
         "edition.withdrawn": projections.edition_withdrawn,
-        "release.opened": projections.release_opened,
-        "release.recalled": projections.release_recalled,
+        "release.opened": note_release_opened,
+        "release.recalled": note_release_recalled,
         "case.destroyed": projections.case_destroyed,
         "request.emailed": on_request_emailed,
         "delivery.failed": projections.delivery_failed,

@@ -1,4 +1,4 @@
-"""What intake answers the other services where they run apart: names, and a case's notices."""
+"""What intake answers the other services where they run apart: names, notices and tokens."""
 
 from __future__ import annotations
 
@@ -7,10 +7,10 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 
-from services.intake.people.handlers import directory
+from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.ports import Desk
 from services.intake.review.handlers._shown_mailings import read_mailings
-from shared.contracts.inner_wire import MAILINGS, NAMES
+from shared.contracts.inner_wire import MAILINGS, NAMES, TOKEN_HOLDER
 from shared.domain.errors import Refused
 from shared.domain.policy import Action
 from shared.ports._mailings import ShownMailing
@@ -40,6 +40,16 @@ def blueprint(desk: Desk) -> Blueprint:
         case, person = request.args.get("case", ""), request.args.get("person", "")
         found = read_mailings(desk.uow_factory, desk.vault, case, person)
         return json_answer({"mailings": [_to_json(mailing) for mailing in found]})
+
+    @api.post(TOKEN_HOLDER)
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def token_holder() -> Response:
+        if subject().service != "storage":
+            raise Refused("not-allowed", "Only storage may ask about a reviewer's token.")
+        # The secret comes in the body, because proxies quote addresses in their errors.
+        holder = reviewer_tokens.find_holder(desk, request.form.get("secret", ""))
+        return json_answer({"holder": asdict(holder) if holder else None})
 
     return api
 

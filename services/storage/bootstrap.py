@@ -54,6 +54,7 @@ from services.storage.web.seen_desk import SeenDesk
 from shared.crypto.notes import NoteSigner
 from shared.domain.access_tokens import Verify
 from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
+from shared.ports._reviewer_tokens import FindTokenHolder, find_no_holder
 from shared.ports.blobs import Blobs
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
@@ -108,6 +109,7 @@ def build(
     sandbox: Sandbox | None = None,
     find_returns: FindReturns = ask_nobody,
     find_sender: FindSender = ask_nobody,
+    find_token_holder: FindTokenHolder = find_no_holder,
 ) -> tuple[Service, StorageVault]:
     """The service, ready to be run, and the vault for the others.
 
@@ -123,6 +125,7 @@ def build(
     ``rules`` say how long records are kept. In ``sandbox`` released files are taken apart for
     reading in a browser; without one they are only downloaded. ``find_sender`` asks intake whose a
     document is, and ``find_returns`` is passed on for a redaction service that runs apart.
+    ``find_token_holder`` asks intake whose a reviewer's token is.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
     vault = StorageVault(units, blobs, keys, keyring, log, clock, scrub=scrub)
@@ -162,6 +165,7 @@ def build(
         settings=web,
         verify=verify,
         clock=clock,
+        find_token_holder=find_token_holder,
     )
     service = Service(
         name=NAME,

@@ -1,4 +1,4 @@
-"""The questions between services, over HTTP: openings, releases, names and notices."""
+"""The questions between services, over HTTP: openings, releases, names, notices and tokens."""
 
 from __future__ import annotations
 
@@ -6,11 +6,12 @@ from datetime import datetime
 from typing import Any
 
 from shared.adapters.service_http import ServiceClient
-from shared.contracts.inner_wire import MAILINGS, NAMES, RELEASED, VIEWINGS
+from shared.contracts.inner_wire import MAILINGS, NAMES, RELEASED, TOKEN_HOLDER, VIEWINGS
 from shared.domain.bodies import Body
 from shared.domain.errors import Unavailable
 from shared.observe.log import logger
 from shared.ports._mailings import Addressee, ShownMailing
+from shared.ports._reviewer_tokens import TokenHolder
 from shared.ports.releases import Released
 
 _PAGE_PATIENCE = (3.0, 10.0)
@@ -74,6 +75,22 @@ def _read_addressee(untrusted: dict[str, Any]) -> Addressee:
         reason=str(untrusted["reason"]),
         sent_at=datetime.fromisoformat(sent_at) if sent_at else None,
     )
+
+
+def find_token_holder(client: ServiceClient, untrusted_secret: str) -> TokenHolder | None:
+    """Return whose token this is, or None if it does not work; raises Unavailable."""
+    answer = client.json(
+        "POST", TOKEN_HOLDER, data={"secret": untrusted_secret}, timeout=_PAGE_PATIENCE
+    )
+    try:
+        return None if answer["holder"] is None else TokenHolder(**answer["holder"])
+    except (KeyError, TypeError) as error:
+        raise client.unreadable() from error
+
+
+def fetch_description(client: ServiceClient) -> dict[str, Any]:
+    """Return the OpenAPI description that the other service serves; raises Unavailable."""
+    return client.json("GET", "/api/v1/openapi.json", timeout=_PAGE_PATIENCE)
 
 
 def name(client: ServiceClient, person: str) -> str:

@@ -143,7 +143,7 @@ class _HttpSource:
 
 
 def _actor(actor: Actor) -> dict[str, Any]:
-    return {"actor": actor.id, "purpose": actor.purpose, "pages": actor.pages}
+    return {"actor": actor.id, "purpose": actor.purpose, "pages": actor.pages, "token": actor.token}
 
 
 def _noting(chunks: Iterable[bytes], failed: list[BaseException]) -> Iterator[bytes]:

@@ -9,3 +9,4 @@ RETURNS = "/api/v1/inner/returns"
 RELAYED_RETURNS = "/api/v1/vault/returns"
 """Redaction has no network route to intake, so storage passes this question on."""
 SENDER = "/api/v1/inner/sender"
+TOKEN_HOLDER = "/api/v1/inner/token-holder"  # noqa: S105 - an address, not a secret

@@ -75,6 +75,9 @@ class Action(StrEnum):
     REDACTION_ALLOCATE = "redaction.allocate"  # choose recipients, and give out the work
     RELEASE_MANAGE = "release.manage"
     RELEASE_READ = "release.read"
+    RELEASE_DOWNLOAD = "release.download"  # its files through the API, and nothing else of it
+    REVIEWER_TOKEN_MAKE = "reviewer-token.make"  # noqa: S105 - the name of an action
+    REVIEWER_TOKEN_REVOKE = "reviewer-token.revoke"  # noqa: S105 - the name of an action
     LOG_SEE = "log.see"
     SEEN_SEE = "seen.see"
     RETENTION_SEE = "retention.see"
@@ -118,6 +121,9 @@ _IN_A_REVIEW = frozenset(
         (_R.REVIEWER, _S.CASE),
         (_R.PANEL, _S.SUBMITTED),
     }
+)
+_ITS_RECIPIENT = frozenset(
+    (role, _S.SELF) for role in (_R.REVIEWER, _R.FAMILY, _R.SIGNATORY, _R.PANEL)
 )
 
 TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
@@ -192,9 +198,10 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
         (role, _S.CASE) for role in (_R.MANAGER, _R.REDACTION_OFFICER, _R.REDACTION_APPROVER)
     ),
     _A.RELEASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
-    _A.RELEASE_READ: frozenset(
-        (role, _S.SELF) for role in (_R.REVIEWER, _R.FAMILY, _R.SIGNATORY, _R.PANEL)
-    ),
+    _A.RELEASE_READ: _ITS_RECIPIENT,
+    _A.RELEASE_DOWNLOAD: _ITS_RECIPIENT,
+    _A.REVIEWER_TOKEN_MAKE: frozenset({(_R.REVIEWER, _S.CASE)}),
+    _A.REVIEWER_TOKEN_REVOKE: frozenset({(_R.REVIEWER, _S.SELF), (_R.MANAGER, _S.CASE)}),
     _A.MESSAGE_SEND: frozenset(
         {(_R.REVIEWER, _S.CASE), (_R.FAMILY, _S.CASE), (_R.PANEL, _S.CASE), (_R.PANEL, _S.ANY)}
     ),
@@ -223,7 +230,7 @@ OWN = frozenset({_A.OWN_ACCOUNT, _A.OWN_SESSION, _A.OWN_BUNDLES})
 GUEST_TABLE: dict[Role, frozenset[Action]] = {
     _R.FAMILY: frozenset(
         {_A.OWN_SESSION, _A.OWN_BUNDLES, _A.RELEASE_READ, _A.MESSAGE_SEND, _A.TAKE_PART}
-        | {_A.CHRONOLOGY_READ}
+        | {_A.CHRONOLOGY_READ, _A.RELEASE_DOWNLOAD}
     ),
     _R.AGENCY_OFFICER: frozenset(
         {
@@ -238,6 +245,9 @@ GUEST_TABLE: dict[Role, frozenset[Action]] = {
     ),
 }
 """What is left of a role for a guest, who came by a link, on the one thing they are bound to."""
+
+_LEFT_TO_A_TOKEN = frozenset({_A.OWN_BUNDLES, _A.RELEASE_DOWNLOAD})
+"""All that a reviewer's token may do."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -262,6 +272,8 @@ class Subject:
     """For a guest: the id of their one request, or of the case of their one bundle."""
     recalled: frozenset[Membership] = frozenset()
     """Roles that a recall has suspended; they are not among ``memberships``."""
+    token: str = ""
+    """For a reviewer's program: the id of its token. ``memberships`` has the token's one role."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -297,13 +309,23 @@ def _left_to_guest(subject: Subject, action: Action, target: Target) -> bool:
     return left and (action in OWN or subject.bound_to in {target.request, target.case})
 
 
+def _left_by_credential(subject: Subject, action: Action, target: Target) -> bool:
+    """Return whether the way in which the subject came leaves room for the action at all."""
+    if subject.token:
+        on_its_case = any(role.case == target.case for role in subject.memberships)
+        return action in _LEFT_TO_A_TOKEN and (action in OWN or on_its_case)
+    if subject.bound_to:
+        return _left_to_guest(subject, action, target)
+    return True
+
+
 def allows(subject: Subject, action: Action, target: Target = NOWHERE) -> bool:
     """Whether the table lets ``subject`` do ``action`` to ``target``. Unknown means no."""
     if action is Action.PUBLIC:
         return True
     if action is Action.SERVICE_CALL:
         return bool(subject.service)
-    if not subject.person or (subject.bound_to and not _left_to_guest(subject, action, target)):
+    if not subject.person or not _left_by_credential(subject, action, target):
         return False
     if action in OWN:
         return not target.people or subject.person in target.people

@@ -284,6 +284,7 @@ _INPUTS = {
         intake/_NewPassword password
         intake/_Password email password
         intake/_PersonForm agency roles
+        intake/_ReviewerTokenForm case code
         intake/_TokenForm scopes
         intake/board form
         intake/code code
@@ -292,6 +293,7 @@ _INPUTS = {
         intake/guest_code code
         intake/new_case aware-time
         intake/presence code
+        intake/reviewer_tokens days
         intake/sign_in email
         intake/tokens days
         intake/work_connect code

@@ -59,11 +59,13 @@ class Actor:
     """Who does it: a person's id, or the service itself, and for what purpose (kebab-case).
 
     ``pages`` are those that are shown of what is opened, as ``3`` or ``1-4``; empty means all.
+    ``token`` is the id of the reviewer's token with which a program asks in the person's name.
     """
 
     id: str
     purpose: str
     pages: str = ""
+    token: str = ""
 
 
 Facts = Mapping[str, str | int]

@@ -13,8 +13,11 @@ from enum import StrEnum
 from typing import Protocol
 
 from shared.domain.access_tokens import AccessClaims, TokenKind, Verify, read
+from shared.domain.audience import AudienceKind
 from shared.domain.errors import Refused
 from shared.domain.policy import Membership, Role, Subject
+from shared.ports import _reviewer_tokens
+from shared.ports._reviewer_tokens import FindTokenHolder, find_no_holder
 from shared.ports.clock import Clock
 
 API_TOKEN_PREFIX = "lgt_"  # noqa: S105 - the visible prefix, not a secret
@@ -99,6 +102,7 @@ class Door:
     verify: Verify
     clock: Clock
     api_tokens: ApiTokens | None = None
+    find_token_holder: FindTokenHolder = find_no_holder
 
     def by_cookie(self, untrusted: str) -> Identity | Denied:
         """The signed-in person behind an access cookie."""
@@ -112,7 +116,9 @@ class Door:
         return self._person(claims, by_cookie=True)
 
     def by_bearer(self, untrusted: str) -> Identity | Denied:
-        """Whoever a bearer token speaks for: a person, an agency's system or a service."""
+        """Whoever a bearer token speaks for: a person, somebody's program or a service."""
+        if _reviewer_tokens.SHAPE.fullmatch(untrusted):
+            return self._reviewers_program(untrusted)
         if untrusted.startswith(API_TOKEN_PREFIX):
             found = self.api_tokens.resolve(untrusted) if self.api_tokens else None
             return self._system(found) if found else Denied.INVALID
@@ -148,6 +154,14 @@ class Door:
             recalled=standing.recalled if standing else frozenset(),
         )
         return Identity(subject, session=claims.session, by_cookie=by_cookie)
+
+    def _reviewers_program(self, untrusted: str) -> Identity | Denied:
+        """Return the reviewer with the token's one role. None of her other roles is looked up."""
+        holder = self.find_token_holder(untrusted)
+        if holder is None:
+            return Denied.INVALID
+        role = Membership(holder.case, Role.REVIEWER, AudienceKind.REVIEWER.value)
+        return Identity(Subject(holder.person, memberships=frozenset({role}), token=holder.token))
 
     def _system(self, claims: AccessClaims) -> Identity | Denied:
         standing = self.access.standing(claims.subject)

@@ -18,8 +18,10 @@ from werkzeug.middleware.proxy_fix import ProxyFix
 
 from shared.domain.access_tokens import Verify
 from shared.domain.policy import Action
+from shared.ports._reviewer_tokens import FindTokenHolder, find_no_holder
 from shared.ports.clock import Clock
 from shared.web import access_log, admission, assets, guard, headers, layout, problems
+from shared.web._descriptions import DESCRIBE, read_description
 from shared.web.access import AccessReader, ApiTokens, Door
 from shared.web.counts import COUNTS_URI
 from shared.web.guard import guarded
@@ -47,6 +49,7 @@ def create_app(
     verify: Verify,
     clock: Clock,
     api_tokens: ApiTokens | None = None,
+    find_token_holder: FindTokenHolder = find_no_holder,
 ) -> Flask:
     """The service's WSGI application, guarded.
 
@@ -62,7 +65,7 @@ def create_app(
     access_log.install(app, service)
     _limit(app, settings)
     csrf = CSRFProtect(app)
-    guard.install(app, Door(service, access, verify, clock, api_tokens), csrf)
+    guard.install(app, Door(service, access, verify, clock, api_tokens, find_token_holder), csrf)
     admission.install(app)
     layout.install(app)
     app.jinja_env.globals.update(
@@ -159,12 +162,13 @@ def _register(app: Flask, blueprints: Sequence[flask.Blueprint]) -> None:
             api.register_blueprint(blueprint)
         else:
             app.register_blueprint(blueprint)
+    app.extensions[DESCRIBE] = lambda: _description(api.spec.to_dict())
     common = flask.Blueprint("front_door", __name__)
 
     @common.get("/api/v1/openapi.json")
     @guarded(Action.PUBLIC)
     def openapi() -> Response:
-        return flask.jsonify(_description(api.spec.to_dict()))
+        return flask.jsonify(read_description(app))
 
     @common.get("/api/v1/health")
     @guarded(Action.PUBLIC)

@@ -35,6 +35,7 @@ from services.intake.people.records import (
     CaseMembership,
     Invitation,
     Person,
+    ReviewerToken,
     Session,
 )
 from services.notification import bootstrap as notification_bootstrap
@@ -156,6 +157,7 @@ def intake(world: World) -> Tested:
             filled(Session, now, id=f"ses-{person}", person=person),
             filled(CaseMembership, now, id=f"mem-{name}", case=case, person=person, role="family"),
             filled(ApiToken, now, id=f"tok-{name}", agency=agency, digest=name),
+            filled(ReviewerToken, now, id=f"rtk-{name}", case=case, person=person, digest=name),
             filled(Invitation, now, id=f"inv-{name}", person=person, digest=name),
             filled(Guest, now, id=f"gst-{name}", case=case, digest=name),
             filled(Case, now, id=case, reference=name),
@@ -196,6 +198,10 @@ def intake(world: World) -> Tested:
         "guest": _pair("gst"),
         "token": thing_set(
             Thing("tok-own", Target(agency=AGENCY)), Thing("tok-other", Target(agency=OTHER_AGENCY))
+        ),
+        "reviewer_token": thing_set(
+            Thing("rtk-own", Target(case=CASE, people=frozenset({OWNER}))),
+            Thing("rtk-other", Target(case=OTHER_CASE, people=frozenset({STRANGER}))),
         ),
         "request_id": _of_both("req"),
         "upload": _of_both("upl"),

@@ -78,7 +78,10 @@ def test_a_relative_reaches_their_own_bundle_and_nothing_else(services):
         for page in ("", "/download")
     } | {f"redaction /cases/{CASE}/chronology/timeline"}
     assert found.keys() - bundle == {*STAYING, TEMPLATE, *lists, *messages, *choices, *chronology}
-    assert set().union(*(found[path] for path in bundle)) == {Action.RELEASE_READ}
+    assert set().union(*(found[path] for path in bundle)) == {
+        Action.RELEASE_READ,
+        Action.RELEASE_DOWNLOAD,
+    }
 
 
 def test_an_officer_reaches_their_own_request_and_nothing_else(services):

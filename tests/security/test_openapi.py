@@ -8,7 +8,7 @@ from openapi_spec_validator import validate
 
 from tests.security.matrix import Tested
 
-UNDESCRIBED = {"/api/v1/openapi.json", "/api/v1/health"}
+UNDESCRIBED = {"/api/openapi.json", "/api/v1/openapi.json", "/api/v1/health"}
 
 
 def described(service: Tested) -> dict:

@@ -14,7 +14,7 @@ from urllib.parse import urlsplit
 from sqlalchemy import Engine
 
 from services.commands.backup._opening import Warn, choose_backup, open_backups
-from services.commands.backup.holds import end_invitations, place_holds
+from services.commands.backup.holds import end_invitations, end_reviewer_tokens, place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
 from services.commands.backup.manifests import Manifest, damaged
@@ -315,6 +315,7 @@ def _close_access(settings: Settings, engines: dict[str, Engine], manifest: Mani
     units = {name: open_records(name, engine, clock) for name, engine in engines.items()}
     place_holds(units, manifest.made_at)
     end_invitations(units["intake"], clock.now())
+    end_reviewer_tokens(units["intake"], clock.now())
     with units["intake"]() as uow:
         skip_issued(keyring, clock.now(), uow)
         uow.commit()

@@ -11,8 +11,9 @@ from sqlalchemy import select
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.national import PoolReviewer
 from services.intake.domain.publication import Publication
+from services.intake.people.domain import OPERATOR
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import links
+from services.intake.people.handlers import links, reviewer_tokens
 from services.intake.people.records import CaseMembership
 from services.notification.domain.records import Delivery, DeliveryState, Pack, PackLink, PackState
 from services.storage.domain.records import Release, ReleaseState
@@ -53,6 +54,13 @@ def end_invitations(intake: SqlUnits, now: datetime) -> None:
     with intake() as uow:
         for link in links.living(now, uow):
             uow.save(replace(link, used_at=now))
+        uow.commit()
+
+
+def end_reviewer_tokens(intake: SqlUnits, now: datetime) -> None:
+    """End every reviewer's token: each may have been revoked since the backup was made."""
+    with intake() as uow:
+        reviewer_tokens.end(reviewer_tokens.Ending.RESTORED, now, uow, None, by=OPERATOR)
         uow.commit()
 
 

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import re
 
-_CREDENTIALS = "api_token invitation known_device pack_link session throttle work_account"
+_CREDENTIALS = """
+    api_token invitation known_device pack_link reviewer_token session throttle work_account"""
 _KEYS = "case_key index_key unmoved_key"
 _WORKING = """
     applied_change case_fact chronology_copy chronology_file file_findings file_terms holder

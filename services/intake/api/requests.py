@@ -7,6 +7,7 @@ from typing import Any
 
 from flask import Response
 from flask_smorest import Blueprint
+from marshmallow import Schema, fields
 
 from services.intake.api import schemas
 from services.intake.domain.cases import Case
@@ -20,6 +21,15 @@ from services.intake.views.own_requests import visible_requests
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may
+
+
+class SignedReceiptSchema(Schema):
+    """A signed receipt. Keep its bytes as they came: the signature is over exactly those."""
+
+    signed = fields.Dict(data_key="fields", required=True)
+    format = fields.String(required=True)
+    key = fields.String(required=True)
+    signature = fields.String(required=True)
 
 
 def add(api: Blueprint, front: Front) -> None:
@@ -196,7 +206,7 @@ def _documents(api: Blueprint, front: Front) -> None:
 
     @api.get("/documents/<document>/receipt")
     @guarded(Action.UPLOAD_SEE, target=front.of_document)
-    @api.response(200)
+    @api.response(200, SignedReceiptSchema)
     def receipt(document: str) -> Response:
         """The signed receipt of a document."""
         with front.units() as uow:

@@ -24,6 +24,7 @@ from services.intake.words import refusal_help
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
+from shared.web._descriptions import BYTES, IDEMPOTENCY_KEY
 from shared.web.guard import guarded, subject
 
 OFFSET = "Upload-Offset"
@@ -35,7 +36,17 @@ _OFFSET_PARAMETER = {
     "description": "Where these bytes belong in the file: what was received so far.",
     "schema": {"type": "integer", "minimum": 0},
 }
-_BYTES = {"required": True, "content": {"application/octet-stream": {}}}
+_BYTES = {"required": True, "content": {"application/octet-stream": BYTES}}
+_OFFSET_ANSWER = {
+    OFFSET: {"description": "How many bytes of the file are held.", "schema": {"type": "integer"}}
+}
+_CHANNEL_PARAMETER = {
+    "name": "channel",
+    "in": "query",
+    "required": False,
+    "description": "Keep the request open until its return is said to be complete.",
+    "schema": {"type": "string", "enum": [Channel.PAGE.value]},
+}
 
 
 def add(api: Blueprint, front: Front) -> None:
@@ -44,7 +55,8 @@ def add(api: Blueprint, front: Front) -> None:
     @api.post("/requests/<request_id>/uploads")
     @guarded(Action.UPLOAD_MAKE, target=front.of_request)
     @api.arguments(schemas.StartUploadSchema)
-    @api.response(201, schemas.UploadSchema)
+    @api.doc(parameters=[IDEMPOTENCY_KEY, _CHANNEL_PARAMETER])
+    @api.response(201, schemas.UploadSchema, headers=_OFFSET_ANSWER)
     def start(sent: dict[str, Any], request_id: str) -> Any:
         """Announce a file; the same idempotency key answers the same upload.
 
@@ -68,7 +80,7 @@ def add(api: Blueprint, front: Front) -> None:
 
     @api.get("/uploads/<upload>")
     @guarded(Action.UPLOAD_SEE, target=front.of_upload)
-    @api.response(200, schemas.UploadSchema)
+    @api.response(200, schemas.UploadSchema, headers=_OFFSET_ANSWER)
     def see(upload: str) -> Any:
         """How far an upload is; HEAD gives the offset alone."""
         with front.units() as uow:
@@ -78,7 +90,7 @@ def add(api: Blueprint, front: Front) -> None:
     @api.patch("/uploads/<upload>")
     @guarded(Action.UPLOAD_MAKE, target=front.of_upload, max_body=MAX_SIZE, streamed=True)
     @api.doc(parameters=[_OFFSET_PARAMETER], requestBody=_BYTES)
-    @api.response(204)
+    @api.response(204, headers=_OFFSET_ANSWER)
     def append(upload: str) -> Response:
         """Send bytes from the offset held."""
         with front.units() as uow:

@@ -213,6 +213,26 @@ class ApiToken:
 
 
 @dataclass(frozen=True, slots=True)
+class ReviewerToken:
+    """The credential of a reviewer's program for one case, kept as a digest.
+
+    It has no name, so that nothing typed is kept with it or shown to a manager.
+    """
+
+    id: str
+    case: str
+    person: str
+    membership: str
+    digest: str
+    made_at: datetime
+    expires_at: datetime
+    used_at: datetime | None = None
+    ended_at: datetime | None = None
+    ended_because: str = ""
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
 class Throttle:
     """Recent failures against one account, device or address; ``id`` is a keyed digest."""
 
@@ -233,6 +253,9 @@ RECORDS: tuple[Record, ...] = (
     Record(AccountChange, "account_change", indexed=(("person",),)),
     Record(WorkAccount, "work_account", unique=(("person",),)),
     Record(ApiToken, "api_token", unique=(("digest",),), indexed=(("agency",),)),
+    Record(
+        ReviewerToken, "reviewer_token", unique=(("digest",),), indexed=(("case",), ("person",))
+    ),
     Record(Throttle, "throttle", indexed=(("touched_at",),)),
     Record(Advocate, "advocate", unique=(("chosen",),), indexed=(("case",),)),
     Record(TeamMember, "team_member"),

@@ -225,6 +225,18 @@ _TEMPLATES: dict[str, Words] = {
         "left or their account was reset. If a system still needs it, make a new one.",
         "/api-tokens",
     ),
+    "reviewer-token-made": Words(
+        "A reviewer on your case has made a token",
+        "A reviewer on one of your cases has made a token, with which a program can download the "
+        "documents that were shared with them. Sign in to see who. You can also revoke the token.",
+        "/account/tokens",
+    ),
+    "own-token-made": Words(
+        "A token was made for your account",
+        "A token was made with which a program can download your documents. If you did not make "
+        "it, revoke it, change your password and tell the partnership's manager now.",
+        "/account/tokens",
+    ),
     "case-referred": Words(
         "An agency has referred a case",
         "An agency has referred a case to the partnership. It has no manager yet. Read the "

@@ -29,6 +29,7 @@ COLUMNS = (
     "reason",
     "entry",
     "leaf_hash",
+    "token",
 )
 
 

@@ -213,14 +213,18 @@ def own_release(
 ) -> ReleaseView:
     """A release for its recipient, readable or not; raises Refused ``not-found`` (hidden)."""
     view = release_view(release_id, uow=uow, clock=clock, only=only)
-    release = view.release
+    if not is_recipient(subject, view.release):
+        raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+    return view
+
+
+def is_recipient(subject: Subject, release: Release) -> bool:
+    """Return whether a release is this person's, and they have the role that it was opened for."""
     holds = any(
         held.case == release.case and audience_of(held.role, held.audience) == release.audience
         for held in subject.memberships
     )
-    if not subject.person or subject.person != release.person or not holds:
-        raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
-    return view
+    return bool(subject.person) and subject.person == release.person and holds
 
 
 def edition_context(release: Release, item: ReleaseItem) -> ObjectContext:

@@ -35,6 +35,7 @@ COLUMNS = (
     "object",
     "entry",
     "leaf_hash",
+    "token",
 )
 
 

@@ -138,7 +138,8 @@ def ticket(uow: UnitOfWork, entry: str, now: datetime) -> tuple[str, ObjectConte
         facts["object_kind"],
         facts["audience"],
     )
-    return facts["object"], context, Actor(facts["actor"], facts["purpose"], facts.get("pages", ""))
+    actor = Actor(facts["actor"], facts["purpose"], facts.get("pages", ""), facts.get("token", ""))
+    return facts["object"], context, actor
 
 
 def refusal(stored: StoredObject, actor: Actor, reason: str) -> LogEntry:
@@ -198,7 +199,10 @@ def _facts(stored: StoredObject, actor: Actor) -> dict[str, str | int]:
     if actor.pages and not _PAGES.fullmatch(actor.pages):
         raise Invalid("object-pages", "Pages are a number, or two with a hyphen between.")
     pages: dict[str, str | int] = {"pages": actor.pages} if actor.pages else {}
-    return pages | {
+    token = {"token": actor.token} if actor.token else {}
+    return {
+        **pages,
+        **token,
         "actor": actor.id,
         "audience": stored.audience,
         "document": stored.document,

@@ -55,6 +55,11 @@ BUNDLE = "bundle.zip"
 _SINGLE_PDF = "bundle.pdf"
 
 
+def _name_reader(subject: Subject) -> Actor:
+    """Return a recipient as the log names them, with the token if it is their program."""
+    return Actor(subject.person, RELEASE_READ, token=subject.token)
+
+
 @dataclass(frozen=True, slots=True)
 class Desk:
     """Storage's ports, for the border."""
@@ -211,7 +216,7 @@ class Desk:
     ) -> tuple[ReleaseItem, Source]:
         """One file, checked and on record; Refused ``download-not-allowed`` where it is not."""
         item, context = self._readable_item(release_id, item_id, subject)
-        return item, self.vault.open(item.object, context, Actor(subject.person, RELEASE_READ))
+        return item, self.vault.open(item.object, context, _name_reader(subject))
 
     def file(self, release_id: str, item_id: str, subject: Subject) -> Sent:
         """One file as it is sent, or a package with it where the release is sealed to a key."""
@@ -221,7 +226,7 @@ class Desk:
         )
         if sealed is not None:
             return sealed
-        source = self.vault.open(item.object, context, Actor(subject.person, RELEASE_READ))
+        source = self.vault.open(item.object, context, _name_reader(subject))
         chunks = watched(source.chunks(), self.watch(release_id, item_id, subject))
         return Sent(item.name, chunks, source.size)
 
@@ -304,7 +309,7 @@ class Desk:
 
         def certificate(item: ReleaseItem) -> Source:
             _, context = self._readable_item(release_id, item.id, subject)
-            actor = Actor(subject.person, RELEASE_READ)
+            actor = _name_reader(subject)
             return self.vault.open(item.certificate, replace(context, kind="certificate"), actor)
 
         taken = view.items if items is None else items

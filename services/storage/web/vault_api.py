@@ -240,7 +240,8 @@ def _context(given: Mapping[str, Any]) -> ObjectContext:
 
 def _actor(given: Mapping[str, Any]) -> Actor:
     pages = _text(given, "pages") if "pages" in given else ""
-    return Actor(_text(given, "actor"), _text(given, "purpose"), pages)
+    token = _text(given, "token") if "token" in given else ""
+    return Actor(_text(given, "actor"), _text(given, "purpose"), pages, token)
 
 
 def _facts(given: Mapping[str, Any]) -> Mapping[str, Any]:

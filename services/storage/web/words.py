@@ -66,6 +66,8 @@ KINDS = {
     "release.packaged": "Package made for recipient",
     "release.key-confirmed": "Downloads encrypted to recipient's key",
     "release.key-removed": "Downloads no longer encrypted to a key",
+    "reviewer-token-made": "Reviewer made a token for downloading",
+    "reviewer-token-ended": "Reviewer's token ended",
     "recipient-key.registered": "Recipient gave a key",
     "case-key.created": "Case key made",
     "case-key.destroying": "Destruction of case decided",

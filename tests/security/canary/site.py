@@ -204,6 +204,13 @@ class Browser:
         """Get a fresh access token, if the session still holds."""
         self.get("/session/refresh")
 
+    def read_page(self, address: str) -> str:
+        """The HTML of a page, which must open."""
+        self.renew_access()
+        answer = self.get(address)
+        assert answer.status_code == 200, f"{self.name}, {address}: {describe_answer(answer)}"
+        return answer.text
+
     def send(self, method: str, address: str, **given: Any) -> TestResponse:
         """Call the API, or send ``form`` from ``page``, and let the services act on it."""
         self.site.clock.forward(0.1)

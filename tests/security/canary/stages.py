@@ -15,7 +15,8 @@ from shared.web.guard import mark_of
 from tests.builders.backups import Installation
 from tests.security.canary import table
 from tests.security.canary.forms import Form
-from tests.security.canary.site import Browser, open_site
+from tests.security.canary.programs import OPEN_TO_A_TOKEN, RELEASES, Program, make_token
+from tests.security.canary.site import Browser, Route, open_site
 from tests.security.canary.story import ACCOUNTS, PASTED, Story
 from tests.security.canary.sweep import Sightings, Sweep
 from tests.security.canary.table import find_readers
@@ -49,6 +50,7 @@ class Canary:
         self.seen: dict[str, Sightings] = {}
         self.unseen: set[tuple[str, str]] = set()
         self.closed_forms: set[str] = set()
+        self.token_faults: set[str] = set()
         self._backed_up: dict[str, Browser] = {}
 
     def play(self) -> None:
@@ -56,13 +58,17 @@ class Canary:
         for name, file in self.story.handed_over.items():
             self.sweep.read_file("requester", name, file)
         self.read_everything()
+        self.use_token()
         self.write_everything()
         self.paste_secrets()
         self.export_case()
         self.make_backup()
+        self.outlive_token()
         *earlier, last = table.ENDS
         for step in earlier:
             self.end_access(step)
+            if step == "recall":
+                self._try_token("token recalled", self.story.token, set(), "case *")
         self.restore_backup()
         self.end_access(last)
         self.read_story_answers()
@@ -73,6 +79,51 @@ class Canary:
         self._judge("open")
         wanted = {(one, who) for one in self.story.markers.words for who in find_readers(one)[0]}
         self.unseen = wanted - self.seen["open"].keys()
+
+    def use_token(self) -> None:
+        """Stage ``token``: the reviewer's program tries every route, and reads what she may."""
+        self._try_token("token", self.story.token, OPEN_TO_A_TOKEN)
+        if ("text of the return", "reviewer") not in self.seen["token"]:
+            self.unseen.add(("text of the return", "the reviewer's token"))
+
+    def outlive_token(self) -> None:
+        """Another reviewer's token is tried after her last day, and after she has left the case."""
+        story = self.story
+        token = make_token(story.add_reviewer("leaver"), story.first.id)
+        (release,) = Program(story.site, token).get(RELEASES).json
+        last_moment = {"expires_at": story.instant(seconds=5)}
+        self.sweep.learn_link(f"{RELEASES}/{release['id']}/files/{release['items'][0]['id']}")
+        story.manager.call("PUT", f"{RELEASES}/{release['id']}/expiry", json=last_moment)
+        story.site.clock.forward(10)
+        self._try_token("token after the last day", token, {RELEASES}, "nothing")
+        story.manager.call("DELETE", f"{story.first.api}/members/{story.ids['role of leaver']}")
+        self._try_token("token removed", token, set(), "nothing")
+
+    def _try_token(self, stage: str, token: str, expected: set[str], left: str = "*") -> None:
+        """Send a token to every route; exactly the ``expected`` ones may answer it."""
+        answered = set()
+        for route, method, address in self._list_requests():
+            answer = Program(self.story.site, token).open(method, address)
+            self.sweep.read_answer("reviewer", f"{method} {address}", answer)
+            was_let_in = self.story.site.identity is not None
+            # Storage closes a release inside the view, so there the status has to tell.
+            if was_let_in and (route.path not in OPEN_TO_A_TOKEN or answer.status_code < 400):
+                answered.add(route.path)
+        self.token_faults |= {f"{stage}: {path}" for path in answered ^ expected}
+        self._judge(stage, left, read_disk=False)
+
+    def _list_requests(self) -> Iterator[tuple[Route, str, str]]:
+        """Every guarded route and method at one known address; those about releases at all."""
+        for route in self.story.site.routes:
+            for method in sorted(route.rule.methods - {"HEAD"}):
+                if mark_of(route.view, method).action is Action.PUBLIC:
+                    continue
+                made_up = re.sub(r"<[\w:]+>", "1", route.path)
+                addresses = list(self.sweep.list_paths(route)) or [made_up]
+                if not route.path.startswith(RELEASES):
+                    addresses = addresses[:1]
+                for address in addresses:
+                    yield route, method, address
 
     def write_everything(self, writers: tuple[str, ...] = _WRITERS) -> None:
         """Stage ``written``: everybody sends to every writing route that is open to them."""
@@ -182,6 +233,8 @@ class Canary:
                 )
                 if "text of the return" not in self.story.markers.find(bundle.data):
                     self.unseen.add(("text of the return, once reopened", name))
+            if Program(restored, self.story.token).get(RELEASES).status_code != 401:
+                self.token_faults.add("reopened: a token came back with the backup")
             self._judge("reopened")
 
     def _run_command(self, folder: Path, *words: str | Path) -> None:
@@ -193,9 +246,10 @@ class Canary:
     def _list_people(self, names: Iterable[str]) -> list[Browser]:
         return [self.story.people[name] for name in names]
 
-    def _judge(self, stage: str, left: str = "*") -> None:
+    def _judge(self, stage: str, left: str = "*", *, read_disk: bool = True) -> None:
         """Keep the sightings that the table forbids; the secretariat rereads what it pasted."""
-        self.sweep.read_folder(self.story.site.folder)
+        if read_disk:
+            self.sweep.read_folder(self.story.site.folder)
         self.seen[stage] = self.sweep.take_sightings()
         self.leaks[stage] = {
             (marker, who): places

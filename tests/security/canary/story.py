@@ -14,6 +14,7 @@ from shared.domain.policy import Role
 from tests.builders.intake.people import PASSWORD, TOTP
 from tests.security.canary.forms import KINDS, PHRASE, Forms
 from tests.security.canary.markers import Markers
+from tests.security.canary.programs import make_token
 from tests.security.canary.site import Browser, Site
 
 FATHER_A, FATHER_B = "FAMILY:Father A", "FAMILY:Father B"
@@ -248,6 +249,11 @@ class Story:
         pasted = {"asked": self.secrets[PASTED[2]], "contact": self.secrets[PASTED[1]]}
         self.manager.post(f"{case.api}/requests", agencies=[self.ids["police agency"]], **pasted)
 
+    def share_note(self, *audiences: str, case: Case | None = None, agency: str = "school") -> None:
+        """An agency sends one plain sentence, for a test that needs no more than a release."""
+        case = case or self.first
+        self.approve(case, self._upload_file(case, agency, "txt", "Routine visit."), *audiences)
+
     def _type_title(self, document: str) -> None:
         officer, page = self.first.officer, f"/redaction/documents/{document}/titles"
         self.fill(officer, page, **{"title": None, "title-1": PHRASE})
@@ -428,7 +434,7 @@ class Story:
         return report
 
     def read_and_ask(self) -> None:
-        """Readers make notes and ask questions, which the manager answers."""
+        """Readers make notes and ask questions, which the manager answers; one makes a token."""
         case, reviewer = self.first, self.people["reviewer"]
         for name in ("father-a", "reviewer", "panel"):
             asked = self.fill(
@@ -439,6 +445,8 @@ class Story:
             (own,) = self.people[name].call("GET", "/library/api/v1/releases")
             self.releases[name] = f"/library/api/v1/releases/{own['id']}"
             self.manager.call("PUT", f"{self.releases[name]}/downloads", json={"allowed": True})
+        self.token = make_token(reviewer, case.id)
+        self.markers.adopt("token of the reviewer", self.token)
         release = self.releases["reviewer"]
         item = self.manager.call("GET", release)["items"][0]["id"]
         self.fill(reviewer, f"{release}/files/{item}/pages/1/note")
@@ -511,6 +519,15 @@ class Story:
             typed = any(one.type in {FieldType.LINE, FieldType.TEXT} for one in kind.fields)
             if typed and name not in {*self.records, *later}:
                 self.add_record(name)
+
+    def add_reviewer(self, name: str) -> Browser:
+        """A further reviewer of the first case, signed in. The sweep does not read as them."""
+        account = SeedPerson(name, name, f"{name}@example.org", PASSWORD, TOTP, (), "")
+        self.ids |= seed_people([], [account], self.site.parts.people)
+        self._grant_role(self.first, name, Role.REVIEWER, "REVIEWER")
+        reviewer = Browser(self.site, name)
+        reviewer.sign_in()
+        return reviewer
 
     # --- how access ends ----------------------------------------------------------------------
     def recall(self) -> None:

@@ -4,7 +4,7 @@ Each reader of a row must really see it, so that a blind sweep fails, unless wri
 Besides the story's people, readers are ``disk`` (the data folder and the process log), ``mail``
 (any email to a person), the national bodies' mailboxes, ``requester`` (the files of a freedom of
 information answer) and ``export`` (that of the first case). The other partners and the
-deputy may read what ``partner`` may.
+deputy may read what ``partner`` may. ``leaver`` is a reviewer who only makes a token.
 """
 
 from __future__ import annotations
@@ -32,7 +32,7 @@ _SECOND = "manager-2 partner-2"
 
 READERS = {
     # What identifies a case.
-    "case id, case reference": f"manager auditor disk ?mail ?requester {_SIGNED_IN} {_BODIES}",
+    "case id, case reference": f"manager auditor disk ?mail ?requester ?leaver {_SIGNED_IN} {_BODIES}",
     # Secrets, and the text around them.
     "register Child A": f"{_NAMES} hospital ?housing-guest ?police",  # agencies are asked about the child
     "register Father A": f"{_NAMES} {_FATHER_A}",
@@ -92,6 +92,7 @@ READERS = {
     "terms-of-reference.*": f"{_STAFF} deputy reviewer",
     "meeting*, action-done.*, reviewer-request.*, reviewer-answer.*": f"{_LEADS} reviewer",
     "reviewer *": "manager reviewer",
+    "token of the reviewer": "?reviewer",  # once, in the answer that made it
     "library/*/note.*, library/*/passages.*, redaction/chronology/marks.*": "reviewer",
     # The second case, and the national review of both.
     "second register *, second words *, second passage *, second text *": f"{_SECOND} officer-2 ?police",
@@ -129,7 +130,7 @@ EXPORTED = "register *, words taken out, passage *, picture *, Word file, text o
 """What the export must hold. It may hold all but ``_NOT_EXPORTED``."""
 _NOT_EXPORTED = (
     "second *, national *, library/*/note.*, redaction/chronology/marks.*, *uploads.media_type, "
-    "idempotency key, library/*/passages.*"
+    "idempotency key, library/*/passages.*, token of the reviewer"
 )
 
 

@@ -22,6 +22,7 @@ from services.intake.views.held_texts import find_held_texts
 from services.intake.views.record_cards import Card, cards_of
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
+from shared.web._descriptions import BYTES
 from shared.web.guard import guarded, may, subject
 
 _FORMATS = {FieldType.DAY: {"format": "date"}, FieldType.INSTANT: {"format": "date-time"}}
@@ -119,7 +120,7 @@ def _purposes(kind: Kind) -> set[str]:
 def _add_papers(api: Blueprint, front: Front, kinds: tuple[Kind, ...]) -> None:
     @api.post("/cases/<case>/papers", endpoint="add-paper-cases")
     @guarded(Action.PAPER_ADD, target=front.of_case, max_body=MAX_SIZE, streamed=True)
-    @api.doc(requestBody={"required": True, "content": {"application/octet-stream": {}}})
+    @api.doc(requestBody={"required": True, "content": {"application/octet-stream": BYTES}})
     @api.arguments(PaperSchema, location="query")
     @api.response(201, NewPaperSchema)
     def add_paper(sent: dict[str, Any], **address: str) -> Any:

@@ -18,6 +18,7 @@ from services.intake.review.handlers import board, cases
 from services.intake.review.handlers.threshold import check_decides
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
+from shared.web._descriptions import IDEMPOTENCY_KEY
 from shared.web.guard import guarded
 
 
@@ -65,6 +66,7 @@ def _cases(api: Blueprint, front: Front) -> None:
     @api.post("/cases")
     @guarded(Action.CASE_OPEN)
     @api.arguments(schemas.OpenCaseSchema)
+    @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, schemas.CaseSchema)
     def open_case(sent: dict[str, Any]) -> Any:
         """Open a case; the caller manages it. The same idempotency key answers the same case."""

@@ -16,6 +16,7 @@ from services.intake.handlers.folders import FileState, list_folder, start_folde
 from services.intake.review.handlers.existing_cases import EXISTING_FIELDS, bring_in_case
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
+from shared.web._descriptions import IDEMPOTENCY_KEY
 from shared.web.guard import guarded
 
 
@@ -48,6 +49,7 @@ def add(api: Blueprint, front: Front) -> None:
     @api.post("/existing-cases")
     @guarded(Action.CASE_OPEN)
     @api.arguments(schema_of("brought-in-case", EXISTING_FIELDS))
+    @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, schemas.CaseSchema)
     def bring_in(sent: dict[str, Any]) -> Any:
         """Open a case with what was done elsewhere; the same idempotency key answers the same."""
@@ -60,6 +62,7 @@ def add(api: Blueprint, front: Front) -> None:
     @api.post("/cases/<case>/folder")
     @guarded(Action.REQUEST_ISSUE, target=front.of_case)
     @api.arguments(FolderFileSchema)
+    @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, schemas.UploadSchema)
     def announce_file(sent: dict[str, Any], case: str) -> Any:
         """Announce a file that the partnership holds. If it is open, send it as any upload."""

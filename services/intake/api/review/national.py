@@ -18,6 +18,7 @@ from services.intake.review.handlers import national_opening, pool
 from services.intake.review.handlers.national_links import shared_with
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
+from shared.web._descriptions import IDEMPOTENCY_KEY
 from shared.web.guard import guarded
 
 
@@ -94,6 +95,7 @@ def add(api: Blueprint, front: Front) -> None:
     @api.post("/national-reviews")
     @guarded(Action.NATIONAL_OPEN)
     @api.arguments(schema_of("new-national-review", asked))
+    @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, NationalReviewSchema)
     def open_national_review(sent: dict[str, Any]) -> Any:
         """Decide on a national review. The same idempotency key answers the same review."""

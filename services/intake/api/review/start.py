@@ -16,6 +16,7 @@ from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.review.handlers.threshold import thresholds_of
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
+from shared.web._descriptions import IDEMPOTENCY_KEY
 from shared.web.guard import guarded, subject
 
 
@@ -60,6 +61,7 @@ def add(api: Blueprint, front: Front) -> None:
     @api.post("/referrals")
     @guarded(Action.REFERRAL_MAKE, target=own_agency)
     @api.arguments(schema_of("new-referral", referrals.QUESTIONS))
+    @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, ReferralSchema)
     def refer(sent: dict[str, Any]) -> Any:
         """Refer a case to the partnership. The same idempotency key answers the same referral."""

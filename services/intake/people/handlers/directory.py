@@ -17,10 +17,12 @@ from services.intake.people.handlers import (
     changes,
     guests,
     links,
+    reviewer_tokens,
     sessions,
     team_leavers,
     throttle,
 )
+from services.intake.people.handlers.reviewer_tokens import Ending
 from services.intake.people.handlers.sign_in import DIRECTORY
 from services.intake.people.hashing import DirectoryKey, Passwords, fresh_secret
 from services.intake.people.records import (
@@ -241,6 +243,7 @@ def set_active(
     changed = sessions.bump(replace(person, active=active), uow)
     if not active:
         sessions.end_all(person_id, uow=uow, clock=clock)
+        reviewer_tokens.end(Ending.DEACTIVATED, clock.now(), uow, vault, by=by, person=person_id)
         changed = uow.get(Person, person_id)
     if active != person.active:
         now = clock.now()
@@ -254,6 +257,14 @@ def set_active(
             changes.tell("member-let-in", person_id, changes.managers_of(person, now, uow), uow)
             _tell_agency(changed, by, now, uow)
     _log_access(changed, by, vault)
+
+
+def sign_out_everywhere(
+    person_id: str, *, uow: UnitOfWork, vault: Vault, clock: Clock, by: str
+) -> None:
+    """End a person's sessions, and their reviewer's tokens, which a lost laptop may hold too."""
+    sessions.end_all(person_id, uow=uow, clock=clock)
+    reviewer_tokens.end(Ending.SIGNED_OUT, clock.now(), uow, vault, by=by, person=person_id)
 
 
 def _end_what_they_made(
@@ -492,6 +503,7 @@ def accept_invitation(
     links.log("link-used", invitation, person.id, vault)
     links.stop(now, uow, vault, by=person.id, made_by=person.id)
     api_tokens.revoke_made_by(person.id, now, uow, vault, by=person.id)
+    reviewer_tokens.end(Ending.ACCOUNT_RESET, now, uow, vault, by=person.id, person=person.id)
     change = Change.RESET if person.password_hash else Change.FIRST_PASSWORD
     changes.keep(change, person.id, by=invitation.made_by, now=now, uow=uow)
     changes.tell("own-link-used", person.id, [person.id], uow)
@@ -510,7 +522,7 @@ def change_password(
     passwords: Passwords,
     clock: Clock,
 ) -> None:
-    """Change one's own password; every session ends, and every link to the account.
+    """Change one's own password; every session and reviewer's token ends, and every link to it.
 
     Raises Refused ``password-wrong`` or ``too-many-attempts``, Invalid ``password-…``.
     """
@@ -529,7 +541,11 @@ def change_password(
         if stored.password_hash != person.password_hash:
             raise Refused("password-wrong", "Your current password is not right.")
         uow.save(replace(stored, password_hash=new_hash))
-        links.stop(clock.now(), uow, vault, by=person_id, person=person_id)
+        now = clock.now()
+        links.stop(now, uow, vault, by=person_id, person=person_id)
+        reviewer_tokens.end(
+            Ending.PASSWORD_CHANGED, now, uow, vault, by=person_id, person=person_id
+        )
         sessions.end_all(person_id, uow=uow, clock=clock)
 
     commit_with_retry(change, uow)
@@ -592,6 +608,9 @@ def revoke(
     body = {"membership": membership.id, "person": membership.person}
     uow.emit("membership.revoked", case=membership.case, aggregate=membership.id, body=body)
     _log_membership("membership-revoked", membership, by, vault)
+    reviewer_tokens.end(
+        Ending.ROLE_REMOVED, clock.now(), uow, vault, by=by, membership=membership.id
+    )
     if membership.role == Role.FAMILY:
         for advocate in uow.find(Advocate, case=membership.case, relative=membership.person):
             revoke(advocate.membership, uow=uow, vault=vault, clock=clock, by=by)

@@ -13,7 +13,7 @@ from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.ports import Desk
 from services.intake.people.records import Session
 from shared.domain.errors import Invalid, Refused
-from shared.domain.policy import Action, Target
+from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, identity
 from shared.web.layout import first_page
@@ -42,7 +42,11 @@ def blueprint(desk: Desk) -> Blueprint:
             person = directory.see_person(me.subject.person, uow=uow, vault=desk.vault)
             living = sessions.living(person.id, uow=uow, clock=desk.clock)
         return render_template(
-            "people/account.html", person=person, sessions=living, present=me.session
+            "people/account.html",
+            person=person,
+            sessions=living,
+            present=me.session,
+            has_tokens_page=not me.all_roles.isdisjoint({Role.REVIEWER, Role.MANAGER}),
         )
 
     @pages.post("/account/sessions/<session>/end")
@@ -57,8 +61,9 @@ def blueprint(desk: Desk) -> Blueprint:
     @pages.post("/account/sessions/end")
     @guarded(Action.OWN_ACCOUNT)
     def end_all_sessions() -> Response:
+        me = identity().subject.person
         with desk.uow_factory() as uow:
-            sessions.end_all(identity().subject.person, uow=uow, clock=desk.clock)
+            directory.sign_out_everywhere(me, uow=uow, vault=desk.vault, clock=desk.clock, by=me)
             uow.commit()
         return cast(Response, redirect("/signed-out", 303))
 

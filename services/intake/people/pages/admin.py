@@ -205,7 +205,9 @@ def _add_person(pages: Blueprint, desk: Desk) -> None:
     @guarded(Action.PEOPLE_MANAGE, target=known)
     def end_sessions(person: str) -> Response:
         with desk.uow_factory() as uow:
-            sessions.end_all(person, uow=uow, clock=desk.clock)
+            directory.sign_out_everywhere(
+                person, uow=uow, vault=desk.vault, clock=desk.clock, by=_me()
+            )
             uow.commit()
         flash("The person is signed out everywhere.", "success")
         return _back(f"/people/{person}")

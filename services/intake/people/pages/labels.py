@@ -45,6 +45,7 @@ _SCOPE_WORDS = {
     Action.UPLOAD_SEE.value: "See the agency's own uploads and receipts",
     Action.DOCUMENT_WITHDRAW.value: "Withdraw a document",
     Action.NIL_RETURN_SIGN.value: "Sign a nil return",
+    Action.REQUEST_QUESTION.value: "Ask a question about a request, and comment on a draft",
     Action.REFERRAL_MAKE.value: "Refer a case, and see what became of it",
 }
 SCOPES: list[tuple[str, str]] = [(scope, _SCOPE_WORDS.get(scope, scope)) for scope in TOKEN_SCOPES]

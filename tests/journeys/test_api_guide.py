@@ -1,0 +1,257 @@
+"""The API guide is true: its blocks are run as written, against a running installation."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import textwrap
+import zipfile
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+
+import lxml.html
+import pytest
+import requests
+from openapi_schema_validator import OAS31Validator
+
+from services.commands.demo import files
+from services.commands.demo.client import Player, wait_for
+from services.commands.demo.story import Story
+from services.intake.people.domain import TOKEN_SCOPES
+from tests.installations import PROJECT, Apart, Lockgate, fresh_settings
+
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.long,
+    pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="no curl or jq"),
+]
+
+GUIDE = (PROJECT / "docs/guides/api.md").read_text(encoding="utf-8")
+_BLOCK = re.compile(r"^ *```(\w+)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
+_AGENCY = "An agency sends records"
+_REVIEWER = "A reviewer downloads documents"
+_PANEL = "The Panel receives a pack"
+_CLIENT = "Generate a client"
+_START = "Before you start"
+
+
+def list_blocks(heading: str, language: str = "sh") -> list[str]:
+    """The blocks of one section of the guide, in order."""
+    section = GUIDE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    blocks = [textwrap.dedent(code) for kind, code in _BLOCK.findall(section) if kind == language]
+    assert blocks, heading
+    return blocks
+
+
+@dataclass
+class Site:
+    """A case with a document for its reviewer, requests that wait, and a pack that was sent."""
+
+    installation: Lockgate | Apart
+    story: Story
+    reviewer_token: str
+
+    @property
+    def address(self) -> str:
+        """Where it answers."""
+        return self.installation.settings.base_url
+
+    def make_agency_token(self, agency: str) -> str:
+        """A records officer makes a token that may do everything."""
+        page = f"/agencies/{self.story.agencies[agency]}/tokens"
+        form = {"label": "Records system", "scopes": list(TOKEN_SCOPES), "days": 7}
+        return _send_token_form(self.story.players[f"{agency}-officer"], page, form)
+
+    def run(self, folder: Path, *command: str, **variables: str) -> str:
+        """Run a program in the user's folder; it must succeed. Gives what it printed."""
+        path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
+        environment = {"PATH": path, "SITE": self.address, **variables}
+        done = subprocess.run(
+            command, cwd=folder, env=environment, capture_output=True, text=True, check=False
+        )
+        assert done.returncode == 0, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    def run_blocks(self, folder: Path, *headings: str, **variables: str) -> str:
+        """Run the shell blocks of these sections in one shell, which stops at the first failure."""
+        script = "".join(block for heading in headings for block in list_blocks(heading))
+        return self.run(folder, "bash", "-euo", "pipefail", "-c", script, **variables)
+
+
+def _send_token_form(person: Player, page: str, form: dict) -> str:
+    answer = person.send_form(person.open_page(page), page, form)
+    (token,) = lxml.html.fromstring(answer).find_class("lockgate-id")
+    return token.text
+
+
+def prepare_site(installation: Lockgate | Apart) -> Site:
+    """Play as much of the demo's story as the three journeys need."""
+    story = Story(installation.players(), lambda _: None, audiences=("REVIEWER", "PANEL"))
+    for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
+        step()
+    story.documents.append(story._send("police", "note.txt", b"Tilly Doyle was seen at home."))
+    for step in (story.decide_redactions, story.approve, story.write_decision, story.sign_decision):
+        step()
+    story.wait_for_receipt()
+    reviewer = story.players["reviewer"]
+    wait_for("the reviewer's release", lambda: reviewer.api("GET", "/library/api/v1/releases"))
+    form = {"case": story.case, "days": 7, "code": wait_for("a code", reviewer.code)}
+    return Site(installation, story, _send_token_form(reviewer, "/account/tokens", form))
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory) -> Iterator[Site]:
+    """An installation on one machine."""
+    installation = Lockgate(fresh_settings(tmp_path_factory.mktemp("guide") / "data"))
+    try:
+        yield prepare_site(installation)
+    finally:
+        installation.stop()
+
+
+def make_folder(folder: Path, token: str) -> Path:
+    """A user's folder, with their token and a file to send."""
+    folder.mkdir(exist_ok=True)
+    (folder / "token.txt").write_text(f"{token}\n")
+    (folder / "report.pdf").write_bytes(files.police_report())
+    return folder
+
+
+def read_json(file: Path):
+    """What a block saved."""
+    return json.loads(file.read_bytes())
+
+
+def hash_file(file: Path) -> str:
+    """A file's SHA-256 in hexadecimal."""
+    return hashlib.sha256(file.read_bytes()).hexdigest()
+
+
+def check_answers(site: Site, folder: Path, **operations: str) -> None:
+    """Hold what was saved, by operation id, against what the clients' document promises."""
+    document = requests.get(f"{site.address}/api/openapi.json", timeout=60).json()
+    items = (*document["paths"].values(), *document["webhooks"].values())
+    described = {one["operationId"]: one for item in items for one in item.values()}
+    for operation, name in operations.items():
+        responses = described[operation]["responses"]
+        schema = (responses.get("200") or responses["201"])["content"]["application/json"]["schema"]
+        validator = OAS31Validator({**schema, "components": document["components"]})
+        validator.validate(read_json(folder / name))
+
+
+def check_bundle(file: Path) -> None:
+    """The bundle has the one copy that its manifest promises."""
+    with zipfile.ZipFile(file) as bundle:
+        (listed,) = json.loads(bundle.read("manifest.json"))["files"]
+        assert hashlib.sha256(bundle.read(listed["name"])).hexdigest() == listed["sha256"]
+
+
+def follow_agency_journey(site: Site, folder: Path) -> None:
+    """The hospital uploads, withdraws, signs a nil return and refers a case."""
+    make_folder(folder, site.make_agency_token("hospital"))
+    site.run_blocks(folder, _START, _AGENCY)
+    assert read_json(folder / "receipt.json")["fields"]["sha256"] == hash_file(
+        folder / "report.pdf"
+    )
+    document = f"/api/v1/documents/{read_json(folder / 'upload.json')['document']}"
+    assert site.story.players["manager"].api("GET", document)["state"] != "accepted"
+    assert read_json(folder / "nil-return.json")["request"] == site.story.requests["hospital"]
+    check_answers(
+        site,
+        folder,
+        list_requests="requests.json",
+        get_identity_sheet="people.json",
+        get_upload="upload.json",
+        get_receipt="receipt.json",
+        sign_nil_return="nil-return.json",
+        make_referral="referral.json",
+    )
+
+
+def follow_reviewer_journey(site: Site, folder: Path) -> None:
+    """The reviewer downloads in all three ways."""
+    make_folder(folder, site.reviewer_token)
+    printed = site.run_blocks(folder, _START, _REVIEWER)
+    assert re.search(r"^document-001\.\w+: OK$", printed, re.MULTILINE)
+    check_bundle(folder / "bundle.zip")
+    assert (folder / "bundle.pdf").read_bytes().startswith(b"%PDF")
+    check_answers(site, folder, list_releases="releases.json")
+
+
+@contextmanager
+def start_receiver(folder: Path, sender: Path) -> Iterator[str]:
+    """The reference receiver on a free port of this machine; gives its address."""
+    command = [sys.executable, "-m", "services.panel_gateway", "--while-input"]
+    command += ["--data", str(folder), "--sender", str(sender)]
+    pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
+    with subprocess.Popen(command, cwd=PROJECT, text=True, **pipes) as receiver:
+        yield receiver.stdout.readline().strip()
+
+
+def follow_panel_journey(site: Site, folder: Path) -> None:
+    """The pack that the site sent is sent again, to a new receiver with the same keys."""
+    data = site.installation.settings.data_dir
+    (first_arrival,) = (data / "panel-gateway/packs").iterdir()
+    shutil.copytree(data / "panel-gateway/keys", folder / "panel-data/keys")
+    shutil.copy(first_arrival / "package", folder)
+    with start_receiver(folder / "panel-data", data / "keys/packs.public.pem") as receiver:
+        site.run_blocks(folder, _PANEL, RECEIVER=receiver, PACK=first_arrival.name)
+    assert read_json(folder / "public-keys.json").keys() == {"recipient", "receipts"}
+    opened = folder / "panel-data/packs" / first_arrival.name / "content.zip"
+    assert "rapid-review.pdf" in zipfile.ZipFile(opened).namelist()
+    check_answers(site, folder, receive_pack="receipt.json")
+
+
+def use_generated_client(site: Site, folder: Path) -> None:
+    """The school uploads and the reviewer downloads, with the guide's two programs."""
+    make_folder(folder, site.make_agency_token("school"))
+    printed = site.run_blocks(folder, _CLIENT)
+    assert "Warning" not in printed, "the generator left something out"
+    upload_program, download_program = list_blocks(_CLIENT, "python")
+
+    upload = site.run(folder, sys.executable, "-c", upload_program).strip()
+    officer = site.story.players["school-officer"]
+    address = f"/api/v1/uploads/{upload}"
+    wait_for("the file to be accepted", lambda: officer.api("GET", address)["state"] == "accepted")
+    accepted = officer.api("GET", f"/api/v1/documents/{officer.api('GET', address)['document']}")
+    assert accepted["sha256"] == hash_file(folder / "report.pdf")
+
+    make_folder(folder, site.reviewer_token)
+    site.run(folder, sys.executable, "-c", download_program)
+    check_bundle(folder / "bundle.zip")
+
+
+@pytest.mark.parametrize(
+    "follow", [follow_agency_journey, follow_reviewer_journey, follow_panel_journey]
+)
+def test_each_journey_works_with_curl_as_written(site, tmp_path, follow):
+    """Its answers also fit the document that clients are generated from."""
+    follow(site, tmp_path)
+
+
+def test_a_generated_client_uploads_and_downloads(site, tmp_path):
+    """It needs the site's address and one token."""
+    use_generated_client(site, tmp_path)
+
+
+def test_the_document_and_the_token_hold_where_the_services_run_apart(
+    tmp_path, postgres_url, amqp_url
+):
+    """Intake fetches storage's description, and storage asks intake about the token."""
+    installation = Apart(tmp_path / "data", postgres_url, amqp_url)
+    try:
+        site = prepare_site(installation)
+        use_generated_client(site, tmp_path / "client")
+        site.story.players["reviewer"].submit("/account", "/account/sessions/end")
+        headers = {"Authorization": f"Bearer {site.reviewer_token}"}
+        ended = requests.get(f"{site.address}/library/api/v1/releases", headers=headers, timeout=60)
+        assert ended.status_code == 401
+    finally:
+        installation.stop()
