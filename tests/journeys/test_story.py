@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 
+from services.commands.demo._page import write_page
 from services.commands.demo.checks import check_promises, scan
 from services.commands.demo.command import write_received
 from services.commands.demo.story import Story
+from tests.builders.demo_page import DemoPage
 from tests.installations import KINDS, Apart
 from tests.journeys.recalls import seconds_to_recall
 from tests.journeys.watching import (
@@ -43,11 +45,37 @@ def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) 
     broken = [verdict for verdict in verdicts if not verdict.kept]
     assert not broken, broken
     assert len({verdict.promise[:2] for verdict in verdicts}) == 7
+    write_page(story, verdicts, [], installation.settings, out)
+    assert_the_page_shows_the_run(DemoPage(out), story)
     assert any(seconds_to_recall(story) < 1.0 for _ in range(7))  # the machine may be busy at first
     if isinstance(installation, Apart):
         assert_figures_are_shown(installation)
         assert_reading_gives_way(installation)
         assert_each_upload_is_one_trace(collector)
+
+
+def assert_the_page_shows_the_run(page: DemoPage, story: Story) -> None:
+    """Every file is within reach, and each source stands beside its own copies."""
+    assert page.list_linked_files() == page.list_files()
+    assert story.reference in page.read("//main")
+    assert len(page.list_outcomes()) == 9
+    assert set(page.list_outcomes()) <= {"Kept", "Partly checked"}
+
+    scan_amount = "Withheld" if story.unread else "Redacted"
+    assert [page.list_amounts(record) for record in range(1, 8)] == [
+        ["Redacted", "A part", "A part", "Redacted"],
+        [scan_amount, "Nothing", "Nothing", scan_amount],
+        ["Redacted", "Nothing", "A part", "Redacted"],
+        ["Redacted", "Nothing", "A part", "Redacted"],
+        ["Redacted", "Nothing", "A part", "Redacted"],
+        ["Redacted", "A part", "A part", "Redacted"],
+        ["Redacted", "Nothing", "A part", "Redacted"],
+    ]
+    assert "Tilly was taken to hospital" in page.read_source(1)
+    reviewer, father_a, father_b, _panel = page.read_shares(1)
+    assert "[Child A] was taken to hospital" in reviewer
+    assert ("Corporation Street" in father_a, "Corporation Street" in father_b) == (True, False)
+    assert "88 per cent" in page.read_shares(5)[0]  # the email's attachment
 
 
 @pytest.mark.long

@@ -8,8 +8,10 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
+from enum import StrEnum, auto
 from functools import partial
 from pathlib import Path
+from typing import Any
 
 import pypdfium2
 
@@ -22,6 +24,7 @@ from services.redaction.proof.verify import verify_files
 from shared.adapters.mail_none import NO_MAIL
 from shared.runtime.compose import database_url
 from shared.settings import Settings
+from shared.web.layout import format_count
 
 _PROJECT = Path(__file__).resolve().parents[3]
 _SHARED = frozenset((".pdf", ".xlsx", ".csv"))
@@ -34,13 +37,36 @@ Account = Callable[[], tuple[int, bytes]]
 """Exit status and JSON of ``lockgate fsck`` where the installation is not on this machine."""
 
 
+class Coverage(StrEnum):
+    """How much of a check could be made in this run."""
+
+    WHOLE = auto()
+    PART = auto()
+    NONE = auto()
+
+
 @dataclass(frozen=True, slots=True)
 class Verdict:
-    """One promise: whether it was kept, and what was looked at."""
+    """One promise: whether it was kept, what was found, and how it was ``checked``.
+
+    ``kept`` decides the exit status. People are shown ``outcome``, which does not call a promise
+    kept on the strength of a check that was skipped.
+    """
 
     promise: str
     kept: bool
     finding: str
+    checked: str = ""
+    coverage: Coverage = Coverage.WHOLE
+
+    @property
+    def outcome(self) -> str:
+        """Return "Kept", "Broken", "Partly checked" or "Not checked"."""
+        if self.coverage is Coverage.NONE:
+            return "Not checked"
+        if not self.kept:
+            return "Broken"
+        return "Kept" if self.coverage is Coverage.WHOLE else "Partly checked"
 
 
 def check_promises(
@@ -67,20 +93,41 @@ def check_promises(
 def _nothing_leaks(out: Path) -> Verdict:
     """P1 in what the recipients hold: the verifier, with the register of the story."""
     found, looked = 0, 0
+    empty_folders = []
+    read_pixels = False
     for key, audience in {**READERS, "panel": "PANEL", "public": "PUBLIC"}.items():
         files = sorted(path for path in (out / key).rglob("*") if path.suffix in _SHARED)
-        if not files and key == "public":  # only the whole story publishes
+        if not files:
+            if key != "public":  # only the whole story publishes
+                empty_folders.append(key)
             continue
         looked += len(files)
         report = verify_files(
             cast.register_json(), [(path.name, path) for path in files], audience=audience
         )
         found += len(report.findings)
+        read_pixels = read_pixels or "ocr" in report.checks
+
+    finding = f"{format_count(looked, 'file')} searched. {_describe_leaks(found)}"
+    gaps = [f"There was no file to search in the folder {key}." for key in empty_folders]
+    if looked and not read_pixels:
+        gaps.append("Only text was searched: text recognition read no picture.")
+    coverage = Coverage.PART if gaps else Coverage.WHOLE
     return Verdict(
-        "P1 no register value in anything shared",
+        "P1 Nothing that is shared names the child or the family",
         found == 0 and looked > 0,
-        f"{looked} files read by the verifier, {found} places found",
+        " ".join([finding, *gaps]),
+        "The verifier, which shares no code with the redaction, searched every PDF and "
+        "spreadsheet that went out for the names, addresses and numbers on the case's register. "
+        "A father may read his own details.",
+        coverage if looked else Coverage.NONE,
     )
+
+
+def _describe_leaks(places: int) -> str:
+    if not places:
+        return "Nothing was found."
+    return f"Something was found, or could not be read, in {format_count(places, 'place')}."
 
 
 def _fathers_apart(out: Path) -> Verdict:
@@ -98,9 +145,11 @@ def _fathers_apart(out: Path) -> Verdict:
     # ``_nothing_leaks`` has read these files' pixels for the same names, which takes minutes.
     report = verify_files(register, [(path.name, path) for path in files], ocr=False)
     return Verdict(
-        "P1 Father B reads nothing about Father A",
+        "P1 Father B is not told who Father A is",
         report.clean and bool(files),
-        f"{len(files)} files, {len(report.findings)} places",
+        f"{format_count(len(files), 'file')} searched. {_describe_leaks(len(report.findings))}",
+        "The text of every file that Father B received was searched for Father A's names.",
+        Coverage.WHOLE if files else Coverage.NONE,
     )
 
 
@@ -117,9 +166,12 @@ def _only_chosen(story: Story) -> Verdict:
             found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
             has_own.append(any(phrase in text for phrase in THEIRS[audience]))
     return Verdict(
-        "P1 each father reads only what was chosen for him",
+        "P1 Each father reads only what was chosen for him",
         all(has_own) and not found,
-        f"{sum(has_own)} bundles have their own passages; {len(found)} others found",
+        f"{sum(has_own)} of {len(has_own)} fathers got passages that were chosen for them. "
+        f"They got {format_count(len(found), 'phrase')} that they should not have.",
+        "Each father's copies were searched for phrases from his own passages, from the other "
+        "father's, and from what is secret from both, such as who rang the police.",
     )
 
 
@@ -168,20 +220,32 @@ def _nothing_at_rest(settings: Settings) -> Verdict:
     finally:
         control.unlink()
     found = {path for path, _ in scan(files, needles)}
+    finding = (
+        f"{format_count(len(files), 'stored file')} searched for {len(needles)} names, numbers "
+        f"and sentences. {format_count(len(found), 'file')} held any of them."
+    )
+    if not seen:
+        finding += " The search missed the planted name, so it proves nothing."
     return Verdict(
-        "P4 everything at rest is sealed",
+        "P4 What Lockgate stores is encrypted",
         seen and not found,
-        f"{len(files)} files searched for {len(needles)} values, in {len(found)} found; "
-        f"control {'found' if seen else 'NOT FOUND'}",
+        finding,
+        "Lockgate's databases, documents, logs and emails were searched for readable details of "
+        "the family. A name was planted in a test file first, to show that the search works.",
+        Coverage.WHOLE if seen or found else Coverage.NONE,
     )
 
 
 def _second_person(story: Story) -> Verdict:
     refused = story.own_approval in {_FORBIDDEN, _MISSING}
+    answer = "was refused" if refused else f"was NOT refused (HTTP status {story.own_approval})"
     return Verdict(
-        "P2 nothing is shared before a second person approves",
+        "P2 Nothing is shared before a second person approves it",
         refused and story.early_items == 0,
-        f"own approval answered {story.own_approval}; {story.early_items} files open before it",
+        f"The officer's approval {answer}. "
+        f"The recipients could see {format_count(story.early_items, 'file')}.",
+        "The redaction officer tried to approve their own work. The reviewer and both fathers "
+        "then asked for their files, before the second reader had approved any.",
     )
 
 
@@ -211,20 +275,39 @@ def _account(settings: Settings) -> tuple[int, bytes]:
 def _record(account: Account, story: Story) -> list[Verdict]:
     """P3 and P5: the account of every document and the log, by code that did not write them."""
     status, said = account()
-    found = json.loads(said or b"{}")
-    sent = len(UPLOADS) + 1
-    return [
-        Verdict(
-            "P3 nothing accepted is lost or doubled",
-            status == 0 and len(story.documents) + 1 == sent,
-            f"{sent} uploads accepted; account exit {status}",
-        ),
-        Verdict(
-            "P5 the log verifies",
-            bool(found.get("log", {}).get("ok", status == 0)),
-            f"{found.get('log', {}).get('size', '?')} entries",
-        ),
-    ]
+    report = json.loads(said or b"{}")
+    return [_nothing_lost(status, report, story), _log_holds(status, report.get("log"))]
+
+
+def _nothing_lost(status: int, report: dict[str, Any], story: Story) -> Verdict:
+    # The wrong child's file was accepted too, before it was pulled back.
+    sent, accepted = len(UPLOADS) + 1, len(story.documents) + 1
+    if not report:
+        result = f"The program gave no report (exit status {status})."
+    elif status == 0:
+        result = "Nothing is missing, damaged or stored twice."
+    else:
+        result = "The program found a fault. Run lockgate fsck on the site to see which."
+    return Verdict(
+        "P3 No accepted file is lost or stored twice",
+        status == 0 and accepted == sent,
+        f"{accepted} of {sent} uploads were accepted, counting the one that was pulled back. "
+        f"{result}",
+        "A separate program, lockgate fsck, traced each upload through the databases to its "
+        "stored file, and compared that file with its recorded fingerprint.",
+        Coverage.WHOLE if report else Coverage.NONE,
+    )
+
+
+def _log_holds(status: int, log: dict[str, Any] | None) -> Verdict:
+    promise = "P5 The log of who did what has not been altered"
+    checked = "The same program worked out the log's fingerprints again, and checked its signature."
+    if not log:
+        finding = "The program gave no report on the log."
+        return Verdict(promise, status == 0, finding, checked, Coverage.NONE)
+    holds = bool(log.get("ok", status == 0))
+    result = "They are as they were written." if holds else "The check did NOT pass."
+    return Verdict(promise, holds, f"The log has {log['size']} entries. {result}", checked)
 
 
 def _log_key(settings: Settings) -> str:
@@ -234,20 +317,31 @@ def _log_key(settings: Settings) -> str:
 
 
 def _panel(settings: Settings, story: Story) -> Verdict:
-    promise = "P6 the Panel pack leaves by itself and arrives once"
-    copies = len(arrivals(settings, story.case))
+    promise = "P6 The Panel's pack leaves by itself and arrives once"
+    checked = (
+        "After the third partner signed, the script sent nothing. It waited, and then counted "
+        "the copies of the pack that had left."
+    )
+    messages = format_count(story.mailed, "message")
     if story.mailed and not story.rehearsed:
-        said = f"{story.mailed} message taken by the mail server; the mailbox is not seen from here"
-        return Verdict(promise, story.mailed == 1, said)
+        finding = f"The mail server took {messages}. The Panel's mailbox cannot be seen from here."
+        return Verdict(promise, story.mailed == 1, finding, checked, Coverage.PART)
     if settings.mail_url == NO_MAIL:
-        return Verdict(promise, story.mailed == 1, f"{story.mailed} message made, and discarded")
-    where = "message in the mail folder" if story.mailed else "pack received, receipt on record"
-    return Verdict(promise, copies == 1, f"{copies} {where}")
+        finding = f"Lockgate made {messages}. Mail is turned off, so nothing arrived."
+        return Verdict(promise, story.mailed == 1, finding, checked, Coverage.PART)
+    copies = len(arrivals(settings, story.case))
+    if story.mailed:
+        finding = f"{format_count(copies, 'message')} in the mail folder held the pack."
+    else:
+        finding = f"A stand-in for the Panel gave a receipt for {format_count(copies, 'pack')}."
+    return Verdict(promise, copies == 1, finding, checked)
 
 
 def _unreadable(story: Story) -> Verdict:
+    reason = story.refusal_help or story.refused
     return Verdict(
-        "P7 what cannot be read is refused with a reason",
+        "P7 A file that cannot be read is refused, with a reason",
         bool(story.refused),
-        f"a broken file was refused: {story.refused or 'it was not'}",
+        f"It was refused: “{reason}”" if story.refused else "It was NOT refused.",
+        "The police sent a PDF whose end had been cut off.",
     )

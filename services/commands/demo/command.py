@@ -1,8 +1,8 @@
 """``lockgate demo``: plays the story, then checks each promise on what came out.
 
 Plays against a running Lockgate whose data folder is at hand, or starts one of its own in a
-temporary folder. Ends with a table, a folder of what each recipient received, and exit status 1
-when any promise was broken.
+temporary folder. Ends with a table, a folder of what each recipient received, one page that shows
+it all, and exit status 1 when any promise was broken.
 """
 
 from __future__ import annotations
@@ -21,7 +21,9 @@ from pathlib import Path
 import requests
 from rich.console import Console
 from rich.table import Table
+from rich.text import Text
 
+from services.commands.demo._page import PAGE, write_page, write_unfinished_page
 from services.commands.demo.checks import Verdict, check_promises
 from services.commands.demo.client import Player, StoryError
 from services.commands.demo.free_port import free_port
@@ -34,6 +36,7 @@ from shared.settings import Settings, load_settings
 
 _PROJECT = Path(__file__).resolve().parents[3]
 START_SECONDS = 300.0
+_COLOURS = {"Kept": "green", "Broken": "red"}
 
 
 def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> int:
@@ -41,9 +44,13 @@ def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> 
     console = Console()
     settings = load_settings()
     with _site(url, data, settings, console) as known:
+        # An earlier run's page must not outlive this run's files, however this run ends.
+        write_unfinished_page(out, [])
         started = time.monotonic()
+        steps: list[str] = []
 
         def told(line: str) -> None:
+            steps.append(line)
             console.print(
                 f"[dim]{time.monotonic() - started:6.1f} s[/dim]  {line}", highlight=False
             )
@@ -53,10 +60,14 @@ def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> 
             story.play()
         except StoryError as error:
             console.print(f"[red]The story stopped:[/red] {error}", highlight=False)
+            write_unfinished_page(out, steps, str(error))
+            _print_address(console, out)
             return 1
         write_received(story, known, out)
         verdicts = check_promises(story, known, out, told)
-    _print(console, verdicts, out)
+    _print_verdicts(console, verdicts)
+    write_page(story, verdicts, steps, known, out)
+    _print_address(console, out)
     return 0 if all(verdict.kept for verdict in verdicts) else 1
 
 
@@ -147,6 +158,7 @@ def write_received(story: Story, settings: Settings, out: Path) -> None:
         key: unzipped(bundle) | story.chronologies.get(key, {}) | story.single_pdfs.get(key, {})
         for key, bundle in story.bundles.items()
     }
+    received["panel"] = {}  # so that an earlier run's pack is never taken for this run's
     for pack in arrivals(settings, story.case) or ([unzipped(story.pack)] if story.pack else []):
         received["panel"] = pack
     received["public"] = {f"review-{n}.pdf": one for n, one in enumerate(story.published, start=1)}
@@ -158,12 +170,17 @@ def write_received(story: Story, settings: Settings, out: Path) -> None:
             path.write_bytes(content)
 
 
-def _print(console: Console, verdicts: list[Verdict], out: Path) -> None:
-    table = Table(title="The promises, checked on what came out")
-    for heading in ("Promise", "Kept", "What was looked at"):
+def _print_verdicts(console: Console, verdicts: list[Verdict]) -> None:
+    table = Table(title="The promises, checked on what came out", show_lines=True)
+    for heading in ("Promise", "Result", "What was found"):
         table.add_column(heading)
     for verdict in verdicts:
-        kept = "[green]yes[/green]" if verdict.kept else "[red]NO[/red]"
-        table.add_row(verdict.promise, kept, verdict.finding)
+        outcome = Text(verdict.outcome, style=_COLOURS.get(verdict.outcome, "yellow"))
+        table.add_row(Text(verdict.promise), outcome, Text(verdict.finding))
     console.print(table)
-    console.print(f"What each recipient received lies in {out.resolve()}", highlight=False)
+
+
+def _print_address(console: Console, out: Path) -> None:
+    console.print("Open this page in a browser to see what happened:")
+    # On one line, however long, so that the terminal makes a link of it.
+    console.print(Text((out / PAGE).resolve().as_uri()), soft_wrap=True)

@@ -10,7 +10,7 @@ from urllib.parse import urljoin
 
 from services.commands.demo import files
 from services.commands.demo.client import StoryError, ensure, wait_for
-from services.commands.demo.story import SEATS, Story
+from services.commands.demo.story import SEATS, SentFile, Story
 from shared.adapters.http_client import open_session
 
 TERMS = {
@@ -101,7 +101,9 @@ class ReviewStory(Story):
     def hand_in(self, *audiences: str) -> None:
         """The reviewer's report names the child; redaction takes that out."""
         named = {"purpose": "review-report", "name": "report.docx"}
-        paper = self._of_case("reviewer", "POST", "papers", params=named, data=files.report())
+        report = files.report()
+        paper = self._of_case("reviewer", "POST", "papers", params=named, data=report)
+        self.sent[paper["id"]] = SentFile("reviewer", named["name"], report)
         body = {"stage": "final", "holds": ["improvements", "reasons"], "file": paper["id"]}
         self.record("reviewer", "draft", body)
         self.pass_for(paper["id"], *audiences)

@@ -64,6 +64,15 @@ DECISION: dict[str, Any] = {
 }
 
 
+@dataclass(frozen=True, slots=True)
+class SentFile:
+    """A file as it was sent to Lockgate. ``sender`` is an agency's key, or "reviewer"."""
+
+    sender: str
+    name: str
+    content: bytes = field(repr=False)
+
+
 @dataclass(slots=True)
 class Story:
     """One review. ``players`` are signed-in people by key; ``told`` hears of each step."""
@@ -91,6 +100,12 @@ class Story:
     single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
     not_given: set[tuple[str, str]] = field(default_factory=set)
     """Each document and relative for whom the officer chose nothing."""
+    sent: dict[str, SentFile] = field(default_factory=dict)
+    """The files by document. They are kept because a Word file that is made again differs."""
+    unread: set[str] = field(default_factory=set)
+    """The documents with a page that was withheld because no machine could read it."""
+    refusal_help: str = ""
+    """What Lockgate told the agency that sent the broken file."""
 
     def play(self) -> None:
         """The whole story."""
@@ -244,7 +259,10 @@ class Story:
     def upload(self) -> None:
         """Police, hospital and school send their files."""
         for agency, name, make in UPLOADS:
-            self.documents.append(self._send(agency, name, make()))
+            content = make()
+            document = self._send(agency, name, content)
+            self.documents.append(document)
+            self.sent[document] = SentFile(agency, name, content)
             self.told(f"{agency.capitalize()} sent file {len(self.documents)}; receipt checked")
 
     def _send(self, agency: str, name: str, content: bytes) -> str:
@@ -290,7 +308,11 @@ class Story:
         broken = files.police_report()[:900]
         done = self._finish("police", "broken.pdf", broken)
         self.refused = done["reason"] if done["state"] == "refused" else ""
-        self.told(f"A broken file was refused: {done['help'] or done['reason']}")
+        if self.refused:
+            self.refusal_help = done["help"]
+            self.told(f"A broken file was refused: {self.refusal_help or self.refused}")
+        else:
+            self.told("A broken file was NOT refused")
 
     def pull_back_wrong_file(self) -> None:
         """The hospital sends the wrong child's file and pulls it back."""
@@ -344,6 +366,7 @@ class Story:
             seen = officer.api("GET", place)
             self.told(f"Document {number}: {len(seen['proposals'])} proposals decided")
             if any(item["unread_pages"] for item in seen["items"]):
+                self.unread.add(document)
                 self.told(f"Document {number}: no machine could read the scan, so it is withheld")
 
     @staticmethod
@@ -387,7 +410,7 @@ class Story:
             "an answer", lambda: officer.attempt("POST", path, json=body).status_code
         )
         self.early_items = sum(len(self._items(key)) for key in READERS)
-        self.told("The redaction officer may not approve, and nobody can read anything yet")
+        self.told("The redaction officer tried to approve, and the recipients tried to read early")
 
     def decide_paragraphs(self) -> None:
         """The officer chooses each relative's passages, and the second reader confirms them."""
