@@ -18,6 +18,7 @@ from benchmarks.case.review import Review
 from services.commands.demo import files
 from services.commands.demo.cast import REGISTER
 from services.redaction.domain.register import load_register
+from tests.browser import copies_picture
 from tests.browser.workbench_steps import settle
 from tests.builders.files import pdf_text
 from tests.chromium import CHROMIUM
@@ -69,6 +70,7 @@ def main() -> None:
             with Image.open(Path(folder, f"{screenshot}.png")) as page:
                 top = page.convert("RGB").crop((0, 0, page.width, min(page.height, WINDOW)))
             top.quantize(128).save(PICTURES / f"{name}.png", optimize=True)
+    copies_picture.main()
 
 
 if __name__ == "__main__":
