@@ -46,7 +46,7 @@ def compare_records(story: Story, exhibitor: Exhibitor) -> list[Comparison]:
     certified = {key: _list_certified(exhibitor.out / key) for key in RECIPIENTS}
     comparisons = []
     for document in story.documents:
-        sent = story.sent[document]
+        sent = story.sent_files[document]
         source = _save_source(sent, exhibitor)
         # An email's attachment has a copy of its own, whose certificate names the attachment.
         digests = {hashlib.sha256(part).hexdigest() for part in (sent.content, *source.attachments)}
@@ -64,7 +64,7 @@ def compare_report(story: Story, exhibitor: Exhibitor) -> Comparison | None:
     """Return the reviewer's report beside the published one, if the story went that far."""
     if not story.published:
         return None
-    sent = next(file for file in story.sent.values() if file.sender == "reviewer")
+    sent = next(file for file in story.sent_files.values() if file.sender == "reviewer")
     published = exhibitor.open_copy(exhibitor.out / "public" / "review-1.pdf")
     share = Share("The public", "Redacted", "Anybody can download this file.", (published,))
     return Comparison(sent.sender, _save_source(sent, exhibitor), (share,))
@@ -96,7 +96,7 @@ def _explain_share(
     if not copies:
         if is_meant_for_them:
             return "Missing", "A copy was approved, but this run did not find it."
-        return "Nothing", "A relative gets only the passages that are chosen for them. None was."
+        return "Nothing", "He gets only passages that are chosen for him, and none here was chosen."
     if not is_meant_for_them:
         return "Sent in error", "No passage was chosen for him, but he got a copy."
     return _explain_copies(copies, audience, is_unread=document in story.unread)

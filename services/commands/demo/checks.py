@@ -227,7 +227,7 @@ def _nothing_at_rest(settings: Settings) -> Verdict:
     if not seen:
         finding += " The search missed the planted name, so it proves nothing."
     return Verdict(
-        "P4 What Lockgate stores is encrypted",
+        "P4 Nothing about the family is stored in readable form",
         seen and not found,
         finding,
         "Lockgate's databases, documents, logs and emails were searched for readable details of "

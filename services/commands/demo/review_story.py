@@ -103,7 +103,7 @@ class ReviewStory(Story):
         named = {"purpose": "review-report", "name": "report.docx"}
         report = files.report()
         paper = self._of_case("reviewer", "POST", "papers", params=named, data=report)
-        self.sent[paper["id"]] = SentFile("reviewer", named["name"], report)
+        self.sent_files[paper["id"]] = SentFile("reviewer", named["name"], report)
         body = {"stage": "final", "holds": ["improvements", "reasons"], "file": paper["id"]}
         self.record("reviewer", "draft", body)
         self.pass_for(paper["id"], *audiences)

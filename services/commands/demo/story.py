@@ -100,7 +100,7 @@ class Story:
     single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
     not_given: set[tuple[str, str]] = field(default_factory=set)
     """Each document and relative for whom the officer chose nothing."""
-    sent: dict[str, SentFile] = field(default_factory=dict)
+    sent_files: dict[str, SentFile] = field(default_factory=dict)
     """The files by document. They are kept because a Word file that is made again differs."""
     unread: set[str] = field(default_factory=set)
     """The documents with a page that was withheld because no machine could read it."""
@@ -262,7 +262,7 @@ class Story:
             content = make()
             document = self._send(agency, name, content)
             self.documents.append(document)
-            self.sent[document] = SentFile(agency, name, content)
+            self.sent_files[document] = SentFile(agency, name, content)
             self.told(f"{agency.capitalize()} sent file {len(self.documents)}; receipt checked")
 
     def _send(self, agency: str, name: str, content: bytes) -> str:

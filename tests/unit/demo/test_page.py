@@ -47,7 +47,7 @@ def make_story_with_a_record(*not_given_to: str) -> Story:
     """Return a story with one record, of which nothing was chosen for these relatives."""
     return make_story(
         documents=["doc"],
-        sent={"doc": SentFile("police", "incidents.csv", SOURCE)},
+        sent_files={"doc": SentFile("police", "incidents.csv", SOURCE)},
         not_given={("doc", relative) for relative in not_given_to},
     )
 
