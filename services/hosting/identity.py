@@ -187,6 +187,7 @@ def _present(path: Path) -> Path:
     if not path.is_file():
         raise Invalid(
             "identity-missing",
-            f"{path.name} is not in this service's keys folder; issue the keys first.",
+            f"{path.name} is not in this service's keys folder. "
+            "Run `lockgate prepare`, and give the service the folder that it makes.",
         )
     return path

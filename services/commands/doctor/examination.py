@@ -79,7 +79,7 @@ def _apart(settings: Settings, service: str) -> Iterator[Check]:
     keys = tried(
         "keys of the service",
         partial(outside.own_keys, settings, service),
-        "lockgate issue, and carry its folder over: docs/guides/services-apart.md",
+        "lockgate prepare, and carry its folder over: docs/guides/services-apart.md",
     )
     yield keys
     rights = partial(database.sees_only_its_own, settings, service)
