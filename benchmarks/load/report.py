@@ -32,7 +32,8 @@ _SCENARIOS = {
         (
             "People work at their cases while the 200 pages of [a whole "
             "case](benchmarks.md#a-whole-case) are uploaded and read. Each person opens a page "
-            "every 10 seconds on average."
+            "every 10 seconds on average. "
+            "The name model is on, and the CPU time includes the reading."
         ),
     ),
     "board": (
@@ -128,7 +129,9 @@ def _tabulate_figures(name: str, found: dict[str, Any]) -> str:
     cells = [("what", "figure")]
     for key, (words, form) in _FIGURES.items():
         if key in found:
-            cells.append((words.format(things=_THINGS.get(name, "pages")), form.format(found[key])))
+            cells.append(
+                (words.format(things=_THINGS.get(name, "web pages")), form.format(found[key]))
+            )
     return format_cells(cells)
 
 
