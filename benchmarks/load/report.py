@@ -127,11 +127,10 @@ def _describe_scenario(name: str, found: dict[str, Any]) -> str:
 
 def _tabulate_figures(name: str, found: dict[str, Any]) -> str:
     cells = [("what", "figure")]
+    things = _THINGS.get(name, "web pages")
     for key, (words, form) in _FIGURES.items():
         if key in found:
-            cells.append(
-                (words.format(things=_THINGS.get(name, "web pages")), form.format(found[key]))
-            )
+            cells.append((words.format(things=things), form.format(found[key])))
     return format_cells(cells)
 
 
