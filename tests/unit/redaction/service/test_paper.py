@@ -85,6 +85,16 @@ def released(file: Path) -> bytes:
     return (out / row["output"][0]).read_bytes()
 
 
+def negative(copy: bytes) -> bytes:
+    """The first page with dark and light exchanged.
+
+    Tesseract reads a line in one polarity, so beside a label it misses light letters on a band.
+    """
+    picture = io.BytesIO()
+    ImageOps.invert(next(drawn(copy))).save(picture, "PNG")
+    return picture.getvalue()
+
+
 @pytest.mark.parametrize(
     ("name", "page"),
     [
@@ -99,7 +109,9 @@ def test_names_go_and_the_lines_beside_them_stay_legible(tmp_path: Path, name, p
     """A level mask on a sloping page would cut through them; a table round it would cover all."""
     page.save(tmp_path / name, dpi=(150, 150))
     wanted = {*NAMES, *KEPT, "told the nurse"}
-    assert scan_pixels(released(tmp_path / name), wanted) == wanted - NAMES
+    copy = released(tmp_path / name)
+    legible = scan_pixels(copy, wanted) | scan_pixels(negative(copy), wanted)
+    assert legible == wanted - NAMES
 
 
 def test_the_words_beside_a_name_stay_on_a_pale_copy(tmp_path: Path):
