@@ -45,7 +45,8 @@ pages, {scans} of them scanned.
 
 {table}
 
-Times are by the clock, of {busy} requests during reading and {idle} before it.
+The times are how long the officer waited. They come from {busy} requests while the files were being
+read, and {idle} requests before that, when Lockgate was idle.
 """
 
 Times = Mapping[str, Sequence[float]]

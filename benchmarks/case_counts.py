@@ -48,17 +48,19 @@ Counted by `python -m benchmarks.case_counts` on commit {commit}: {machine}.
 This section counts the work that a case asks of people. A program plays the redaction officer and
 the second reader in Chromium, at 1,280 by 1,440 pixels, for five recipients, of whom two are
 relatives. The name model is off. The program accepts every suggestion and gives each question its
-first answer. It never uses **Redact clear matches**, which decides marks unseen.
+first answer. It never presses the button that redacts all of a document's clear matches at once.
 
-There are two made-up cases. The *lot* is the {pages} pages of [the whole case](#a-whole-case). The
-*notes* are {notes} short, model-written Word files about one family, from `benchmarks/uk_cases`.
+There are two made-up cases. The *large case* is the {pages} pages of
+[the whole case](#a-whole-case). The *notes* are {notes} short, model-written Word files about one
+family, from `benchmarks/uk_cases`.
 
 {table}
 
 A passage that a relative may read must be chosen by the officer. Here the program chooses all of
 them through the API, and the table gives their number. "A tenth" means that the relatives get
-every tenth file, which in the lot is only 4 pages. The counts leave out reading the pages, and
-hiding what Lockgate missed. Nobody has timed a real person.
+every tenth file. In the large case those happen to be short files, with only 4 pages in all. The
+counts leave out reading the pages, and hiding what Lockgate missed. Nobody has timed a real person,
+so the counts cannot be turned into hours.
 """
 
 
@@ -151,7 +153,7 @@ def list_counts(counts: CaseCounts) -> dict[str, int]:
 
 def format_cases(lot: dict[str, int], notes: dict[str, int], files: int) -> str:
     """One table with the counts of both cases, in all and for each page or file."""
-    cells = [("what", "lot", "for each page", "notes", "for each file")]
+    cells = [("what", "large case", "for each page", "notes", "for each file")]
     for what, in_lot in lot.items():
         in_notes = notes[what]
         each_page, each_file = in_lot / LOT_PAGES, in_notes / files

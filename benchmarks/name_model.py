@@ -28,7 +28,8 @@ Measured by `python -m benchmarks.name_model` on commit {commit}: {machine}.
 
 {words:,} words of the model-written case notes, one document from each case in turn, go through
 one process of the model. The CPU seconds are those of that process and its caller together. Where
-another section says that it does not use the model, add the cost of 500 words for each page.
+another section says that it does not use the model, allow about 500 words for each page, and add
+their cost.
 
 {table}
 """

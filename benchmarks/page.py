@@ -31,8 +31,12 @@ material.
 
 Machines differ, so compare figures by their ratios within one section. A ratio is Lockgate's figure
 divided by the one beside it, which comes from another program, from the last release, or from the
-floor: the bare work that no program could avoid. [Load](load.md) shows the services under many
-people, and the [model card](model-card.md) shows how well names are found.
+floor. The floor is the least that the work could cost: only the libraries that read the pages, with
+nothing else of Lockgate around them.
+
+*Model-written* material was written by an AI language model, and *model-labelled* means that such a
+model, not a person, marked the right answers. [Load](load.md) shows the services under many people,
+and the [model card](model-card.md) shows how well names are found.
 """
 _DETAILS = re.compile(
     r"^\| (limit:|SHA-256|\w+ a buffer|open a file|log (entries in|written|verified)|consistency"

@@ -33,9 +33,12 @@ _TEXT = """\
 
 Measured by `python -m benchmarks.typed_pdfs` on commit {commit}: {machine}.
 
-Four of the case's PDFs, of four pages each, go through one command, start included. Figures are
-medians of three turns. None uses a name model. Presidio has its British patterns and the
-register's names; PyMuPDF edits the source in place, and nothing checks the result.
+Four of the case's PDFs, of four pages each, are redacted by one command. The time includes starting
+the program, and is the median of three runs. No program uses a name model here.
+
+Presidio is an open-source library that finds personal data. It is given its British patterns and
+the register's names, and PyMuPDF then edits the original PDF in place. Unlike Lockgate, that pair
+neither rebuilds the file nor checks the result.
 
 {table}
 
@@ -94,7 +97,7 @@ def main() -> None:
         }
         turns = [[measure_command(*one) for one in commands.values()] for _ in range(_RUNS)]
         sharing = "" if sys.argv[1:] else measure_site(family, earlier)
-    cells = [("program", "CPU", "Lockgate's ratio to it", "copies")]
+    cells = [("program", "CPU", "Lockgate's CPU divided by this", "size of the copies")]
     for at, name in enumerate(commands):
         seconds = median(turn[at][0] for turn in turns)
         ratio = median(turn[0][0] / turn[at][0] for turn in turns)

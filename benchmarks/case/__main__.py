@@ -38,8 +38,9 @@ approves every document for all five recipients.
 
 {table}
 
-Each figure is of one run. CPU and memory are of all the service's processes. The floor runs
-PP-OCR, tesseract, pdfium and the name model by themselves, once on each distinct page or passage.
+Each figure is of one run. CPU and memory are of all the service's processes. The *floor* is the
+least that this case could cost. It runs only the two text recognition engines (PP-OCR and
+tesseract), the PDF library (pdfium) and the name model, once on each distinct page or passage.
 """
 _TENTH = "a tenth of the case"
 

@@ -19,12 +19,19 @@ This page shows how Lockgate behaves when many people and files arrive at once. 
 it, so do not edit it. `python -m benchmarks.load --only NAME` repeats one scenario, and
 [load.json](load.json) has further figures.
 
-The four services run apart, with two processes each. They share one machine ({cores} cores,
-Python {python}) with PostgreSQL, RabbitMQ and the clients. Sealed files go to SeaweedFS if `weed`
-is on the path, and otherwise to a folder. The name model runs only with `LOCKGATE_NER=true`.
+**The first scenario is the closest to real use.** The others are far heavier than one partnership's
+work, and some are deliberately more than the machine can keep up with. They show whether Lockgate
+then fails or loses files, or only slows down. [Capacity](capacity.md) says what machine you need.
 
-Requests arrive at random (a Poisson process), whether or not earlier ones have been answered. Each
-is timed from the moment when it was due, so time spent in a queue counts.
+These tests do not use the usual installation, in which one program runs everything. Lockgate's
+[four services](architecture.md#services) run separately, each with a web process and a worker. They
+share one machine ({cores} cores, Python {python}) with PostgreSQL, RabbitMQ and the programs that
+play the users. The encrypted files go to SeaweedFS, an S3 object store, if its command `weed` is
+installed. Otherwise they go to a folder. Although a real site uses the name model by default, these
+tests leave it off unless you run them with `LOCKGATE_NER=true`.
+
+Requests are planned for random moments (a Poisson process), whether or not earlier ones have been
+answered. Each is timed from its planned moment, so time spent in a queue counts.
 """
 _SCENARIOS = {
     "partnership": (
@@ -33,7 +40,8 @@ _SCENARIOS = {
             "People work at their cases while the 200 pages of [a whole "
             "case](benchmarks.md#a-whole-case) are uploaded and read. Each person opens a page "
             "every 10 seconds on average. "
-            "The name model is on, and the CPU time includes the reading."
+            "The name model is on. The CPU time includes reading the documents, so it is much "
+            "higher than in the next scenario."
         ),
     ),
     "board": (
@@ -68,15 +76,21 @@ _SCENARIOS = {
     ),
     "backlog": (
         "A backlog of events",
-        "Events about documents pile up while intake is stopped. Intake then works them off.",
+        (
+            "Events, which are messages between the services, pile up while the intake service is "
+            "stopped. That service is then started, and works them off."
+        ),
     ),
     "soak": (
         "Memory over time",
         (
             "For half an hour, a file arrives every 2 seconds and 50 people look at the list of "
             "cases. After the first ten minutes, each process's memory is sampled every 10 "
-            "seconds, without the file cache. A process counts as growing if each minute's lowest "
-            "sample rises by more than three standard errors, so a slower leak would be missed."
+            "seconds, without the file cache. A process counts as growing if its lowest sample "
+            "rises from minute to minute by clearly more than it varies (three standard errors). "
+            "So short a test would miss a slow leak, and cannot tell a leak from a cache that is "
+            "still filling. If a process is listed as growing, watch its memory on your own site, "
+            "and restart it if the growth goes on."
         ),
     ),
 }
@@ -93,15 +107,15 @@ _FIGURES = {
     "drained a second": ("events worked off in a second", _RATE),
     "failed": ("requests that failed", _COUNT),
     "lost": ("files that were lost", _COUNT),
-    "p50": ("half of the lists of cases came within", _SECONDS),
-    "p95": ("95% of the lists of cases came within", _SECONDS),
-    "case page p95": ("95% of the cases' own pages came within", _SECONDS),
-    "answer p99": ("99% of the uploads were answered within", _SECONDS),
-    "receipt p50": ("half of the signed receipts came within", _SECONDS),
-    "receipt p99": ("99% of the signed receipts came within", _SECONDS),
-    "seconds, the first time": ("the first opening took", _SECONDS),
-    "seconds, median after that": ("half of the later openings came within", _SECONDS),
-    "seconds, slowest after that": ("the slowest later opening took", _SECONDS),
+    "p50": ("wait for the list of cases, median", _SECONDS),
+    "p95": ("wait for the list of cases, 95th percentile", _SECONDS),
+    "case page p95": ("wait for a case's page, 95th percentile", _SECONDS),
+    "answer p99": ("wait for an upload's answer, 99th percentile", _SECONDS),
+    "receipt p50": ("wait for the signed receipt, median", _SECONDS),
+    "receipt p99": ("wait for the signed receipt, 99th percentile", _SECONDS),
+    "seconds, the first time": ("wait at the first opening", _SECONDS),
+    "seconds, median after that": ("wait at later openings, median", _SECONDS),
+    "seconds, slowest after that": ("wait at later openings, longest", _SECONDS),
     "CPU seconds": ("CPU time for one file", _SECONDS),
     "CPU seconds per 1,000": ("CPU time for 1,000 {things}", "{:,.0f} s"),
 }
@@ -118,7 +132,7 @@ def page(found: dict[str, dict[str, Any]]) -> str:
 
 def _describe_scenario(name: str, found: dict[str, Any]) -> str:
     heading, method = _SCENARIOS[name]
-    run = f"The scenario `{name}` ran on commit {found[COMMIT]}, with {OBJECTS} {found[OBJECTS]}."
+    run = f"The scenario `{name}` ran on commit {found[COMMIT]}, with files in {found[OBJECTS]}."
     paragraphs = [f"## {heading}", method, run, _tabulate_figures(name, found)]
     if name == "soak":
         paragraphs.append(_tabulate_memory(found))

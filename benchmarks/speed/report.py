@@ -24,15 +24,22 @@ _PAGE = """\
 {run}
 Libraries: {libraries}.
 
-Figures are medians of CPU time on one core, child processes included.
+The rows for detection give speeds, as medians by CPU time on one core, child processes included.
+The rows for the UK case files give shares, in which 1.0000 means all.
 The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
 
 {table}
 
-Neither program uses a name model here. *Presidio uk* is Presidio's six British and seven general
-recognisers. Lockgate runs all its rules, and *entries* are the people, places and numbers on the
-case's register. The [UK case files](../benchmarks/uk_cases/README.md) are model-written and
-model-labelled. The rules were tuned on their open half, and not on the held-out half.
+Neither program uses a name model here. Presidio is an open-source library that finds personal data,
+and *Presidio uk* is its six British and seven general recognisers. Lockgate runs all its rules, and
+*entries* are the people, places and numbers on the case's register.
+
+The [UK case files](../benchmarks/uk_cases/README.md) are model-written and model-labelled. The
+rules were tuned on their *open half*. The *held-out half* was kept apart, so it is the fairer test.
+*Register values* are the names and details on the register. *Other direct identifiers* are names,
+addresses and numbers that are not on it, so that row shows how many unknown names are missed.
+*Quasi-identifiers* identify somebody only in combination, as a date or a town does. *Must-keep
+phrases* are harmless words that should stay readable.
 The rows of editions run without OCR unless they name it.
 
 Rows beside {release} (commit {commit}) use tesseract and 16 entries. A further letter is the mean

@@ -178,14 +178,17 @@ _PAGE = """\
 
 {run}
 
-Figures are in CPU time on one core, child processes included, but sealing into a folder or a bucket
-is by the clock on all cores. Speeds of sealing and opening are the best of several runs.
+The vault is the part of Lockgate that stores documents, and to *seal* a file is to encrypt it.
+Speeds are for each second of CPU time on one core, child processes included. The exceptions are the
+rows for a folder or an S3 bucket, which use elapsed time and all the cores. Speeds of sealing and
+opening are the best of several runs.
 
 {table}
 
-Files are read from and written to memory. An object in a folder or a bucket is also logged and
-hashed twice, so SHA-256 limits its speed. Over HTTP the client shares the cores, hashes the file
-and checks the receipt.
+In the rows "seal a file", the file is read from memory and written to memory, so no disk is
+measured. In the rows for a folder or a bucket, the file is also stored, logged and hashed twice, so
+SHA-256 limits the speed. Over HTTP the client shares the cores, hashes the file and checks the
+receipt.
 """
 
 

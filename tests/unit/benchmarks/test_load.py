@@ -108,9 +108,9 @@ def test_the_page_shows_every_scenario():
         },
     }
     written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
-    assert "`uploads` ran on commit 0123abcd, with objects in SeaweedFS." in written
+    assert "`uploads` ran on commit 0123abcd, with files in SeaweedFS." in written
     rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in written.splitlines()]
-    assert ["99% of the signed receipts came within", "0.81 s"] in rows
+    assert ["wait for the signed receipt, 99th percentile", "0.81 s"] in rows
     assert ["CPU time for one file", "0.20 s"] in rows
     assert "proxy" not in written
     assert ["intake web", "80.0 MB", "81.0 MB", "no"] in rows
