@@ -11,8 +11,8 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 * in a new case a relative reads a record's dates and ages as written, unless the register asks
   for coarser dates;
 * a subject access requester reads more than a relative: ``engine.subject_access`` says what;
-* never kept in a family bundle: another adult's address, numbers or contacts, or anything about
-  another father.
+* the register never keeps for a relative another adult's address, numbers or contacts, or
+  anything about another father. Only an officer and a second reader together can keep those.
 
 What is written never depends on the length of what it hides.
 """
