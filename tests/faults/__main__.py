@@ -57,8 +57,12 @@ It counts three kinds of harm:
 | doubled | Something took effect twice, or took effect when it should have been refused. |
 | stuck | Something was still waiting at the end, or had been set aside for a person to deal with. |
 
-Two things can happen after a process is killed, and neither counts as doubled. An email can be sent
-again with the same Message-ID, and the log can name a record that was never saved.
+Two things can happen twice after a process is killed, and neither counts as doubled:
+
+- An email can be sent again, with the same Message-ID.
+- The log can have two entries for one form. Lockgate writes the entry just before it saves the
+  form. If it is killed in between, that entry names a form that was never saved, and sending the
+  form again adds a second entry.
 
 ## What was not tried
 
@@ -66,8 +70,9 @@ again with the same Message-ID, and the log can name a record that was never sav
   to the disk (fsync) before Lockgate says that it has accepted it.
 - Some steps were interrupted only in an installation on one machine, and not with separate
   services. These are saving a form, emailing the pack, publishing a review and taking it down.
-- The tests of upgrades use messages and database rows that were recorded from earlier releases.
-  They do not run an earlier release.
+- The upgrade faults on this page use messages and database rows that were recorded from earlier
+  releases. They do not run an earlier release, although [other tests](../CONTRIBUTING.md#a-release)
+  do.
 
 ## Results
 """
@@ -110,8 +115,9 @@ _KINDS = {
         "A process is killed just before it saves a change that it must send a message about."
     ),
     "least privilege": (
-        "Each service's rights in the database and the broker are tried. A right that it should "
-        "not have counts as doubled, and one that it lacks counts as stuck."
+        "Nothing is broken. The test checks that each service has exactly the rights that it needs "
+        "in the database and the broker. An action that is wrongly allowed is counted under "
+        '"doubled", and one that is wrongly refused under "stuck".'
     ),
     "messages of a clock that was ahead": "Messages are sent while the clock is set too far ahead.",
     "name of what is needed does not resolve": (
