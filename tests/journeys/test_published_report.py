@@ -85,12 +85,14 @@ def test_a_word_report_is_published_in_the_partnerships_layout(tmp_path):
 
 
 def check_report(pdf: bytes) -> None:
-    """It has its cover, its three figures and no name. Only the dates taken out have brackets."""
+    """It has its cover, its three figures and no name. Its dates have lost only their days."""
     pages, tags = list_pages(pdf), list_tags(pdf)
     assert pages[0].startswith(f"{NAME} {word_report.TITLE} Child A")
     assert pages[0].endswith("November 2026")
     assert [tag for tag, _ in tags].count("Figure") == 3
     said = " ".join(pages) + " ".join(alt for _, alt in tags)
     assert not [one for one in ("Tilly", "Doyle", "Ashworth") if one in said]
-    seasons = ["Year 1, spring", "Year 1, summer", "Year 1, autumn", "Year 2, winter"]
-    assert [one.partition("]")[0] for one in said.split("[")[1:]] == seasons
+    assert "[" not in said
+    for date in ("3 March 2025", "17 June 2025", "9 October 2025", "12 January 2026"):
+        assert date not in said
+        assert date.partition(" ")[2] in said
