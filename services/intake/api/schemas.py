@@ -320,6 +320,12 @@ class UploadSchema(Schema):
     reason = fields.String()
     help = fields.String()
     needs_password = fields.Boolean()
+    document_state = fields.String(
+        metadata={
+            "description": "Empty until the file is accepted. Then `accepted`, `withdrawn` or "
+            "`replaced`. The upload's own `state` stays `accepted` in all three cases."
+        }
+    )
 
 
 class CompletedSchema(UploadSchema):

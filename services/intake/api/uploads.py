@@ -16,6 +16,7 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.intake.api import schemas
+from services.intake.domain.documents import Document
 from services.intake.domain.uploads import MAX_SIZE, Channel, Upload, UploadState
 from services.intake.front import Front, actor
 from services.intake.handlers import uploads
@@ -76,7 +77,8 @@ def add(api: Blueprint, front: Front) -> None:
                 new, person=actor(), agency=subject().agency, uow=uow, desk=front.desk
             )
             uow.commit()
-        return shown(made), 201, {"Location": f"/api/v1/uploads/{made.id}", **_offset(made)}
+        headers = {"Location": f"/api/v1/uploads/{made.id}", **_offset(made)}
+        return _describe(made, front), 201, headers
 
     @api.get("/uploads/<upload>")
     @guarded(Action.UPLOAD_SEE, target=front.of_upload)
@@ -85,7 +87,7 @@ def add(api: Blueprint, front: Front) -> None:
         """How far an upload is; HEAD gives the offset alone."""
         with front.units() as uow:
             found = uow.get(Upload, upload)
-        return shown(found), 200, _offset(found)
+        return _describe(found, front), 200, _offset(found)
 
     @api.patch("/uploads/<upload>")
     @guarded(Action.UPLOAD_MAKE, target=front.of_upload, max_body=MAX_SIZE, streamed=True)
@@ -105,7 +107,7 @@ def add(api: Blueprint, front: Front) -> None:
         with front.units() as uow:
             done = uploads.finish(upload, by=actor(), uow=uow, desk=front.desk)
             uow.commit()
-        return {**shown(done), "next": f"/requests/{done.request}"}
+        return {**_describe(done, front), "next": f"/requests/{done.request}"}
 
     @api.post("/uploads/<upload>/unlock")
     @guarded(Action.UPLOAD_MAKE, target=front.of_upload)
@@ -117,7 +119,7 @@ def add(api: Blueprint, front: Front) -> None:
             done = unlock_upload(
                 upload, sent["passwords"], by=actor(), uow=uow, desk=front.desk, unlock=front.unlock
             )
-        return shown(done)
+        return _describe(done, front)
 
     @api.delete("/uploads/<upload>")
     @guarded(Action.UPLOAD_MAKE, target=front.of_upload)
@@ -146,6 +148,17 @@ def shown(upload: Upload) -> dict[str, Any]:
         "needs_password": locked,
         "help": refusal_help(upload.reason) if upload.reason else "",
     }
+
+
+def _describe(upload: Upload, front: Front) -> dict[str, Any]:
+    """Return an upload with the state of its document, which may have been withdrawn since."""
+    document_state = ""
+    if upload.state is UploadState.ACCEPTED:
+        with front.units() as uow:
+            documents = uow.find(Document, id=upload.document)
+        if documents:  # The partnership's form for agencies to fill in becomes no document.
+            document_state = documents[0].state.value
+    return {**shown(upload), "document_state": document_state}
 
 
 def body() -> Iterator[bytes]:

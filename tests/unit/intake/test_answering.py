@@ -284,6 +284,8 @@ def test_the_partnerships_form_goes_to_those_asked_and_nowhere_else(site, manage
     site.work()
     assert "Ready to attach" in manager.get(f"{forms}/list").text
     assert site.find(Document) == site.events("document.accepted") == []
+    upload = manager.api("GET", f"/uploads/{form}").json
+    assert (upload.get("state"), upload.get("document_state")) == ("accepted", "")
     assert ask(site, manager, case, forms=[form]).status_code == 303
     officer, page = site.officer(), f"/requests/{asked(site).id}"
     assert "scoping" not in officer.get(page).text

@@ -201,6 +201,28 @@ def test_withdraw_and_see_who_opened(site, manager, request_id):
     assert [one["person"] for one in seen] == ["per-officer", "per-father"]
 
 
+def test_an_upload_says_that_its_document_was_withdrawn(site, request_id):
+    """Its own state stays, so a program that repeats its key would think that the file is there."""
+    officer, key = site.officer(), {"Idempotency-Key": "once"}
+    about = {"name": "report.pdf", "size": len(DATA)}
+
+    def announce() -> dict:
+        return officer.api("POST", f"/requests/{request_id}/uploads", json=about, headers=key).json
+
+    assert announce()["document_state"] == ""
+    place = f"/uploads/{announce()['id']}"
+    patch(officer, place, 0, DATA)
+    officer.api("POST", f"{place}/complete")
+    site.work()
+    upload = officer.api("GET", place).json
+    assert upload["document_state"] == "accepted"
+    withdraw = f"/documents/{upload['document']}/withdraw"
+    officer.api("POST", withdraw, json={"reason": "wrong-document"})
+    completed = officer.api("POST", f"{place}/complete").json
+    for answer in (announce(), officer.api("GET", place).json, completed):
+        assert (answer["state"], answer["document_state"]) == ("accepted", "withdrawn")
+
+
 def test_a_cancelled_upload_is_gone(site, request_id):
     """DELETE gives up an upload that is not a document yet."""
     officer = site.officer()
