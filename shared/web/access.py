@@ -55,6 +55,7 @@ class Denied(StrEnum):
     MISSING = "sign-in-needed"
     EXPIRED = "access-expired"
     INVALID = "access-invalid"
+    REVIEWER_TOKEN = "reviewer-token-invalid"  # noqa: S105 - the name of a reason
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,7 +118,7 @@ class Door:
 
     def by_bearer(self, untrusted: str) -> Identity | Denied:
         """Whoever a bearer token speaks for: a person, somebody's program or a service."""
-        if _reviewer_tokens.SHAPE.fullmatch(untrusted):
+        if untrusted.startswith(_reviewer_tokens.PREFIX):
             return self._reviewers_program(untrusted)
         if untrusted.startswith(API_TOKEN_PREFIX):
             found = self.api_tokens.resolve(untrusted) if self.api_tokens else None
@@ -157,9 +158,10 @@ class Door:
 
     def _reviewers_program(self, untrusted: str) -> Identity | Denied:
         """Return the reviewer with the token's one role. None of her other roles is looked up."""
-        holder = self.find_token_holder(untrusted)
+        is_whole = _reviewer_tokens.SHAPE.fullmatch(untrusted)
+        holder = self.find_token_holder(untrusted) if is_whole else None
         if holder is None:
-            return Denied.INVALID
+            return Denied.REVIEWER_TOKEN
         role = Membership(holder.case, Role.REVIEWER, AudienceKind.REVIEWER.value)
         return Identity(Subject(holder.person, memberships=frozenset({role}), token=holder.token))
 

@@ -35,6 +35,13 @@ TargetOf = Callable[[Mapping[str, Any]], Target]
 View = TypeVar("View", bound=Callable[..., Any])
 _MARK = "__lockgate_mark__"
 _BOUND = "sign-in"
+# One message for every cause, so that whoever finds a token cannot learn whether it was ever real.
+_HELP_FOR_REVIEWERS = (
+    "This token is not known, has ended, or does not work at this address. A reviewer's token "
+    "only lists and downloads documents, under /library/api/v1/releases. Check the address, and "
+    "that you copied the whole token. Then sign in and open 'Tokens for downloading', at "
+    "/account/tokens, to see whether it has ended and to make a new one."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -198,6 +205,8 @@ def _turn_away(denied: Denied, mark: Mark) -> Response:
     """Send a person to sign in, or to renew what has expired; tell an API client 401."""
     if is_api():
         message = "Send a valid access token, or sign in."
+        if denied is Denied.REVIEWER_TOKEN:
+            message = _HELP_FOR_REVIEWERS
         response = respond(Problem(401, denied.value, message))
         response.headers["WWW-Authenticate"] = "Bearer"
         return response

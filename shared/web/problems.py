@@ -55,6 +55,7 @@ _TITLES: Mapping[int, str] = {
 _CODES: Mapping[str, str] = {
     "case-key-destroyed": "The records of this case were destroyed",
     "paused": "Please come back later",
+    "reviewer-token-invalid": "This reviewer's token was not accepted",
     "sources-destroyed": "The source documents of this case were destroyed",
 }
 """Headings that say more than their status."""

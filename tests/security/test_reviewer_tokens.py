@@ -10,8 +10,10 @@ import io
 import zipfile
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from datetime import datetime
 from itertools import count
 
+import lxml.html
 import pytest
 
 from services.commands.backup.holds import end_reviewer_tokens
@@ -24,6 +26,7 @@ from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Unavailable
 from shared.records.restore_holds import HoldKind, RestoreHold
 from shared.web.app import create_app
+from shared.web.layout import uk_date
 from shared.web.tokens import service_token
 from tests.builders.intake.people import PASSWORD
 from tests.security.canary.markers import unpack_mail
@@ -130,6 +133,19 @@ def test_a_work_accounts_confirmation_does_in_place_of_a_code_once(story):
     form = {"case": story.first.id, "days": 7, "code": presence}
     statuses = [browser.send("POST", TOKENS_PAGE, form=dict(form)).status_code for _ in range(2)]
     assert statuses == [200, 422]
+
+
+def test_a_form_that_is_sent_again_makes_no_second_token(story):
+    """Reloading the page that shows the token says so, and does not blame her confirmation."""
+    browser, desk = story.add_reviewer("reloader"), story.site.parts.people
+    (form,) = lxml.html.fromstring(browser.read_page(TOKENS_PAGE)).xpath("//main//form")
+    with desk.uow_factory() as uow:
+        person = uow.get(Person, story.ids["reloader"])
+    sent = dict(form.form_values()) | {"code": sign_in.presence_token(person, desk.key, desk.clock)}
+    assert browser.open("POST", TOKENS_PAGE, data=sent).status_code == 200
+    assert browser.open("POST", TOKENS_PAGE, data=sent).location == TOKENS_PAGE
+    assert "No second token was made" in browser.get(TOKENS_PAGE).text
+    assert count_tokens(story, "reloader") == 1
 
 
 @pytest.mark.parametrize("days", ["0", "91", "soon"])
@@ -396,7 +412,7 @@ def test_it_ends_for_good_and_the_log_says_why(reviewer, reason, end):
     assert reviewer.program.get(RELEASES).status_code == 200
     end(reviewer)
     assert reviewer.story.manager.call("GET", reviewer.release)["readable"]
-    assert reviewer.try_downloads() == {(401, "access-invalid")}
+    assert reviewer.try_downloads() == {(401, "reviewer-token-invalid")}
     assert [entry["reason"] for entry in reviewer.read_log("reviewer-token-ended")] == [reason]
     assert f"{reviewer.record.id}/revoke" not in reviewer.story.manager.read_page(TOKENS_PAGE)
 
@@ -406,6 +422,38 @@ def test_a_later_last_day_that_is_set_in_time_leaves_it_working(reviewer):
     later = {"expires_at": reviewer.story.instant(days=60)}
     reviewer.story.manager.call("PUT", f"{reviewer.release}/expiry", json=later)
     assert reviewer.program.get(f"{reviewer.release}/bundle").status_code == 200
+
+
+def test_its_last_day_is_shown_with_a_link_to_the_last_day_of_her_access(reviewer):
+    """She and the manager each reach the earlier day, and her access page leads back."""
+    story = reviewer.story
+    sooner = story.instant(days=3)
+    story.manager.call("PUT", f"{reviewer.release}/expiry", json={"expires_at": sooner})
+    for browser in (reviewer.browser, story.manager):
+        page = lxml.html.fromstring(browser.read_page(TOKENS_PAGE))
+        row = f"//tr[.//form[contains(@action, '{reviewer.record.id}')]]"
+        (until,) = page.xpath(f"{row}/td[@data-label='Until']")
+        assert "or sooner" in until.text_content()
+        (address,) = until.xpath(".//a/@href")
+        assert uk_date(datetime.fromisoformat(sooner)) in browser.read_page(address)
+    her_access = story.manager.read_page(reviewer.release.replace("/api/v1", ""))
+    assert f'href="{TOKENS_PAGE}#others"' in her_access
+
+
+def test_one_answer_explains_an_unknown_an_ended_and_a_misplaced_token(reviewer):
+    """A stranger cannot tell which it was, and other credentials keep their answer."""
+    site = reviewer.story.site
+    misplaced = reviewer.program.get("/api/v1/requests")
+    unknown = Program(site, "lgr_" + "a" * 43).get(RELEASES)
+    cut_short = Program(site, reviewer.token[:-1]).get(RELEASES)
+    _revoke_as(reviewer.browser, reviewer)
+    ended = reviewer.program.get(RELEASES)
+    assert misplaced.data == unknown.data == cut_short.data == ended.data
+    assert "Tokens for downloading" in ended.json["detail"]
+    assert "sign in" not in ended.json["title"]
+    of_agency = Program(site, "lgt_" + "a" * 43).get("/api/v1/requests").json
+    assert of_agency["code"] == "access-invalid"
+    assert of_agency["detail"] == "Send a valid access token, or sign in."
 
 
 def test_nobody_else_revokes_it(reviewer):

@@ -197,7 +197,10 @@ class AccountChange:
 
 @dataclass(frozen=True, slots=True)
 class ApiToken:
-    """The credential of an agency's system, kept as a digest."""
+    """The credential of an agency's system, kept as a digest.
+
+    ``idempotency_key`` is the hashed key of the form that made it, if the form had one.
+    """
 
     id: str
     agency: str
@@ -210,6 +213,7 @@ class ApiToken:
     used_at: datetime | None = None
     revoked_at: datetime | None = None
     revision: int = 0
+    idempotency_key: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -217,6 +221,7 @@ class ReviewerToken:
     """The credential of a reviewer's program for one case, kept as a digest.
 
     It has no name, so that nothing typed is kept with it or shown to a manager.
+    ``idempotency_key`` is the hashed key of the form that made it, if the form had one.
     """
 
     id: str
@@ -230,6 +235,7 @@ class ReviewerToken:
     ended_at: datetime | None = None
     ended_because: str = ""
     revision: int = 0
+    idempotency_key: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -252,9 +258,17 @@ RECORDS: tuple[Record, ...] = (
     Record(LinkAgreement, "link_agreement", indexed=(("link",),)),
     Record(AccountChange, "account_change", indexed=(("person",),)),
     Record(WorkAccount, "work_account", unique=(("person",),)),
-    Record(ApiToken, "api_token", unique=(("digest",),), indexed=(("agency",),)),
     Record(
-        ReviewerToken, "reviewer_token", unique=(("digest",),), indexed=(("case",), ("person",))
+        ApiToken,
+        "api_token",
+        unique=(("digest",), ("made_by", "idempotency_key")),
+        indexed=(("agency",),),
+    ),
+    Record(
+        ReviewerToken,
+        "reviewer_token",
+        unique=(("digest",), ("person", "idempotency_key")),
+        indexed=(("case",), ("person",)),
     ),
     Record(Throttle, "throttle", indexed=(("touched_at",),)),
     Record(Advocate, "advocate", unique=(("chosen",),), indexed=(("case",),)),

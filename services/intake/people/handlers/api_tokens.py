@@ -55,10 +55,12 @@ def issue(
     key: DirectoryKey,
     clock: Clock,
     by: str,
+    idempotency_key: str | None = None,
 ) -> str:
     """Make a token and return it, this once. It is on the log, and the agency's officers are told.
 
-    Raises Invalid ``name``, ``scopes``, ``days`` or ``agency-missing``.
+    Raises Invalid ``name``, ``scopes``, ``days`` or ``agency-missing``, and Conflict
+    ``api-token-exists`` if this person has made a token with this hashed ``idempotency_key``.
     """
     if not 1 <= days <= domain.TOKEN_LIFE.days:
         raise Invalid("days", f"Enter a number of days from 1 to {domain.TOKEN_LIFE.days}")
@@ -75,6 +77,7 @@ def issue(
         made_at=now,
         made_by=by,
         expires_at=now + timedelta(days=days),
+        idempotency_key=idempotency_key,
     )
     uow.add(made)
     _log("api-token-made", made, by, vault)

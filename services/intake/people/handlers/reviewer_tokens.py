@@ -46,7 +46,15 @@ class Ending(StrEnum):
     RESTORED = "backup-restored"
 
 
-def issue(person: str, case: str, days: int, *, uow: UnitOfWork, desk: Desk) -> str:
+def issue(
+    person: str,
+    case: str,
+    days: int,
+    *,
+    uow: UnitOfWork,
+    desk: Desk,
+    idempotency_key: str | None = None,
+) -> str:
     """Make a token and return its secret. The caller has checked the person's second factor.
 
     It is put on the case's log, and the person and the case's managers are told. Raises Invalid
@@ -69,6 +77,7 @@ def issue(person: str, case: str, days: int, *, uow: UnitOfWork, desk: Desk) -> 
         digest=_digest(secret, desk.key),
         made_at=now,
         expires_at=now + timedelta(days=days),
+        idempotency_key=idempotency_key,
     )
     uow.add(token)
     _log("reviewer-token-made", token, person, desk.vault, until=token.expires_at.isoformat())

@@ -12,11 +12,13 @@ from services.intake.people import domain
 from services.intake.people.handlers import agreements, api_tokens, directory, links, sessions
 from services.intake.people.handlers.api_tokens import TokenView
 from services.intake.people.handlers.set_up import list_administrator_steps
+from services.intake.people.pages._token_forms import answer_repeated_form, read_form_key
 from services.intake.people.pages.agencies import add_agency_routes
 from services.intake.people.pages.labels import ROLES, SCOPES
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, ApiToken
 from shared.domain.errors import Conflict, Invalid, LockgateError
+from shared.domain.ids import new_id
 from shared.domain.policy import Action, Role, Target
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
@@ -273,6 +275,7 @@ def _add_tokens(pages: Blueprint, desk: Desk) -> None:
             tokens=tokens,
             makers=makers,
             token=token,
+            idempotency_key=new_id("key"),
             form=form,
             errors=form.errors,
             scopes=SCOPES,
@@ -308,9 +311,12 @@ def _add_tokens(pages: Blueprint, desk: Desk) -> None:
                     key=desk.key,
                     clock=desk.clock,
                     by=_me(),
+                    idempotency_key=read_form_key(),
                 )
                 uow.commit()
         except (Invalid, Conflict) as error:
+            if error.code == "api-token-exists":
+                return answer_repeated_form(f"/agencies/{agency}/tokens")
             return make_response(shown(agency, _failed(form, error)), 422)
         return make_response(shown(agency, Form(), token))
 

@@ -11,10 +11,12 @@ from marshmallow import Schema, fields, validate
 from services.intake.domain.cases import Case
 from services.intake.people.handlers import directory, reviewer_tokens, sign_in
 from services.intake.people.handlers.reviewer_tokens import DAYS_MESSAGE, LONGEST_DAYS, Ending
+from services.intake.people.pages._token_forms import answer_repeated_form, read_form_key
 from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person, ReviewerToken
 from shared.domain.errors import Refused
+from shared.domain.ids import new_id
 from shared.domain.policy import Action, Target
 from shared.ports.retry import commit_with_retry
 from shared.web.forms import Form, read_form
@@ -65,8 +67,13 @@ def blueprint(desk: Desk) -> Blueprint:
         if not form.ok:
             return make_response(_render(desk, _without_code(form, form.errors)), 422)
         require(Action.REVIEWER_TOKEN_MAKE, Target(case=form.values["case"]))
+        form_key = read_form_key()
+        # This comes before the code is checked: the first sending used it up, so it would be
+        # refused for the wrong reason, and would count as a guess.
+        if form_key and _has_made_token(desk, form_key):
+            return answer_repeated_form(_PAGE)
         try:
-            secret = _confirm_and_issue(desk, **form.values)
+            secret = _confirm_and_issue(desk, form_key, **form.values)
         except Refused as error:
             return make_response(_render(desk, _without_code(form, {"code": error.message})), 422)
         return make_response(_render(desk, _make_blank_form(), secret))
@@ -84,7 +91,12 @@ def blueprint(desk: Desk) -> Blueprint:
     return pages
 
 
-def _confirm_and_issue(desk: Desk, case: str, days: int, code: str) -> str:
+def _has_made_token(desk: Desk, form_key: str) -> bool:
+    with desk.uow_factory() as uow:
+        return uow.count(ReviewerToken, person=subject().person, idempotency_key=form_key) > 0
+
+
+def _confirm_and_issue(desk: Desk, form_key: str | None, case: str, days: int, code: str) -> str:
     """Use up the code and return a new token's secret. Raises Refused as ``confirm_presence``."""
     me = subject().person
     with desk.uow_factory() as uow:
@@ -97,7 +109,7 @@ def _confirm_and_issue(desk: Desk, case: str, days: int, code: str) -> str:
     def issue() -> str:
         # A reset between the code and this moment could not end a token that did not exist yet.
         sign_in.still_proven(me, revision, uow)
-        return reviewer_tokens.issue(me, case, days, uow=uow, desk=desk)
+        return reviewer_tokens.issue(me, case, days, uow=uow, desk=desk, idempotency_key=form_key)
 
     return commit_with_retry(issue, uow)  # the code is used up, so the request cannot be repeated
 
@@ -138,6 +150,7 @@ def _render(desk: Desk, form: Form, secret: str = "") -> str:
         choices=[(case, facts["references"][case]) for case in reviewed],
         manages=bool(managed),
         secret=secret,
+        idempotency_key=new_id("key"),
         now=now,
         endings=_ENDINGS,
         longest_days=LONGEST_DAYS,

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from itertools import count
 
+import lxml.html
+
 from services.intake.people.handlers import api_tokens
 from services.intake.people.records import ApiToken
 from shared.domain.access_tokens import read
 from shared.domain.errors import Unavailable
-from tests.builders.intake.accounts import ask, make
+from tests.builders.intake.accounts import TOKEN, ask, make, signed_in
 
 
 def test_a_token_speaks_for_its_agency_with_its_scopes(site):
@@ -122,3 +124,33 @@ def test_a_token_needs_scopes_a_name_and_a_sensible_time(site):
         assert "There is a problem" in browser.page
     with site.units() as uow:
         assert uow.count(ApiToken) == 0
+
+
+def test_a_form_that_is_sent_again_makes_no_second_token(site):
+    """Reloading the page that shows the token says so, and the form on that page still works."""
+    browser, page = signed_in(site, "officer"), f"/agencies/{site.ids['police']}/tokens"
+
+    def fill_in(html: str) -> dict[str, str]:
+        (form,) = lxml.html.fromstring(html).xpath(f"//form[@action='{page}']")
+        return {
+            **dict(form.form_values()),
+            "label": "Records",
+            "scopes": "upload.make",
+            "days": "7",
+        }
+
+    first = fill_in(browser.get(page).text)
+    made = browser.post(page, first)
+    assert TOKEN.search(made.text)
+    assert browser.post(page, first).location == page
+    assert "No second token was made" in browser.get(page).text
+    with site.units() as uow:
+        assert uow.count(ApiToken) == 1
+    assert TOKEN.search(browser.post(page, fill_in(made.text)).text)
+
+
+def test_a_program_that_sends_the_form_without_a_key_gets_a_token_each_time(site):
+    """The form of 0.5.0 had no key."""
+    browser, page = signed_in(site, "officer"), f"/agencies/{site.ids['police']}/tokens"
+    form = {"label": "Records", "scopes": "upload.make", "days": "7"}
+    assert len({TOKEN.search(browser.post(page, form).text).group() for _ in range(2)}) == 2
