@@ -35,6 +35,21 @@ def of_case(case: str, uow: UnitOfWork) -> dict[str, bool]:
     return DEFAULTS | {one.id.rpartition("/")[2]: one.allowed for one in found}
 
 
+def find_exceptions(case: str, uow: UnitOfWork) -> list[tuple[Release, bool]]:
+    """Return each release whose own rule differs from its case's, with whether it allows downloads.
+
+    Closed releases are included, because their rule holds again if they are opened.
+    """
+    case_rules = of_case(case, uow)
+    releases = uow.find(Release, case=case, order_by="opened_at")
+    exceptions = []
+    for release in releases:
+        is_allowed = allowed(release, uow)
+        if is_allowed != case_rules.get(release.audience.partition(":")[0], False):
+            exceptions.append((release, is_allowed))
+    return exceptions
+
+
 def set_for_release(release_id: str, actor: str, *, allow: bool, uow: UnitOfWork, log: Log) -> None:
     """Give one release a rule of its own; raises Invalid ``release-missing``."""
     release = uow.get(Release, release_id)

@@ -44,6 +44,7 @@ from shared.domain.purposes import purpose_called
 from shared.records.chronologies import chronologies_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, identity, may, subject
+from shared.web.layout import format_count
 
 SHOWN = 100
 
@@ -174,6 +175,7 @@ def _download_pages(pages: Blueprint, desk: Desk) -> None:
             "library/downloads.html",
             case=desk.read(lambda uow: uow.get(CaseFact, case)),
             rules=desk.read(lambda uow: download_rules.of_case(case, uow)),
+            exceptions=desk.read(lambda uow: download_rules.find_exceptions(case, uow)),
             back=_link_access(case),
         )
 
@@ -184,7 +186,14 @@ def _download_pages(pages: Blueprint, desk: Desk) -> None:
         desk.write(
             lambda uow: download_rules.set_for_case(case, kinds, actor, uow=uow, log=desk.log)
         )
-        flash("Your choice of who can download is saved.", "success")
+        saved = "Your choice of who can download is saved."
+        exceptions = desk.read(lambda uow: download_rules.find_exceptions(case, uow))
+        if exceptions:
+            # The message travels in a cookie, so it is the page that names them.
+            people = format_count(len(exceptions), "person", "people")
+            flash(f"{saved} It does not apply to {people} with their own setting, named below.")
+        else:
+            flash(saved, "success")
         return redirect(url_for("library.case_downloads", case=case), 303)
 
 

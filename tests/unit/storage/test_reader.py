@@ -8,6 +8,7 @@ import json
 import re
 from dataclasses import replace
 
+import lxml.html
 import pytest
 from PIL import Image, ImageChops
 
@@ -270,6 +271,29 @@ def test_a_release_says_whether_it_may_be_downloaded(site: Site):
     with site.room.units() as uow:
         changes = uow.find(LogLeaf, entry_kind="release.downloads-changed")
     assert [json.loads(one.body)["facts"]["allowed"] for one in changes] == ["no", "no"]
+
+
+def test_the_rule_for_a_case_names_the_people_whom_it_does_not_reach(site: Site):
+    """The manager once allowed the reviewer on her own page, and then stops all reviewers."""
+    manager, form = Recipient(site, "per-reviewer"), "/cases/case-1/downloads"
+    manager.browser, manager.headers = site.client("per-manager"), site.bearer("per-manager")
+
+    def save(*kinds: str) -> tuple[str, list[tuple[str, str]]]:
+        manager.post(form, form, kinds=list(kinds))
+        page = lxml.html.fromstring(manager.browser.get(form).text)
+        (banner,) = page.find_class("govuk-notification-banner")
+        links = page.xpath("//*[@id='own-settings']//a")
+        return banner.text_content(), [(link.text, link.get("href")) for link in links]
+
+    assert manager.api("/downloads", {"allowed": True}).status_code == 204
+    message, named = save("FAMILY")
+    assert "does not apply to 1 person" in message
+    assert [name for name, _ in named] == ["Zoë Reader"]
+    assert named[0][1].endswith(f"/releases/{manager.release.id}")
+
+    message, named = save("REVIEWER")
+    assert "does not apply" not in message
+    assert named == []
 
 
 def test_partners_read_their_edition_and_the_panel_only_what_a_pack_holds(site: Site):
