@@ -45,6 +45,7 @@ def test_the_story_keeps_every_promise(installation, collector, tmp_path: Path) 
     broken = [verdict for verdict in verdicts if not verdict.kept]
     assert not broken, broken
     assert len({verdict.promise[:2] for verdict in verdicts}) == 7
+    assert len({verdict.promise.split()[0] for verdict in verdicts}) == len(verdicts)
     write_page(story, verdicts, [], installation.settings, out)
     assert_the_page_shows_the_run(DemoPage(out), story)
     assert any(seconds_to_recall(story) < 1.0 for _ in range(7))  # the machine may be busy at first

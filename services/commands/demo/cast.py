@@ -79,7 +79,7 @@ REGISTER: dict[str, Any] = {
             "names": ["Thornley Bank Primary School", "Thornley Bank"],
         },
         {
-            "label": "GP 1",
+            "label": "GP Practice 1",
             "kind": "gp",
             "names": ["Milsbridge Lane Surgery"],
             "addresses": ["2 Milsbridge Lane, Huddersfield HD3 9ZX"],

@@ -114,7 +114,7 @@ def _nothing_leaks(out: Path) -> Verdict:
         gaps.append("Only text was searched: text recognition read no picture.")
     coverage = Coverage.PART if gaps else Coverage.WHOLE
     return Verdict(
-        "P1 Nothing that is shared names the child or the family",
+        "P1a Nothing that is shared names the child or the family",
         found == 0 and looked > 0,
         " ".join([finding, *gaps]),
         "The verifier, which shares no code with the redaction, searched every PDF and "
@@ -145,7 +145,7 @@ def _fathers_apart(out: Path) -> Verdict:
     # ``_nothing_leaks`` has read these files' pixels for the same names, which takes minutes.
     report = verify_files(register, [(path.name, path) for path in files], ocr=False)
     return Verdict(
-        "P1 Father B is not told who Father A is",
+        "P1b Father B is not told who Father A is",
         report.clean and bool(files),
         f"{format_count(len(files), 'file')} searched. {_describe_leaks(len(report.findings))}",
         "The text of every file that Father B received was searched for Father A's names.",
@@ -166,7 +166,7 @@ def _only_chosen(story: Story) -> Verdict:
             found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
             has_own.append(any(phrase in text for phrase in THEIRS[audience]))
     return Verdict(
-        "P1 Each father reads only what was chosen for him",
+        "P1c Each father reads only what was chosen for him",
         all(has_own) and not found,
         f"{sum(has_own)} of {len(has_own)} fathers got passages that were chosen for them. "
         f"They got {format_count(len(found), 'phrase')} that they should not have.",

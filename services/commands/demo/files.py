@@ -42,7 +42,7 @@ POLICE = [
 ]
 
 CUSTODY = [
-    "CUSTODY RECORD - HANDWRITTEN NOTE (SCANNED)",
+    "CUSTODY RECORD - TYPED NOTE (SCANNED)",
     "",
     "Liam Patrick Doyle, born 08/06/1990,",
     "of 9 Quarry Rise, Halifax HX1 5ZZ.",

@@ -45,8 +45,8 @@ DECISION: dict[str, Any] = {
         "Child A was admitted to hospital with a head injury that was not consistent with the "
         "account given. Child A and Sibling 1 were made safe on the day. Police and children's "
         "social care held a strategy discussion the next morning.\n\n"
-        "School had raised concerns about neglect twice. They were looked at one by one and not "
-        "together."
+        "The health visitor had raised concerns about neglect, and school had recorded concerns "
+        "of its own. They were looked at one by one and not together."
     ),
     "outcome": "commission-lcspr",
     "rationale": (
