@@ -40,11 +40,14 @@ _REVIEWER = "A reviewer downloads documents"
 _PANEL = "The Panel receives a pack"
 _CLIENT = "Generate a client"
 _START = "Before you start"
+_FIND = "Find the request"
+_UPLOAD = "Upload a file"
 
 
 def list_blocks(heading: str, language: str = "sh") -> list[str]:
-    """The blocks of one section of the guide, in order."""
-    section = GUIDE.partition(f"\n## {heading}\n")[2].partition("\n## ")[0]
+    """The blocks of one section or subsection of the guide, in order."""
+    level = "##" if f"\n## {heading}\n" in GUIDE else "###"
+    section = GUIDE.partition(f"\n{level} {heading}\n")[2].partition(f"\n{level} ")[0]
     blocks = [textwrap.dedent(code) for kind, code in _BLOCK.findall(section) if kind == language]
     assert blocks, heading
     return blocks
@@ -69,20 +72,47 @@ class Site:
         form = {"label": "Records system", "scopes": list(TOKEN_SCOPES), "days": 7}
         return _send_token_form(self.story.players[f"{agency}-officer"], page, form)
 
-    def run(self, folder: Path, *command: str, **variables: str) -> str:
-        """Run a program in the user's folder; it must succeed. Gives what it printed."""
+    def run(
+        self, folder: Path, *command: str, status: int = 0, typed: str = "", **variables: str
+    ) -> str:
+        """Run a program in the user's folder; it must end with ``status``. Gives its output."""
         path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
         environment = {"PATH": path, "SITE": self.address, **variables}
         done = subprocess.run(
-            command, cwd=folder, env=environment, capture_output=True, text=True, check=False
+            command,
+            cwd=folder,
+            env=environment,
+            input=typed,
+            capture_output=True,
+            text=True,
+            check=False,
+            start_new_session=True,  # an interactive shell must not take the tester's terminal
         )
-        assert done.returncode == 0, done.stdout + done.stderr
+        assert done.returncode == status, done.stdout + done.stderr
         return done.stdout + done.stderr
 
     def run_blocks(self, folder: Path, *headings: str, **variables: str) -> str:
         """Run the shell blocks of these sections in one shell, which stops at the first failure."""
         script = "".join(block for heading in headings for block in list_blocks(heading))
         return self.run(folder, "bash", "-euo", "pipefail", "-c", script, **variables)
+
+    def paste(self, folder: Path, *blocks: str) -> str:
+        """Paste blocks into an interactive shell, which goes on after a failure and stays open."""
+        typed = "".join((*list_blocks(_START), *blocks, "echo The shell is open.\n"))
+        shell = ("bash", "--norc", "--noediting", "-i")
+        printed = self.run(folder, *shell, typed=typed, PS1="", PS2="", HISTFILE="")
+        assert "The shell is open." in printed
+        return printed
+
+    def read_request_state(self, agency: str) -> str:
+        """Whether the partnership still waits for this agency."""
+        address = f"/api/v1/requests/{self.story.requests[agency]}"
+        return self.story.players["manager"].api("GET", address)["state"]
+
+    def withdraw(self, agency: str, document: str) -> None:
+        """The agency's officer says that a document was the wrong one."""
+        address, reason = f"/api/v1/documents/{document}/withdraw", {"reason": "wrong-document"}
+        self.story.players[f"{agency}-officer"].api("POST", address, json=reason)
 
 
 def _send_token_form(person: Player, page: str, form: dict) -> str:
@@ -157,9 +187,8 @@ def follow_agency_journey(site: Site, folder: Path) -> None:
     """The hospital uploads, withdraws, signs a nil return and refers a case."""
     make_folder(folder, site.make_agency_token("hospital"))
     site.run_blocks(folder, _START, _AGENCY)
-    assert read_json(folder / "receipt.json")["fields"]["sha256"] == hash_file(
-        folder / "report.pdf"
-    )
+    (receipt,) = folder.glob("receipt*.json")
+    assert read_json(receipt)["fields"]["sha256"] == hash_file(folder / "report.pdf")
     document = f"/api/v1/documents/{read_json(folder / 'upload.json')['document']}"
     assert site.story.players["manager"].api("GET", document)["state"] != "accepted"
     assert read_json(folder / "nil-return.json")["request"] == site.story.requests["hospital"]
@@ -169,7 +198,7 @@ def follow_agency_journey(site: Site, folder: Path) -> None:
         list_requests="requests.json",
         get_identity_sheet="people.json",
         get_upload="upload.json",
-        get_receipt="receipt.json",
+        get_receipt=receipt.name,
         sign_nil_return="nil-return.json",
         make_referral="referral.json",
     )
@@ -178,8 +207,9 @@ def follow_agency_journey(site: Site, folder: Path) -> None:
 def follow_reviewer_journey(site: Site, folder: Path) -> None:
     """The reviewer downloads in all three ways."""
     make_folder(folder, site.reviewer_token)
-    printed = site.run_blocks(folder, _START, _REVIEWER)
-    assert re.search(r"^document-001\.\w+: OK$", printed, re.MULTILINE)
+    site.run_blocks(folder, _START, _REVIEWER)
+    (item,) = read_json(folder / "releases.json")[0]["items"]
+    assert hash_file(folder / item["name"]) == item["sha256"]
     check_bundle(folder / "bundle.zip")
     assert (folder / "bundle.pdf").read_bytes().startswith(b"%PDF")
     check_answers(site, folder, list_releases="releases.json")
@@ -209,23 +239,43 @@ def follow_panel_journey(site: Site, folder: Path) -> None:
     check_answers(site, folder, receive_pack="receipt.json")
 
 
-def use_generated_client(site: Site, folder: Path) -> None:
-    """The school uploads and the reviewer downloads, with the guide's two programs."""
+def upload_with_client(site: Site, folder: Path) -> str:
+    """The school's file arrives through the guide's program. Gives the document's id."""
+    program, _ = list_blocks(_CLIENT, "python")
+    document = site.run(folder, sys.executable, "-c", program).strip()
+    accepted = site.story.players["school-officer"].api("GET", f"/api/v1/documents/{document}")
+    assert (accepted["state"], accepted["sha256"]) == ("accepted", hash_file(folder / "report.pdf"))
+    return document
+
+
+def use_generated_client(site: Site, folder: Path) -> str:
+    """The school uploads and the reviewer downloads. Gives the id of the school's document."""
     make_folder(folder, site.make_agency_token("school"))
     printed = site.run_blocks(folder, _CLIENT)
     assert "Warning" not in printed, "the generator left something out"
-    upload_program, download_program = list_blocks(_CLIENT, "python")
-
-    upload = site.run(folder, sys.executable, "-c", upload_program).strip()
-    officer = site.story.players["school-officer"]
-    address = f"/api/v1/uploads/{upload}"
-    wait_for("the file to be accepted", lambda: officer.api("GET", address)["state"] == "accepted")
-    accepted = officer.api("GET", f"/api/v1/documents/{officer.api('GET', address)['document']}")
-    assert accepted["sha256"] == hash_file(folder / "report.pdf")
+    document = upload_with_client(site, folder)
 
     make_folder(folder, site.reviewer_token)
-    site.run(folder, sys.executable, "-c", download_program)
+    site.run(folder, sys.executable, "-c", list_blocks(_CLIENT, "python")[1])
     check_bundle(folder / "bundle.zip")
+    return document
+
+
+@contextmanager
+def stop_downloads(site: Site) -> Iterator[None]:
+    """For a while, the manager lets the reviewer read in the browser only."""
+    (release,) = site.story.players["reviewer"].api("GET", "/library/api/v1/releases")
+    manager, rule = site.story.players["manager"], f"/library/api/v1/releases/{release['id']}"
+    manager.api("PUT", f"{rule}/downloads", json={"allowed": False})
+    try:
+        yield
+    finally:
+        manager.api("PUT", f"{rule}/downloads", json={"allowed": True})
+
+
+def hash_copies(folder: Path) -> dict[str, str]:
+    """The reviewer's downloads, and anything that an attempt at one left behind."""
+    return {file.name: hash_file(file) for file in folder.glob("[bd]*")}
 
 
 @pytest.mark.parametrize(
@@ -237,8 +287,85 @@ def test_each_journey_works_with_curl_as_written(site, tmp_path, follow):
 
 
 def test_a_generated_client_uploads_and_downloads(site, tmp_path):
-    """It needs the site's address and one token."""
-    use_generated_client(site, tmp_path)
+    """It needs the site's address and one token, and each run is a new sending or says why not."""
+    document = use_generated_client(site, tmp_path)
+    upload, download = (
+        (sys.executable, "-c", program) for program in list_blocks(_CLIENT, "python")
+    )
+    with stop_downloads(site):
+        assert "download-not-allowed" in site.run(tmp_path, *download, status=1)
+    check_bundle(tmp_path / "bundle.zip")
+
+    make_folder(tmp_path, site.make_agency_token("school"))
+    assert "No request is waiting" in site.run(tmp_path, *upload, status=1)
+    site.withdraw("school", document)
+    report = tmp_path / "report.pdf"
+    original = report.read_bytes()
+    report.write_bytes(b"")
+    assert "file-empty" in site.run(tmp_path, *upload, status=1)
+    report.write_bytes(original[:200])
+    assert "refused" in site.run(tmp_path, *upload, status=1)
+    same_size = original.replace(b"Imran Shah", b"Imran Shaw")
+    assert same_size != original
+    report.write_bytes(same_size)
+    upload_with_client(site, tmp_path)
+
+
+def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_path):
+    """Only a new sending gets a receipt: a retry of the old one says what became of it."""
+    make_folder(tmp_path, site.make_agency_token("housing"))
+    find, steps = list_blocks(_FIND), list_blocks(_UPLOAD)
+    *up_to_announcing, _send, _complete, _receipt = steps
+    cancel = 'api "$SITE/api/v1/uploads/$UPLOAD" --request DELETE\n'
+    site.paste(tmp_path, *find, *up_to_announcing, cancel, *steps)
+    assert site.read_request_state("housing") == "answered"
+
+    site.withdraw("housing", read_json(tmp_path / "upload.json")["document"])
+    assert site.read_request_state("housing") == "open"
+    withdraw = list_blocks("Withdraw a file")[0].replace("wrong-child", "wrong-document")
+    retry = steps[1:]
+    printed = site.paste(tmp_path, *find, *steps, withdraw, "rm receipt*\n", *retry)
+    assert '"document_state": "withdrawn"' in printed
+    assert list(tmp_path.glob("receipt*")) == []
+
+    site.paste(tmp_path, *find, *steps)
+    assert site.read_request_state("housing") == "answered"
+    assert len(list(tmp_path.glob("receipt*"))) == 1
+
+
+def test_a_step_that_fails_says_why_and_the_later_steps_send_nothing(site, tmp_path):
+    """The police have answered their only request, and then choose it to send an empty file."""
+    make_folder(tmp_path, site.make_agency_token("police"))
+    steps = list_blocks(_UPLOAD)
+    without_request = site.paste(tmp_path, *list_blocks(_FIND), *steps)
+    assert "No request is waiting" in without_request
+
+    choose = f"REQUEST={site.story.requests['police']}\n"
+    empty_it = ": > report.pdf; rm receipt*\n"
+    printed = site.paste(tmp_path, choose, *steps, empty_it, *steps)
+    assert "file-empty" in printed
+    assert printed.count('"state": "accepted"') == 1, "the first file's answer was shown again"
+    assert list(tmp_path.glob("receipt*")) == []
+    assert "Page not found" not in without_request + printed
+
+
+def test_a_download_that_fails_leaves_the_earlier_copies(site, tmp_path):
+    """One is refused, and another does not have the hash that was listed."""
+    follow_reviewer_journey(site, tmp_path)
+    copies = hash_copies(tmp_path)
+    assert len(copies) == 3
+    with stop_downloads(site):
+        printed = site.paste(tmp_path, *list_blocks(_REVIEWER))
+    assert hash_copies(tmp_path) == copies
+    assert printed.count('"code": "download-not-allowed"') == 3
+
+    (copy,) = tmp_path.glob("document-*")
+    copy.write_text("Her earlier copy")
+    listing, _bundles, one_at_a_time = list_blocks(_REVIEWER)
+    change_hash = f"sed -i s/{copies[copy.name]}/{'0' * 64}/ releases.json\n"
+    assert "FAILED" in site.paste(tmp_path, listing, change_hash, one_at_a_time)
+    assert copy.read_text() == "Her earlier copy"
+    assert hash_copies(tmp_path).keys() == copies.keys()
 
 
 def test_the_document_and_the_token_hold_where_the_services_run_apart(
