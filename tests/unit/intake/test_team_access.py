@@ -213,3 +213,12 @@ def test_cover_ends_when_the_deputy_or_the_colleague_loses_a_role_or_is_shut_out
     assert "Covers from" not in manager.get("/team").text
     pass_days(site, 0)
     assert DEPUTY not in list_people(site, first)
+
+
+def test_a_manager_who_leaves_a_case_is_led_to_a_page_that_she_may_see(site, manager, first):
+    """The case's own pages would tell her "Page not found"."""
+    (role,) = site.find(CaseMembership, case=first, person=MANAGER, revoked_at=None)
+    sent = manager.send(f"/cases/{first}/people/{role.id}/revoke", {}, of="/team")
+    landed = manager.get(sent.location)
+    assert landed.status_code == 200
+    assert "You are no longer a manager of that case" in landed.text

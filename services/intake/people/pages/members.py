@@ -14,7 +14,7 @@ from services.intake.people.pages.guests import case_of
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action, Target
+from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form, read_form
 from shared.web.guard import TargetOf, guarded, identity
 
@@ -63,15 +63,16 @@ def blueprint(desk: Desk) -> Blueprint:
     @pages.post("/cases/<case>/people/<membership>/revoke")
     @guarded(Action.CASE_MANAGE, target=case_of_membership(desk))
     def revoke_send(case: str, membership: str) -> Response:
+        manager = identity().subject.person
         with desk.uow_factory() as uow:
-            directory.revoke(
-                membership,
-                uow=uow,
-                vault=desk.vault,
-                clock=desk.clock,
-                by=identity().subject.person,
+            removed = directory.revoke(
+                membership, uow=uow, vault=desk.vault, clock=desk.clock, by=manager
             )
             uow.commit()
+        if removed.person == manager and removed.role == Role.MANAGER:
+            # The case's own pages are closed to them from now on.
+            flash("You are no longer a manager of that case.", "success")
+            return cast(Response, redirect("/cases", 303))
         flash("The role was removed. It stops working the next time they open a page.", "success")
         return cast(Response, redirect(f"/cases/{case}/people", 303))
 
