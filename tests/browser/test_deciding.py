@@ -65,7 +65,8 @@ def _seat(manager: Visitor, case: str) -> None:
     manager.look("signatories")
     partners.click()
     manager.look("partners")
-    manager.press("Remove partner")
+    manager.press("Remove partner and its signatories")
+    assert "Westshire Police" not in manager.page.inner_text("main")
 
 
 def _draft(manager: Visitor, case: str) -> None:
