@@ -9,7 +9,7 @@ import pytest
 
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
-from tests.browser import approval_steps, passage_steps, workbench_steps
+from tests.browser import paper_steps, passage_steps, workbench_steps
 from tests.browser.guest_steps import come_in
 from tests.browser.review_steps import open_board
 from tests.browser.visitor import Visitor, arrive
@@ -93,14 +93,6 @@ def _open_documents(person: Visitor) -> None:
     person.follow("Prepare the documents")
 
 
-def _approve(approver: Visitor, title: str) -> None:
-    approver.follow(title)
-    approval_steps.settle(approver.page)
-    approval_steps.tick(approver.page, ["FAMILY:Mother"])
-    approval_steps.answer_and_approve(approver.page)
-    approver.reads("was approved")
-
-
 def _prepare(officer: Visitor, approver: Visitor) -> None:
     page = officer.page
     open_board(officer)
@@ -155,9 +147,10 @@ def _answer(manager: Visitor, officer: Visitor, approver: Visitor) -> None:
     open_board(officer)
     officer.reload_until(re.compile(rf"{LETTER}[\s\S]*Waiting for decisions"))
     officer.follow(LETTER)
-    workbench_steps.work_through(officer)
+    paper_steps.check(officer)
     open_board(approver)
-    _approve(approver, LETTER)
+    approver.follow(LETTER)
+    paper_steps.agree(approver, "FAMILY:Mother")
     manager.reload_until("Invite the requester, or")
     manager.follow("Invite the requester")
     manager.page.select_option("#label", "Mother")
