@@ -230,6 +230,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "edition.questioned": on_edition_questioned,
         "edition.withdrawn": projections.edition_withdrawn,
         "release.opened": note_release_opened,
+        "release.expiry-changed": projections.release_expiry_changed,
         "release.recalled": note_release_recalled,
         "case.destroyed": projections.case_destroyed,
         "request.emailed": on_request_emailed,

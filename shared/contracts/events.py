@@ -680,6 +680,8 @@ _event(
     items=_count(),
     expires_at=_instant(),
 )
+# A recipient who could read already has another last day.
+_event("release.expiry-changed", "storage", ("intake.facts",), release=_id(), expires_at=_instant())
 # The recipient's access was revoked.
 _event(
     "release.recalled",

@@ -207,6 +207,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "register.people-listed": ("intake.facts",),
     "secrets.changed": ("redaction.work", "intake.facts"),
     "release.changed": ("notification.work",),
+    "release.expiry-changed": ("intake.facts",),
     "release.joined-late": ("notification.work",),
     "release.opened": ("notification.work", "intake.facts"),
     "release.recalled": ("notification.work", "intake.facts"),

@@ -287,7 +287,10 @@ def change_expiry(
     uow.save(changed)
     facts = {"expires_at": expires_at.isoformat()}
     log_release(release, "release.expiry-changed", actor, facts, uow, log)
-    if not is_readable(release, now):
+    if is_readable(release, now):
+        body = {"release": release.id, **facts}
+        uow.emit("release.expiry-changed", case=release.case, aggregate=release.id, body=body)
+    else:
         items = uow.count(ReleaseItem, release=release.id, state=ItemState.ACTIVE)
         say_open(changed, items, uow)
 

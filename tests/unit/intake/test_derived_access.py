@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from contextlib import closing
 from dataclasses import replace
+from datetime import timedelta
 
 import pytest
 
+from services.intake.domain.documents import ReleaseNote
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.guest_links import mobile_of
 from services.intake.people.records import Person
@@ -148,3 +150,14 @@ def test_a_guest_under_the_directorys_key_is_resealed_or_erased(family, destroye
     assert mobile_of(family.guest(), site.vault) == ("" if destroyed else "+447700900123")
     site.vault.destroy_case(family.case)
     assert directory.view(site.get(Person, family.her), site.vault).email == ""
+
+
+def test_intake_follows_a_changed_last_day(review):
+    """The whole record and the list of documents say until when a recipient could read."""
+    change_release(review, review.case, REVIEWER, "REVIEWER")
+    until = review.clock.now() + timedelta(days=40)
+    hear(
+        review, review.case, "release.expiry-changed", release="rel-1", expires_at=until.isoformat()
+    )
+    with review.unit() as uow:
+        assert uow.get(ReleaseNote, "rel-1").expires_at == until

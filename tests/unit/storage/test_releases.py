@@ -330,8 +330,9 @@ def test_the_timer_marks_and_a_manager_may_extend(opened: Room):
     assert change(opened, 5).state is ReleaseState.OPEN
     [(kind, body)] = opened.sent()
     assert (kind, body["items"]) == ("release.opened", 1)
-    change(opened, 6)
-    assert opened.sent() == [], "a longer time for one that is open is no news"
+    longer = change(opened, 6)
+    told = {"release": longer.id, "expires_at": longer.expires_at.isoformat()}
+    assert opened.sent() == [("release.expiry-changed", told)], "only intake hears of this"
 
 
 def test_a_document_for_a_release_that_has_ended_is_told_of(opened: Room):

@@ -172,6 +172,17 @@ def release_opened(event: Event, uow: UnitOfWork) -> None:
         uow.add(opened)
 
 
+def release_expiry_changed(event: Event, uow: UnitOfWork) -> None:
+    """``release.expiry-changed``: an open release has another end.
+
+    If the release was opened again since, the end that came with that opening counts.
+    """
+    expires_at = datetime.fromisoformat(event.body["expires_at"])
+    for note in uow.find(ReleaseNote, id=event.body["release"]):
+        if note.opened_at <= event.occurred_at:
+            uow.save(replace(note, expires_at=expires_at))
+
+
 def release_recalled(event: Event, uow: UnitOfWork) -> None:
     """``release.recalled``: nobody may read it any more, until it is opened again."""
     body = event.body
