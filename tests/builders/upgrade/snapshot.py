@@ -48,6 +48,8 @@ def read_answer(player: Player, path: str) -> Any:
             for name, content in unzipped(answer.content).items()
             if name not in {"log-checkpoint.txt", "manifest.json", "manifest.sig"}
         }
+    if path.endswith("/table"):  # rows are ordered by how much work they need, which can change
+        return {row["id"]: row for row in answer.json()}
     is_json = answer.headers.get("Content-Type") == "application/json"
     return answer.json() if is_json else sha256(answer.content).hexdigest()
 
