@@ -214,7 +214,7 @@ def test_without_javascript_the_forms_do_the_work(site, opened):
     """And nothing of the workbench shows."""
     officer = opened(NOTE, java_script_enabled=False)
     assert not officer.page.locator(".workbench-only:visible").count()
-    officer.press("Redact all")
+    officer.press("still to decide")
     officer.press("Send to the second reader")
     assert rows(site, Review)[0].state is ReviewState.SUBMITTED
 
