@@ -34,6 +34,11 @@ SENT = {
     "school": ("chronology.xlsx", files.school_chronology),
 }
 WITHHELD = "rang about shouting in the house"
+HIDDEN_FROM_FATHER = (
+    "shouting", "Tilly", "Margaret", "pisode", "14/03/2021", "March 2021", "2021-03",
+)  # fmt: skip
+"""He reads a record's days as they are written, but not the child's date of birth."""
+INCIDENT = ".chronology-timeline__incident"
 
 
 def test_three_chronologies_are_merged_read_marked_and_exported(without_ocr, lockgate, browser):
@@ -161,6 +166,7 @@ def _review(story, people):
     reviewer.follow("Key practice episodes")
     reviewer.reads("key practice episode 1 (H-01, row 4)")
     reviewer.follow("Timeline", "timeline with an episode")
+    assert reviewer.page.locator(INCIDENT).count() == 1
     reviewer.page.get_by_role("link", name="Zoom in on 15 November").click()
     reviewer.look("timeline zoomed")
     reviewer.reads("19 November 2026")
@@ -171,10 +177,15 @@ def _as_a_relative(story, people):
     _open(father, "See what happened, in date order")
     shown = father.page.inner_text("main")
     printed = " ".join(pages(father.download("PDF")))
-    for text in (shown, printed, father.download("CSV").decode()):
-        assert "[Withheld]" in text
-        assert "November 2026" in " ".join(text.split())
-        assert not any(
-            one in text for one in ("shouting", "Tilly", "Margaret", "18 Nov", "11-18", "pisode")
-        )
+    rows = father.download("CSV").decode()
+    for text, day in (
+        (shown, "12 November 2026"),
+        (printed, "12 November 2026"),
+        (rows, "2026-11-12"),
+    ):
+        words = " ".join(text.split())
+        assert "[Withheld]" in words
+        assert day in words
+        assert [one for one in HIDDEN_FROM_FATHER if one in words] == []
     father.follow("Timeline", "relatives timeline")
+    assert not father.page.locator(INCIDENT).count()
