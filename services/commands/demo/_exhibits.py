@@ -51,13 +51,12 @@ class Exhibit:
 
     def holds(self, words: str) -> bool:
         """Return whether its text holds these words."""
-        return any(
-            words in cell
-            for text in self.texts
-            for section in text.sections
-            for passage in section.passages
-            for cell in passage.cells
-        )
+        for screen in self.texts:
+            for section in screen.sections:
+                for passage in section.passages:
+                    if any(words in cell for cell in passage.cells):
+                        return True
+        return False
 
 
 @dataclass(frozen=True, slots=True)

@@ -38,7 +38,7 @@ from services.redaction.domain.person_labels import (
     is_resolved,
     label_people,
 )
-from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
+from services.redaction.domain.register import CHILDREN, DateStyle, Entry, EntryKind, Register
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import BY_HAND, BY_RESOLVER, Category, Replacement, Span
 from services.redaction.domain.uncertain_labels import UNCERTAIN, is_uncertain, rename_within
@@ -112,7 +112,7 @@ _LABELLED = frozenset(["register", BY_HAND, BY_RESOLVER])
 _ADULTS = frozenset(
     ["parent", "carer", "relative", "mother", "father", "partner", "adoptive", "foster"]
 )
-_CHILDREN = frozenset(["child", "sibling", "baby"])
+_CHILDREN = CHILDREN | {"baby"}
 _OUTWARD = re.compile(r"([A-Z]{1,2}\d[A-Z\d]?) ?\d[A-Z]{2}\b", re.IGNORECASE)
 _OUTWARD_ONLY = re.compile(r"[A-Z]{1,2}\d[A-Z\d]?", re.IGNORECASE)
 _MONTH_OR_SEASON = "|".join((*MONTHS, *SEASONS))
