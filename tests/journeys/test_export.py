@@ -22,7 +22,12 @@ from tests.security.canary.story import Story
 
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
-_NOT_KEPT = {"idempotency key", "uploads.media_type", "second uploads.media_type"}
+_NOT_KEPT = {
+    "idempotency key",
+    "uploads.media_type",
+    "second uploads.media_type",
+    "token of the reviewer",
+}
 _PRIVATE = {"library/releases/files/pages/note.text", "redaction/chronology/marks.note"}
 _OF_NO_CASE = "account_change agency contact delivery object person pool_reviewer scrub year_count"
 _MEASURED = """
