@@ -56,11 +56,17 @@ family, from `benchmarks/uk_cases`.
 
 {table}
 
-A passage that a relative may read must be chosen by the officer. Here the program chooses all of
-them through the API, and the table gives their number. "A tenth" means that the relatives get
-every tenth file. In the large case those happen to be short files, with only 4 pages in all. The
-counts leave out reading the pages, and hiding what Lockgate missed. Nobody has timed a real person,
-so the counts cannot be turned into hours.
+One decision can cover every mention of a person in the case, and one confirmation can cover up to
+50 such decisions.
+
+A passage that a relative may read must be chosen by the officer, for each relative separately. Here
+the program chooses all of them through the API, and the table counts each passage once. So the
+table does not count key presses for that step, in which one press can choose several passages, or
+the second reader's check of each page of a relative's copy. "A tenth" means that the relatives get
+every tenth file. In the large case those happen to be short files, with only 4 pages in all.
+
+The counts leave out hiding what Lockgate missed, and keeping what it wrongly suggested. Nobody has
+timed a real person, so the counts cannot be turned into hours.
 """
 
 
@@ -143,7 +149,9 @@ def list_counts(counts: CaseCounts) -> dict[str, int]:
     """Each count of a case, by its words in the table."""
     found = {
         "the officer's decisions": count_decisions(counts.officer),
-        "decisions that the second reader confirms": counts.confirmations["rows"],
+        "the second reader's confirmations": counts.confirmations["rows"],
+        "pages that the officer is shown": counts.officer["pages shown"],
+        "pages that the second reader is shown": counts.everybody["pages shown"],
     }
     for share, reader in (("a tenth", counts.tenth), ("every file", counts.everybody)):
         found[f"relatives get {share}: passages to choose"] = reader["passages"]
@@ -157,7 +165,7 @@ def format_cases(lot: dict[str, int], notes: dict[str, int], files: int) -> str:
     for what, in_lot in lot.items():
         in_notes = notes[what]
         each_page, each_file = in_lot / LOT_PAGES, in_notes / files
-        cells.append((what, f"{in_lot:,}", f"{each_page:.1f}", f"{in_notes:,}", f"{each_file:.1f}"))
+        cells.append((what, f"{in_lot:,}", f"{each_page:.2f}", f"{in_notes:,}", f"{each_file:.2f}"))
     return format_cells(cells)
 
 
