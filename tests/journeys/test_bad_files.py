@@ -49,7 +49,9 @@ BAD = (
     ("executable inside", "tools.zip", files.zip_of({"setup.exe": "x"}), "file-executable"),
     ("macros", "form.docx", files.docx_with_macro(), "active-content"),
 )
-SENTENCE = re.compile(r"[A-Z][^.]+[.]( [A-Z][^.]*[.])*")
+# A full stop with a letter straight after it, as in ".pdf", does not end a sentence.
+_ONE_SENTENCE = r"[A-Z](?:[^.]|[.][a-z])+[.]"
+SENTENCE = re.compile(f"{_ONE_SENTENCE}( {_ONE_SENTENCE})*")
 
 
 @dataclass
