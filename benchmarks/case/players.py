@@ -116,7 +116,9 @@ class Reader:
     def visit_documents(self, state: str) -> Iterator[str]:
         """Be at each listed document in this state once, by the page's own lead if it has one."""
         rows = self.page.locator("main tr", has_text=state).get_by_role("link")
-        left = rows.evaluate_all("links => links.map(link => link.href)")
+        left: list[str] = []
+        for _ in self._turn_board_pages():
+            left += rows.evaluate_all("links => links.map(link => link.href)")
         while left:
             if self.page.url.partition("?")[0] not in left:
                 self.page.goto(left[0])
@@ -127,6 +129,30 @@ class Reader:
         """Go to the board of the only case."""
         self.page.goto("/redaction/")
         self.follow(": documents")
+
+    def _turn_board_pages(self) -> Iterator[None]:
+        """Be at each page of the board in turn."""
+        self.open_board()
+        yield
+        following = self.page.locator("main a[rel=next]")
+        while following.count():
+            with self.page.expect_navigation():
+                following.click()
+            yield
+
+    def _read_tick_boxes(self) -> dict[int, str]:
+        """The ids of the documents on this page of the board, by their numbers."""
+        boxes = self.page.locator("[name=document]").evaluate_all(
+            "boxes => boxes.map(box => [box.id, box.value])"
+        )
+        return {int(box.removeprefix("tick-")): document for box, document in boxes}
+
+    def _list_documents(self) -> list[str]:
+        """The ids of all the board's documents, in the order of arrival."""
+        by_number: dict[int, str] = {}
+        for _ in self._turn_board_pages():
+            by_number |= self._read_tick_boxes()
+        return [by_number[number] for number in sorted(by_number)]
 
     def work_table(self, key: str, purpose: str) -> None:
         """Press this key at each row of the table that waits."""
@@ -154,9 +180,17 @@ class Reader:
 
     def give_documents(self, recipients: Sequence[str], which: slice = slice(None)) -> None:
         """On the board, choose recipients for these of its documents, in the order of arrival."""
-        self.open_board()
-        for number in range(1, self.page.locator("[name=document]").count() + 1)[which]:
-            self.page.locator(f"#tick-{number}").check()
+        left = set(self._list_documents()[which])
+        while left:
+            # New recipients can change the order of the rows, so each round starts at page one.
+            pages = (left & {*self._read_tick_boxes().values()} for _ in self._turn_board_pages())
+            on_this_page = next(documents for documents in pages if documents)
+            self._add_recipients(recipients, on_this_page)
+            left -= on_this_page
+
+    def _add_recipients(self, recipients: Sequence[str], documents: set[str]) -> None:
+        for document in documents:
+            self.page.locator(f"[name=document][value='{document}']").check()
         for recipient in recipients:
             self.page.locator(f"[name=audience][value='{recipient}']").check()
         with self.page.expect_navigation():
@@ -165,9 +199,7 @@ class Reader:
 
     def pass_passages(self, relatives: Sequence[str], which: slice) -> None:
         """Choose every passage of these of the board's documents through the API, and count."""
-        boxes = self.page.locator("[name=document]")
-        for number in range(1, boxes.count() + 1)[which]:
-            document = self.page.locator(f"#tick-{number}").get_attribute("value")
+        for document in self._list_documents()[which]:
             path = f"/redaction/api/v1/documents/{document}/risks"
             asked = self.player.api("GET", path, params={"audience": relatives})
             answers = [
@@ -181,7 +213,6 @@ class Reader:
 
     def approve_case(self) -> None:
         """See and answer what Next leads to, and approve for the recipients who are ticked."""
-        self.open_board()
         for here in self.visit_documents("Waiting for approval"):
             self._answer_document()
             self.press("Enter")

@@ -44,7 +44,8 @@ from shared.web.forms import Form
 from shared.web.guard import get_case_target, guarded, identity, may
 from shared.web.paging import page_number, pagination
 
-ROWS_AT_ONCE = 50
+# A row with its links and five recipients is 2 kB, and a page should stay under 100 kB.
+ROWS_AT_ONCE = 25
 _ROLES: dict[str, str] = {
     Role.REDACTION_OFFICER: "Officer",
     Role.REDACTION_APPROVER: "Second reader",
