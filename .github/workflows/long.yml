@@ -34,7 +34,8 @@ jobs:
       matrix:
         part: ${{ fromJSON(needs.parts.outputs.names) }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 45 # 30 for the part, and the rest for installing
+    # 30 for the part, and the rest for installing. site-life is one story, which cannot be divided.
+    timeout-minutes: ${{ matrix.part == 'site-life' && 90 || 45 }}
     env:
       PYTHON: /usr/bin/python3
       PART: ${{ matrix.part }}
