@@ -81,7 +81,10 @@ def _look_at_current(officer):
             x, y, width, height = (
                 scale * float(outline.get(n)) for n in ("x", "y", "width", "height")
             )
-            marks |= papers.find_in_picture(page.crop((x, y, x + width, y + height)))
+            # The outline of a line of print can touch the picture under it, and does not choose it.
+            edge = height / 5
+            inside = page.crop((x, y + edge, x + width, y + height - edge))
+            marks |= papers.find_in_picture(inside)
     return marks
 
 
