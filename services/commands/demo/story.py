@@ -22,6 +22,7 @@ from services.commands.demo._passages import choose_passages
 from services.commands.demo.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.judgement import decide_page, say_who_is_meant
 from services.commands.demo.people import AGENCIES, PLAYERS
+from shared.web.layout import format_count
 
 Told = Callable[[str], None]
 
@@ -535,7 +536,7 @@ class Story:
                 f"chronology.{kind}": reader.call("GET", place, params={"type": kind}).content
                 for kind in kinds
             }
-            self.told(f"{key} downloaded the integrated chronology of {rows} rows")
+            self.told(f"{key} downloaded the integrated chronology of {format_count(rows, 'row')}")
 
     # --- the decision -------------------------------------------------------------------------
     def write_decision(self) -> None:
