@@ -14,8 +14,10 @@ from services.redaction.handlers.reading._file_tree import READERS
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders import files
+from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.play import Leak, Outcome, _play, describe_leak, play_script
+from tests.security.sequences.screens import Choosing
 from tests.security.sequences.twin_actions import TWIN_ACTIONS, draw_twin_steps
 
 __all__ = ["case", "exchange"]
@@ -51,8 +53,16 @@ KNOWN = {
         f"decide-twin B 0 released; {share('B')}"
     ),
     "a passage withheld in it": (
-        "upload A note red; read A; enclose B A same; read B; withhold B A2 father; "
+        "upload A note red; read A; enclose B A same; read B; withhold B A1 father; "
         f"{share('B')}; wrong-child A; approve B father; build B father"
+    ),
+    "attached to a wrong child's email, and again to its correction": (
+        f"upload A note red; {share('A')}; enclose B A same; {share('B')}; wrong-child B; "
+        f"correct C B; {share('C')}; decide-twin A 0 released; {share('A')}"
+    ),
+    "attached to an email that is released": (
+        f"upload A forward red; {share('A')}; twin B A; read B; wrong-child A; "
+        f"decide-twin B 0 released; {share('B')}"
     ),
     "every step": (
         f"upload A note red; {share('A')}; send-again B A; {share('B')}; twin C A; {share('C')}; "
@@ -76,7 +86,7 @@ def test_a_known_sequence_takes_effect_and_leaks_nothing(exchange, name):
 
     assert_no_leak(outcome)
     assert outcome.counts[f"closed: {WRONG_CHILDS}"] or outcome.counts["closed: withdrawn"]
-    wanted = [step for step in steps if step.split()[0] in TWIN_ACTIONS]
+    wanted = [step for step in steps if step.split()[0] in {*TWIN_ACTIONS, "withhold"}]
     assert [step for step in wanted if step not in outcome.steps] == []
     assert outcome.steps[-1] == steps[-1]
 
@@ -203,6 +213,37 @@ def test_a_twins_withheld_passage_is_not_shown_and_is_deleted_with_the_file(case
     case.settle()
     with case.exchange.units() as uow:
         assert uow.find(Passage, case=case.id) == []
+
+
+@pytest.mark.parametrize("agency", ["agency-1", "agency-2"], ids=["closed", "held"])
+def test_a_passage_withheld_in_a_twin_does_not_stop_the_rest_of_its_email(case, agency):
+    """Staff go on without the twin's words, and the email's repeat of them stays withheld."""
+    wrong = b"They said that another pupil had chickenpox. Nobody rang."
+    body = "Seen in class today. We hear that ANOTHER PUPIL HAD CHICKENPOX too."
+    case.upload("email", files.eml(body, attachments={"a.txt": wrong}), kind="eml")
+    document, words = case.make_id("email"), "another pupil had chickenpox"
+    start = wrong.index(words.encode())
+    place = {"item": f"{document}.v1.0.1", "start": start, "end": start + len(words)}
+    case.change("email", "withhold", **place, audiences=[AUDIENCES["father"]], reason="harm")
+    sha256 = hashlib.sha256(wrong).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency=agency, access="closed")
+    case.settle()
+
+    def read_page(person: str, name: str) -> str:
+        path = f"/documents/{document}/{name}"
+        page = case.exchange.visit("redaction", case.make_id(person), path)
+        assert page.status_code == 200
+        return page.text
+
+    assert words not in read_page("officer", "withhold")
+    assert "Not shown, because the file" in read_page("officer", "withhold")
+    assert Choosing(case, "email").list_passages()
+    case.submit("email")
+    assert words not in read_page("approver", "release")
+    case.approve("email", "father")
+
+    assert "Seen in class today" in case.read("email")
+    assert "chickenpox" not in case.read("email").lower()
 
 
 def test_an_earlier_reason_that_is_heard_late_opens_nothing(case):

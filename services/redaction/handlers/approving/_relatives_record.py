@@ -6,7 +6,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
-from functools import cached_property
+from functools import cached_property, partial
 from typing import NamedTuple
 
 from services.redaction.detectors.tables import topics
@@ -32,6 +32,7 @@ from services.redaction.engine._repeated_sentences import SentenceIndex
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
     list_passages,
+    open_to_compare,
     start_selection,
 )
 from services.redaction.handlers.documents._versions import list_versions
@@ -196,7 +197,9 @@ class RelativesRecord:
             if review.state not in UNDER_REVIEW or not readable:
                 raise Conflict("review-not-open", "This document is not open for decisions.")
             passages = passages_of(review, uow)
-            self.omissions = DocumentOmissions.load(review, items, passages, open_reading, uow)
+            self.omissions = DocumentOmissions.load(
+                review, items, passages, open_reading, partial(open_to_compare, vault), uow
+            )
             self.for_request = is_for_requester(readable[0], str(audience), uow)
             self._doubts = self._load_doubts(list(items), uow)
         if self.omissions.is_paper:

@@ -71,7 +71,7 @@ from services.redaction.handlers.approving.page_questions import (
 from services.redaction.handlers.approving.passage_answers import keep_answers, name_answer
 from services.redaction.handlers.approving.second_views import list_unseen
 from services.redaction.handlers.documents._record_dates import apply_to_records
-from services.redaction.handlers.documents._selections import DocumentOmissions
+from services.redaction.handlers.documents._selections import DocumentOmissions, open_to_compare
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
 from services.redaction.handlers.documents.requesters import list_requesters
@@ -273,7 +273,12 @@ def _load_state(
         review=review,
         files=own_files,
         omissions=DocumentOmissions.load(
-            review, items, passages_of(review, uow), readings.open, uow
+            review,
+            items,
+            passages_of(review, uow),
+            readings.open,
+            partial(open_to_compare, vault),
+            uow,
         ),
         selections=load_selections(review, audiences, uow),
         near_copies=near_copies,

@@ -38,6 +38,7 @@ from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
     Omissions,
     list_passages,
+    open_to_compare,
 )
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
@@ -90,7 +91,12 @@ class FilePlans:
             self._passages = passages_of(review, uow)
             self._files = {one.id: one for one in current_items(review, uow)}
             self._omissions = DocumentOmissions.load(
-                review, self._files, self._passages, self._open_reading, uow
+                review,
+                self._files,
+                self._passages,
+                self._open_reading,
+                partial(open_to_compare, vault),
+                uow,
             )
             self._proposals = sorted(find_proposals(item, uow), key=attrgetter("id"))
             self._regions = uow.find(Region, item=item.id)

@@ -26,12 +26,16 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.terms import derive_id
+from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
+from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.withheld_passages import withheld_from
+from shared.domain._wrong_child import TWIN_REASONS
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.filetypes import PICTURES
 from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
 
 Range = tuple[int, int]
 
@@ -39,6 +43,11 @@ Range = tuple[int, int]
 def list_passages(reading: Reading) -> tuple[RecordPassage, ...]:
     """Return the passages of a file of a record."""
     return compute_once(split_passages, reading)
+
+
+def open_to_compare(vault: Vault, item: Item) -> Reading:
+    """Open a file in Lockgate's own name, to search other files for its words. Show none of it."""
+    return open_reading(item, vault, SEARCHER)
 
 
 def name_selection(review: Review, audience: Audience | str, *, for_request: bool) -> str:
@@ -137,6 +146,8 @@ class DocumentOmissions:
     is_paper: bool
     """Whether the partnership wrote it."""
     open_reading: Callable[[Item], Reading]
+    open_twin: Callable[[Item], Reading]
+    """Opens a twin of a wrong child's file, which the vault refuses to every person."""
 
     @classmethod
     def load(
@@ -145,11 +156,12 @@ class DocumentOmissions:
         items: Mapping[str, Item],
         passages: Sequence[Passage],
         open_reading: Callable[[Item], Reading],
+        open_twin: Callable[[Item], Reading],
         uow: UnitOfWork,
     ) -> DocumentOmissions:
         """Load the document's selections."""
         selections = uow.find(Selection, document=review.id, version=review.version)
-        return cls(items, passages, selections, is_paper(review, uow), open_reading)
+        return cls(items, passages, selections, is_paper(review, uow), open_reading, open_twin)
 
     def is_record(self, item: Item) -> bool:
         """Return whether a file is somebody else's record, as one embedded in a paper may be."""
@@ -217,7 +229,11 @@ class DocumentOmissions:
         return None
 
     def _open_text(self, item_id: str) -> str:
-        return self.open_reading(self.items[item_id]).text
+        item = self.items[item_id]
+        # What was withheld in a twin stays withheld wherever the document's other files repeat it.
+        if item.reason in TWIN_REASONS.values():
+            return self.open_twin(item).text
+        return self.open_reading(item).text
 
 
 def _list_file_choices(

@@ -125,7 +125,7 @@ class DocumentToday:
         self._readings: dict[str, Reading] = {}
         self._is_older = is_older
         self.omissions = DocumentOmissions.load(
-            review, self._items, self._passages, self._open_reading, uow
+            review, self._items, self._passages, self._open_reading, self._open_reading, uow
         )
 
     def describe(self, item: Item, readers: Mapping[Audience, bool]) -> dict[Audience, CopyToday]:

@@ -18,6 +18,7 @@ from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.reconciling import catch_up_passages
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._held_back import WORDS_CLOSED, WORDS_HELD
 from services.redaction.web.pages.withhold import shorten_words
 from shared.domain.audience import name_audiences
 from shared.domain.errors import Conflict
@@ -135,9 +136,9 @@ def _list_cards(desk: Desk, case: str) -> list[_Card]:
 
 def _explain_no_words(passage: CasePassage) -> str:
     if passage.is_wrong_childs:
-        return "Not shown, because the file is about the wrong child"
+        return WORDS_CLOSED
     if passage.is_held:
-        return "Not shown, because the file is held until the manager closes or releases it"
+        return WORDS_HELD
     if passage.origin.whole:
         return "The whole document"
     if passage.origin.takes_file:

@@ -13,6 +13,13 @@ _FOR_TWINS = {
         "The case's manager will close or release it."
     ),
 }
+WORDS_CLOSED = "Not shown, because the file is about the wrong child"
+WORDS_HELD = "Not shown, because the file is held until the manager closes or releases it"
+IN_PLACE_OF_WORDS = {
+    TWIN_REASONS[FileAccess.CLOSED]: WORDS_CLOSED,
+    TWIN_REASONS[FileAccess.HELD]: WORDS_HELD,
+}
+"""What a page says in place of a passage of a twin, by the ``reason`` of its file."""
 
 
 def explain_held_back(reason: str) -> str | None:

@@ -30,6 +30,7 @@ from services.redaction.handlers.rules.reconciling import catch_up_passages, rec
 from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._held_back import IN_PLACE_OF_WORDS
 from services.redaction.web.pages.named import documents_named, recipients_of
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
 from shared.domain.audience import Audience, explain_shared_copies, name_audiences
@@ -171,7 +172,9 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
     shown = []
     for one in passages:
         words, where = "", "The whole document" if one.whole else name_file(items[one.item])
-        if not one.takes_file:
+        if not one.takes_file and items[one.item].reason in IN_PLACE_OF_WORDS:
+            words = IN_PLACE_OF_WORDS[items[one.item].reason]
+        elif not one.takes_file:
             words = shorten_words(reading(one.item).text[one.start : one.end])
             page = views.page_of(reading(one.item), one.start)
             where += f", page {page}" if page else ""
