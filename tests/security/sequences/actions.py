@@ -205,6 +205,7 @@ def cover(case: Case, name: str) -> None:
     """The officer covers the photograph in an open document."""
     require(name in case.list_documents(_OPEN) and _list_photos(case, name))
     document, [(path, photo)] = case.model.documents[name], _list_photos(case, name)
+    require(path in case.model.list_open_files(document))
     case.change(name, "cover", item=_find_item(case, name, path), page=1)
     document.covered |= photo.marks
 

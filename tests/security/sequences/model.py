@@ -12,6 +12,8 @@ It is written from these promises:
   sentences that a reader was shown. Disagree takes the words out.
 - Nobody opens a withdrawn wrong child's file, and that includes the staff. Nor do they open the
   same bytes anywhere else in the case, unless another agency sent them and the manager releases them.
+  What is attached to a wrong child's email is held everywhere too, until the manager releases it
+  or a file around it.
 - Once an officer has chosen in a record, the relative opens only the passages that were chosen.
 """
 
@@ -78,6 +80,12 @@ class File:
         inside = [*(one.picture for one in self.passages if one.picture), *self.attached]
         for number, file in enumerate(inside, start=1):
             yield from file.walk(f"{path}.{number}")
+
+    def walk_attached(self) -> Iterator[File]:
+        """Every file attached to it or to one of those, but no picture that is part of a text."""
+        for file in self.attached:
+            yield file
+            yield from file.walk_attached()
 
 
 @dataclass(slots=True)
@@ -220,18 +228,26 @@ class Model:
         unchosen = {mark for mark in document.file.marks if (whom, mark) not in self.ever_chosen}
         return document.left_out.setdefault(whom, unchosen)
 
-    def judge_file(self, file: File, agency: str) -> str:
+    def judge_file(self, file: File, agency: str, *, is_in_released: bool = False) -> str:
         """Return what was decided for an agency's file, or HELD, or nothing if it is no twin."""
-        is_twin = any(file == wrong for wrong, _ in self.wrong_files)
-        return self.wrong_files.get((file, agency), HELD if is_twin else "")
+        suspects = {wrong for wrong, _ in self.wrong_files}
+        for document in self.documents.values():
+            is_wrong_childs = document.withdrawn and not document.is_open_to_staff
+            if is_wrong_childs and not is_in_released:
+                suspects.update(document.file.walk_attached())
+        return self.wrong_files.get((file, agency), HELD if file in suspects else "")
 
     def list_open_files(self, document: Document) -> dict[str, File]:
         """Return a document's files by path, without twins and what is inside them."""
         files: dict[str, File] = {}
+        released: set[str] = set()
         for path, file in document.file.walk():
-            is_reached = path == "0" or path.rpartition(".")[0] in files
-            if is_reached and self.judge_file(file, document.agency) not in {CLOSED, HELD}:
+            holder = path.rpartition(".")[0]
+            decision = self.judge_file(file, document.agency, is_in_released=holder in released)
+            if (path == "0" or holder in files) and decision not in {CLOSED, HELD}:
                 files[path] = file
+            if decision == RELEASED or holder in released:
+                released.add(path)
         return files
 
     def list_open_marks(self, document: Document) -> frozenset[str]:
