@@ -70,7 +70,8 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
     lockgate(PROJECT, settings, "migrate")
     with run_site(PROJECT, settings):
         check_nothing_is_lost(story, before)
-        assert story.public("reviews") == published
+        # 0.2.0 did not ask for a report's own title.
+        assert story.public("reviews") == [one | {"report_title": None} for one in published]
         check_pages(story, note, guests)
         check_public_log(settings, key, checkpoint)
         check_passage_is_the_cases(story, note)
