@@ -55,6 +55,10 @@ KNOWN = {
         f"{_LETTER}; take-out-row edith; agree edith; {share('A')}; withdraw A; keep-row edith"
     ),
     "a Keep that ends while the document is sent back": f"{_KEPT}; send-back A; disagree edith",
+    "a Keep in a document that is sent back, on a page that a later one hides": (
+        f"{_LETTER}; {share('A')}; send-back A; twin B A; read B; submit B; "
+        "on-page A edith keep here"
+    ),
     "an exception to a Keep that waits": (
         f"{_LETTER}; take-out-row edith; keep-row edith; on-page A edith take-out here; "
         f"agree edith; {share('A')}"

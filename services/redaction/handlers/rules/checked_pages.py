@@ -104,8 +104,22 @@ def reopen_twins(case: str, uow: UnitOfWork, sources: Collection[str] | None = N
     if sources is None:
         sources = [document for (document,) in uow.tally(Review, ("id",), case=case)]
     broken = _find_broken(case, uow, source_document=tuple(sources))
+    # In a document that was sent back, the change may be that its own page hides less.
+    if sent_back := _list_open_with_copies(tuple(sources), uow):
+        own = _find_broken(case, uow, document=sent_back)
+        broken += [page for page in own if page not in broken]
     _reopen_pages(case, broken, uow)
     return {page.document for page in broken}
+
+
+def _list_open_with_copies(documents: tuple[str, ...], uow: UnitOfWork) -> tuple[str, ...]:
+    """Return those of the documents that are open for decisions and still have a live copy."""
+    live = uow.tally(Edition, ("document",), document=documents, state=LIVE)
+    if not live:
+        return ()
+    with_copies = [document for (document,) in live]
+    still_open = uow.tally(Review, ("id",), id=with_copies, state=ReviewState.PROPOSED)
+    return tuple(document for (document,) in still_open)
 
 
 def reopen_unseen(case: str, spared: Sequence[PageCopy], uow: UnitOfWork) -> None:
