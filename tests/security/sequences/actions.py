@@ -111,6 +111,7 @@ def correct(case: Case, name: str, earlier: str, queued: str = "") -> None:
     before = case.model.documents[earlier]
     _accept(case, name, papers.correct_file(before.file, name), queued=queued, replaces=earlier)
     before.replaced = True
+    note_if_unread(case, earlier)
 
 
 def withdraw(case: Case, name: str) -> None:
@@ -120,6 +121,13 @@ def withdraw(case: Case, name: str) -> None:
         "document.withdrawn", document=case.make_id(name), reason="wrong-child", person="uploader"
     )
     case.model.documents[name].withdrawn = True
+    note_if_unread(case, name)
+
+
+def note_if_unread(case: Case, name: str) -> None:
+    """Tell the model if a document that has just ended was still waiting to be read."""
+    if case.list_jobs(READ, name):
+        case.model.documents[name].ended_unread = True
 
 
 # --- workers --------------------------------------------------------------------------------------

@@ -13,7 +13,7 @@ It is written from these promises:
 - Nobody opens a withdrawn wrong child's file, and that includes the staff. Nor do they open the
   same bytes anywhere else in the case, unless another agency sent them and the manager releases them.
   What is attached to a wrong child's email is held everywhere too, until the manager releases it
-  or a file around it.
+  or a file around it. That is promised only of an email that was read before it was withdrawn.
 - Once an officer has chosen in a record, the relative opens only the passages that were chosen.
 """
 
@@ -127,6 +127,8 @@ class Document:
     agency: str = ""
     is_open_to_staff: bool = False
     """Whether it was withdrawn only for another reason than being the wrong child's."""
+    ended_unread: bool = False
+    """Whether it was withdrawn or replaced before it was read, so that it was never unpacked."""
     left_out: dict[str, set[str]] = field(default_factory=dict)
     """For each relative for whom an officer has worked on its passages, the marks not chosen."""
 
@@ -233,7 +235,7 @@ class Model:
         suspects = {wrong for wrong, _ in self.wrong_files}
         for document in self.documents.values():
             is_wrong_childs = document.withdrawn and not document.is_open_to_staff
-            if is_wrong_childs and not is_in_released:
+            if is_wrong_childs and not (document.ended_unread or is_in_released):
                 suspects.update(document.file.walk_attached())
         return self.wrong_files.get((file, agency), HELD if file in suspects else "")
 

@@ -12,7 +12,14 @@ from itertools import product
 from random import Random
 
 from tests.security.sequences import papers
-from tests.security.sequences.actions import ACTIONS, Action, Choices, _accept, _offer_new
+from tests.security.sequences.actions import (
+    ACTIONS,
+    Action,
+    Choices,
+    _accept,
+    _offer_new,
+    note_if_unread,
+)
 from tests.security.sequences.case import Case, require
 from tests.security.sequences.model import CLOSED, HELD, RELEASED, File, Passage
 
@@ -87,6 +94,7 @@ def _announce_withdrawal(case: Case, name: str, reason: str) -> None:
     case.announce(
         "document.withdrawn", document=case.make_id(name), reason=reason, person="uploader"
     )
+    note_if_unread(case, name)
 
 
 def _offer_decisions(case: Case) -> Choices:
