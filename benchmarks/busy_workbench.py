@@ -47,6 +47,10 @@ pages, {scans} of them scanned.
 
 The times are how long the officer waited. They come from {busy} requests while the files were being
 read, and {idle} requests before that, when Lockgate was idle.
+
+Lockgate keeps a page's picture in memory for five minutes after it was last shown. The idle
+requests come first, so they include drawing each picture, and the later ones do not. The row for
+pictures therefore does not show how long a new page takes while files are being read.
 """
 
 Times = Mapping[str, Sequence[float]]
