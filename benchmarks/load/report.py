@@ -20,8 +20,8 @@ it, so do not edit it. `python -m benchmarks.load --only NAME` repeats one scena
 [load.json](load.json) has further figures.
 
 **The first scenario is the closest to real use.** The others are far heavier than one partnership's
-work, and some are deliberately more than the machine can keep up with. They show whether Lockgate
-then fails or loses files, or only slows down. [Capacity](capacity.md) says what machine you need.
+work. They show whether Lockgate then fails, loses files or slows down. [Capacity](capacity.md) says
+what machine you need.
 
 These tests do not use the usual installation, in which one program runs everything. Lockgate's
 [four services](architecture.md#services) run separately, each with a web process and a worker. They
