@@ -7,6 +7,7 @@ Its script sends the same form with the header ``X-In-Place`` and shows the answ
 from __future__ import annotations
 
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -239,6 +240,10 @@ def _page(
     )
     risks = release.shown_risks(desk, looked, most=None) if approving else []
     here = {(shown["item"].id, page.number) for page in shown["sides"]["pages"]}
+    held_back = {item.id for item in sight.items if item.state == "quarantined"}
+    describe_changes = partial(
+        sides.changes_shown, read=lambda item: desk.reading(desk.item(item)), held_back=held_back
+    )
     page = render_template(
         "redaction/approval.html",
         review=review,
@@ -250,11 +255,11 @@ def _page(
         following=next_document(desk, review, approving=True) if approving else None,
         never_shown=never_shown,
         checked_elsewhere=checked_elsewhere,
-        held_back=sum(1 for one in sight.items if one.state == "quarantined"),
+        held_back=len(held_back),
         note=note,
-        changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
-        undone=sides.changes_shown(undone, lambda item: desk.reading(desk.item(item))),
-        unasked=sides.changes_shown(unasked, lambda item: desk.reading(desk.item(item))),
+        changes=changes and describe_changes(changes),
+        undone=describe_changes(undone),
+        unasked=describe_changes(unasked),
         unasked_count=len(unasked),
         more_undone=max(0, len(undone) - sides.MOST_LINES),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),
