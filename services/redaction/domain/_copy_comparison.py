@@ -105,7 +105,7 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
     # 2. It shows what is hidden today, or writes what is no longer true.
     if list_newly_withheld(copy):
         return ClosingReason.PASSAGE_WITHHELD
-    if _shows_unchosen(copy):
+    if not _leaves_out(copy.approved, copy.unchosen):
         return ClosingReason.PASSAGE_LEFT_OUT
     if _has_outdated_dates(copy):
         return ClosingReason.REGISTER_CHANGED
@@ -172,18 +172,27 @@ def list_new_questions(copy: LiveCopy) -> list[Question]:
 
 def list_newly_withheld(copy: LiveCopy) -> list[WithheldRange]:
     """Return the passages that are withheld from the recipient today, and not in the copy."""
-    return [
+    newly_withheld = [
         passage
         for passage in copy.today.passages
         if not any(earlier.holds(passage) for earlier in copy.approved.passages)
     ]
+    # When a wrong child's file is deleted, a repeat takes the place of a passage that was in it.
+    # That withholds nothing new from a copy which already leaves out all that it would today.
+    in_twins = {earlier.secret for earlier in copy.approved.passages if earlier.item in copy.twins}
+    if in_twins and _leaves_out(copy.approved, _list_left_out(copy.today)):
+        return [passage for passage in newly_withheld if passage.secret not in in_twins]
+    return newly_withheld
 
 
-def _shows_unchosen(copy: LiveCopy) -> bool:
-    left_out = _join_ranges(
-        place for place in copy.approved.replaced if place.shows == Shows.NOTHING
-    )
-    return not all(left_out.holds(*place) for place in copy.unchosen)
+def _list_left_out(contents: CopyContents) -> list[tuple[int, int]]:
+    """Return the places of which a copy shows nothing, not even a label."""
+    return [(place.start, place.end) for place in contents.replaced if place.shows == Shows.NOTHING]
+
+
+def _leaves_out(contents: CopyContents, places: Iterable[tuple[int, int]]) -> bool:
+    left_out = Covered(_list_left_out(contents))
+    return all(left_out.holds(*place) for place in places)
 
 
 def _blame_register_or(reason: ClosingReason, copy: LiveCopy) -> ClosingReason:
@@ -277,9 +286,7 @@ def _has_retracted_label(copy: LiveCopy) -> bool:
 
     It may say "[Father] has hepatitis" of the lodger. There is no new label to compare yet.
     """
-    withheld = _join_ranges(
-        place for place in copy.approved.replaced if place.shows == Shows.NOTHING
-    )
+    withheld = Covered(_list_left_out(copy.approved))
     return any(
         place in copy.undecided and not withheld.holds(*place)
         for place in copy.approved.chosen_labels

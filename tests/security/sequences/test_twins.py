@@ -246,6 +246,58 @@ def test_a_passage_withheld_in_a_twin_does_not_stop_the_rest_of_its_email(case, 
     assert "chickenpox" not in case.read("email").lower()
 
 
+def approve_email_and_delete_its_attachment(case):
+    """The reviewer's copy of an email withholds a passage of an attachment, which is deleted."""
+    words = "another pupil had chickenpox for the whole of that long winter term"
+    wrong = f"They said that {words}. Nobody rang the zebra.".encode()
+    attachments = {"a.txt": wrong, "b.txt": f"The gate was mended. Also {words}.".encode()}
+    body = f"Seen in class today. We hear that {words} too."
+    case.upload("alone", wrong)
+    case.upload("email", files.eml(body, attachments=attachments), kind="eml")
+    document, start = case.make_id("email"), wrong.index(words.encode())
+    place = {"item": f"{document}.v1.0.1", "start": start, "end": start + len(words)}
+    case.change("email", "withhold", **place, audiences=[AUDIENCES["reviewer"]], reason="harm")
+    case.submit("email")
+    assert open_approval_page(case, "email").status_code == 200
+    case.approve("email", "reviewer")
+
+    sha256 = hashlib.sha256(wrong).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency="agency-1", access="closed")
+    case.withdraw("alone")
+    case.announce("deletion.agreed", document=case.make_id("alone"), first="per-1", second="per-2")
+    case.settle()
+
+
+def open_approval_page(case, name):
+    """Return the second reader's page for a document."""
+    path = f"/documents/{case.make_id(name)}/approval"
+    return case.exchange.visit("redaction", case.make_id("approver"), path)
+
+
+def test_deleting_a_twin_closes_no_copy_that_withholds_its_passage_already(case):
+    """A repeat takes the passage's place, and the same words are withheld as before."""
+    approve_email_and_delete_its_attachment(case)
+
+    copy = case.read("email", "reviewer")
+    assert "Seen in class today" in copy
+    assert "The gate was mended" in copy
+    assert "chickenpox" not in copy
+    assert "zebra" not in copy
+
+
+def test_the_second_reader_can_open_an_email_whose_twin_changed_since_her_last_look(case):
+    """The list of what has changed quotes nothing of the twin."""
+    approve_email_and_delete_its_attachment(case)
+    case.ask_about("email", "approver", "DELETE", "/submission")
+    case.submit("email")
+
+    page = open_approval_page(case, "email")
+
+    assert page.status_code == 200
+    assert "(in a file that is held back)" in page.text
+    assert "zebra" not in page.text
+
+
 def test_an_earlier_reason_that_is_heard_late_opens_nothing(case):
     """Neither on the officer's page nor in the vault."""
     case.upload("note", "Another pupil had chickenpox.")
