@@ -286,7 +286,7 @@ def test_deleting_a_twin_closes_no_copy_that_withholds_its_passage_already(case)
 
 
 def test_the_second_reader_can_open_an_email_whose_twin_changed_since_her_last_look(case):
-    """The list of what has changed quotes nothing of the twin."""
+    """The list of what has changed says nothing of the twin, whose passage is still withheld."""
     approve_email_and_delete_its_attachment(case)
     case.ask_about("email", "approver", "DELETE", "/submission")
     case.submit("email")
@@ -294,7 +294,8 @@ def test_the_second_reader_can_open_an_email_whose_twin_changed_since_her_last_l
     page = open_approval_page(case, "email")
 
     assert page.status_code == 200
-    assert "(in a file that is held back)" in page.text
+    assert "Since your last look" in page.text
+    assert "No longer withheld" not in page.text
     assert "zebra" not in page.text
 
 

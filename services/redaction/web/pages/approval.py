@@ -7,7 +7,6 @@ Its script sends the same form with the header ``X-In-Place`` and shows the answ
 from __future__ import annotations
 
 from contextlib import suppress
-from functools import partial
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -228,6 +227,10 @@ def _page(
     looked, apart = _look_for_ticked(desk, review, list(offered))
     ticked = list(looked.audiences)
     seen, changes = _look(desk, review, copies, approving=approving)
+    held_back = {item.id for item in sight.items if item.state == "quarantined"}
+    if changes:
+        # Nobody may open a file that is held back, and no copy is made of it.
+        changes = [one for one in changes if one.kind == "whole" or one.item not in held_back]
     undone = [] if copies.approved else list_undone(desk, sight)
     unasked = [
         Change("words", mark.item, mark.start, mark.end, mark.label, added=True)
@@ -240,10 +243,6 @@ def _page(
     )
     risks = release.shown_risks(desk, looked, most=None) if approving else []
     here = {(shown["item"].id, page.number) for page in shown["sides"]["pages"]}
-    held_back = {item.id for item in sight.items if item.state == "quarantined"}
-    describe_changes = partial(
-        sides.changes_shown, read=lambda item: desk.reading(desk.item(item)), held_back=held_back
-    )
     page = render_template(
         "redaction/approval.html",
         review=review,
@@ -257,9 +256,9 @@ def _page(
         checked_elsewhere=checked_elsewhere,
         held_back=len(held_back),
         note=note,
-        changes=changes and describe_changes(changes),
-        undone=describe_changes(undone),
-        unasked=describe_changes(unasked),
+        changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
+        undone=sides.changes_shown(undone, lambda item: desk.reading(desk.item(item))),
+        unasked=sides.changes_shown(unasked, lambda item: desk.reading(desk.item(item))),
         unasked_count=len(unasked),
         more_undone=max(0, len(undone) - sides.MOST_LINES),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),

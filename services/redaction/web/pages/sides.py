@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -133,17 +133,12 @@ def _blocks(reading: Reading, page: ShownPage) -> Sequence[Block]:
     ]
 
 
-def changes_shown(
-    changes: Sequence[Change], read: Callable[[str], Reading], held_back: Collection[str] = ()
-) -> list[_Changed]:
-    """Each change with its page and the words around it; ``read`` opens a file by its id.
-
-    A change in one of the files that are ``held_back`` is given without words: nobody may open it.
-    """
+def changes_shown(changes: Sequence[Change], read: Callable[[str], Reading]) -> list[_Changed]:
+    """Each change with its page and the words around it; ``read`` opens a file by its id."""
     opened: dict[str, tuple[Reading, Pagination]] = {}
     shown = []
     for one in changes[:MOST_LINES]:
-        if one.kind not in {"words", "passage"} or one.item in held_back:
+        if one.kind not in {"words", "passage"}:
             shown.append(_Changed(one, one.start if one.kind == "box" else 0, None))
             continue
         if one.item not in opened:
