@@ -140,7 +140,7 @@ def unwithhold(
     if passage.implied:
         raise Conflict(
             "passage-repeated",
-            "This repeats another passage of this document. Stop withholding that one.",
+            "This repeats another withheld passage. Stop withholding that one.",
         )
     if at_approval and not may_take_back(passage, person, uow):
         raise Conflict(
