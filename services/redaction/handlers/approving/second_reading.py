@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
+from services.redaction.domain._passage_changes import WithheldPlace, subtract_passages
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import (
     Edition,
@@ -180,24 +181,59 @@ def look_again(
     """Note what a second reader is shown, and say how it differs from their look before.
 
     None at their first look. A look lasts until the document changes or is sent on again, so
-    loading the page again gives the same answer.
+    loading the page again gives the same answer. She is shown nothing of a file that is held
+    back, so what she last saw of it is kept, to be compared if the file is released.
     """
     key = f"{review.id}.{review.version}.{hashlib.sha256(person.encode()).hexdigest()[:16]}"
-    look = Look(key, review.id, review.case, person, now, (), clock.now())
     known = uow.find(Look, id=key)
+    held_back = {item.id for item in current_items(review, uow) if item.state == "quarantined"}
+    shown = [line for line in now if not _is_within(line, held_back)]
+    shown += [line for last in known for line in last.seen if _is_within(line, held_back)]
+    look = Look(key, review.id, review.case, person, tuple(sorted(shown)), (), clock.now())
     if not known:
         uow.add(look)
-    elif known[0].seen != now or known[0].looked_at < (review.submitted_at or clock.now()):
+    elif known[0].seen != look.seen or known[0].looked_at < (review.submitted_at or clock.now()):
         look = replace(look, before=known[0].seen, revision=known[0].revision)
         uow.save(look)
     else:
         look = known[0]
     if not look.before:
         return None
-    seen, before = set(look.seen), set(look.before)
-    changes = [_change(line, added=line in seen) for line in seen ^ before]
+    seen = {line for line in look.seen if not _is_within(line, held_back)}
+    before = {line for line in look.before if not _is_within(line, held_back)}
+    changes = _list_changes(before, seen, added=False) + _list_changes(seen, before, added=True)
     kept = [one for one in changes if one.added or one.kind not in {"register", "not-given"}]
     return sorted(kept, key=lambda one: (one.added, one.item, one.start, one.kind))
+
+
+def _is_within(line: str, files: Collection[str]) -> bool:
+    """Return whether a decision is about one of these files, and not the whole document."""
+    decision = _change(line, added=True)
+    return decision.kind != "whole" and decision.item in files
+
+
+def _list_changes(lines: set[str], others: set[str], *, added: bool) -> list[Change]:
+    """Return the decisions of ``lines`` that ``others`` lack.
+
+    Passages are compared by their words and audiences. If one was only made longer, nothing in
+    it is "no longer withheld".
+    """
+    decisions = [_change(line, added=added) for line in lines - others]
+    changes = [decision for decision in decisions if decision.kind != "passage"]
+    for item, start, end, audiences in subtract_passages(
+        _list_passages(lines - others), _list_passages(others)
+    ):
+        changes.append(Change("passage", item, start, end, ",".join(audiences), added))
+    return changes
+
+
+def _list_passages(lines: set[str]) -> list[WithheldPlace]:
+    decisions = [_change(line, added=True) for line in sorted(lines)]
+    return [
+        WithheldPlace(one.item, one.start, one.end, tuple(one.detail.split(",")))
+        for one in decisions
+        if one.kind == "passage"
+    ]
 
 
 def _change(line: str, *, added: bool) -> Change:

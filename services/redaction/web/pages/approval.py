@@ -6,7 +6,10 @@ Its script sends the same form with the header ``X-In-Place`` and shows the answ
 
 from __future__ import annotations
 
+import unicodedata
+from collections.abc import Callable
 from contextlib import suppress
+from functools import cache
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -14,6 +17,7 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.redaction.domain._selection_records import SelectionState
 from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals, second_reading
@@ -228,9 +232,9 @@ def _page(
     ticked = list(looked.audiences)
     seen, changes = _look(desk, review, copies, approving=approving)
     held_back = {item.id for item in sight.items if item.state == "quarantined"}
+    read = cache(lambda item: desk.reading(desk.item(item)))  # each opening is on the log
     if changes:
-        # Nobody may open a file that is held back, and no copy is made of it.
-        changes = [one for one in changes if one.kind == "whole" or one.item not in held_back]
+        changes = [change for change in changes if not _is_only_punctuation(change, read)]
     undone = [] if copies.approved else list_undone(desk, sight)
     unasked = [
         Change("words", mark.item, mark.start, mark.end, mark.label, added=True)
@@ -256,9 +260,9 @@ def _page(
         checked_elsewhere=checked_elsewhere,
         held_back=len(held_back),
         note=note,
-        changes=changes and sides.changes_shown(changes, lambda one: desk.reading(desk.item(one))),
-        undone=sides.changes_shown(undone, lambda item: desk.reading(desk.item(item))),
-        unasked=sides.changes_shown(unasked, lambda item: desk.reading(desk.item(item))),
+        changes=changes and sides.changes_shown(changes, read),
+        undone=sides.changes_shown(undone, read),
+        unasked=sides.changes_shown(unasked, read),
         unasked_count=len(unasked),
         more_undone=max(0, len(undone) - sides.MOST_LINES),
         more_changes=max(0, len(changes or ()) - sides.MOST_LINES),
@@ -338,6 +342,17 @@ def _look(
             second_reading.take(review, person, uow)
             uow.commit()
     return second_reading.digest_of(now), None if copies.approved else changes
+
+
+def _is_only_punctuation(change: Change, read: Callable[[str], Reading]) -> bool:
+    """Return whether a passage merely gained or lost a full stop or a space at its edge."""
+    if change.kind != "passage":
+        return False
+    text = read(change.item).text
+    if change.start == 0 and change.end >= len(text):
+        return False  # A whole file, which may be a picture with no text.
+    piece = text[change.start : change.end]
+    return all(sign.isspace() or unicodedata.category(sign).startswith("P") for sign in piece)
 
 
 def _document(desk: Desk, sight: Sight, offered: list[str], ticked: list[str]) -> dict[str, Any]:
