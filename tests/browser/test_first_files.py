@@ -12,6 +12,7 @@ from services.cli import cli
 from services.commands.demo import files
 from services.commands.demo.people import present_code, sign_ins
 from services.commands.demo.story import Story
+from shared.web.settings import WebSettings
 from tests.browser.visitor import arrive
 from tests.installations import Lockgate, fresh_settings
 
@@ -249,3 +250,24 @@ def test_a_partner_confirms_the_earlier_decision(trial):
     partner.look("earlier decision")
     partner.press("Confirm")
     partner.reads("Your confirmation has been recorded")
+
+
+_ASK_MANY_TIMES = """async (count) => {
+  const { ask } = await import(document.querySelector('script[src*="/lockgate."]').src);
+  window.asked = 0;
+  window.fetch = async () => { window.asked += 1; return { status: 200 }; };
+  (async () => { for (let n = 0; n < count; n += 1) await ask("/"); })();
+}"""
+
+
+def test_uploads_stay_within_the_sites_limit_on_requests(trial):
+    """A folder of small files must not shut out everybody who shares the office's address."""
+    page, limit = trial[1].page, int(WebSettings(secret_key=b"k" * 32).rate_limit.split()[0])
+    page.clock.install()
+    page.reload()
+
+    page.evaluate(_ASK_MANY_TIMES, limit)
+    assert 0 < page.evaluate("window.asked") < limit * 0.75
+
+    page.clock.run_for(61_000)
+    assert page.evaluate("window.asked") == limit

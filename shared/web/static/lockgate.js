@@ -23,6 +23,8 @@ const SETTLED = ["accepted", "refused", "abandoned"];
 const PATIENCE = [1, 2, 4, 8, 15, 30, 30, 30]; // seconds before each new attempt
 const AGAIN = [400, 408, 429]; // and every 5xx; a proxy says 400 or 408 of a body that broke off
 const TURNS = 360; // about an hour of waiting for other people's files
+const MOST_A_MINUTE = 800; // requests; the site allows an address 1,200, and an office shares one
+const MINUTE = 60 * 1000;
 const TOUCH = 5 * 60 * 1000; // well within the half hour after which an idle session ends
 const ALIVE = "/session/alive";
 const WATCHED = "lockgate-watched"; // when a list last fetched itself, in any window
@@ -80,7 +82,19 @@ class Later extends Error {
   }
 }
 
+const askedAt = []; // when the latest requests were sent, the oldest first
+
+// Hundreds of small files would otherwise use up the site's limit, and every page would be refused.
+async function keepWithinLimit() {
+  if (askedAt.length >= MOST_A_MINUTE) {
+    const left = askedAt.shift() + MINUTE - performance.now();
+    if (left > 0) await wait(left / 1000);
+  }
+  askedAt.push(performance.now());
+}
+
 async function ask(url, options) {
+  await keepWithinLimit();
   const response = await call(url, options);
   if (response.status < 500 && !AGAIN.includes(response.status)) return response;
   const problem = await response.json().catch(() => ({})); // a proxy answers with a page
