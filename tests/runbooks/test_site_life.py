@@ -346,6 +346,8 @@ def test_a_lost_data_folder_is_restored(site):
 def test_a_lost_machine_is_replaced(site, folder, image, published):
     """Under umask 027, behind a proxy, and with signatures that arrive only afterwards."""
     lost = site.machine
+    # People's browsers keep their connections open, and would still reach the lost machine.
+    lost.run("systemctl stop nginx lockgate")
     with boot_copy(image, folder / "second") as machine:
         site.machine = machine
         install(machine, PROJECT / "docs/runbooks/install.md", folder / "new", published[1], "027")
