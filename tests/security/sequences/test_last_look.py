@@ -123,7 +123,7 @@ def test_a_passage_that_is_withheld_from_fewer_people_names_who_can_now_read_it(
 
 
 def test_a_repeat_that_is_found_again_after_a_deletion_is_no_change(case):
-    """It is then found by hashes, which place its full stop outside it."""
+    """It is found without its full stop, and the same words are withheld."""
     case.upload("log", f"Officers visited. {KEY} No offence was recorded.")
     send_back_after_a_look(case, f"{GATE} {KEY}", "reviewer", body=f"{BODY} {KEY} Nobody came.")
     case.submit("log")

@@ -218,22 +218,23 @@ def _list_changes(lines: set[str], others: set[str], *, added: bool) -> list[Cha
     Passages are compared by their words and audiences. If one was only made longer, nothing in
     it is "no longer withheld".
     """
-    decisions = [_change(line, added=added) for line in lines - others]
+    differing = lines - others
+    decisions = [_change(line, added=added) for line in differing]
     changes = [decision for decision in decisions if decision.kind != "passage"]
-    for item, start, end, audiences in subtract_passages(
-        _list_passages(lines - others), _list_passages(others)
-    ):
+    pieces = subtract_passages(_list_passages(differing), _list_passages(others))
+    for item, start, end, audiences in pieces:
         changes.append(Change("passage", item, start, end, ",".join(audiences), added))
     return changes
 
 
 def _list_passages(lines: set[str]) -> list[WithheldPlace]:
-    decisions = [_change(line, added=True) for line in sorted(lines)]
-    return [
-        WithheldPlace(one.item, one.start, one.end, tuple(one.detail.split(",")))
-        for one in decisions
-        if one.kind == "passage"
-    ]
+    passages = []
+    for line in sorted(lines):
+        decision = _change(line, added=True)
+        if decision.kind == "passage":
+            audiences = tuple(decision.detail.split(","))
+            passages.append(WithheldPlace(decision.item, decision.start, decision.end, audiences))
+    return passages
 
 
 def _change(line: str, *, added: bool) -> Change:

@@ -231,7 +231,6 @@ def _page(
     looked, apart = _look_for_ticked(desk, review, list(offered))
     ticked = list(looked.audiences)
     seen, changes = _look(desk, review, copies, approving=approving)
-    held_back = {item.id for item in sight.items if item.state == "quarantined"}
     read = cache(lambda item: desk.reading(desk.item(item)))  # each opening is on the log
     if changes:
         changes = [change for change in changes if not _is_only_punctuation(change, read)]
@@ -258,7 +257,7 @@ def _page(
         following=next_document(desk, review, approving=True) if approving else None,
         never_shown=never_shown,
         checked_elsewhere=checked_elsewhere,
-        held_back=len(held_back),
+        held_back=sum(1 for item in sight.items if item.state == "quarantined"),
         note=note,
         changes=changes and sides.changes_shown(changes, read),
         undone=sides.changes_shown(undone, read),
