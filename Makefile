@@ -10,7 +10,8 @@ PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 WORKERS ?= $(shell echo $$(($$(nproc) + 1)))
 # A file's tests stay together (--dist), so that what they share is set up once. The tests start
 # Python thousands of times, so bytecode is cached whatever the environment says.
-PYTEST := PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durations=15
+PYTEST = PYTHONDONTWRITEBYTECODE= $(BIN)/python -m pytest -n $(WORKERS) --durations=15 \
+  --file-times=build/test-times/$@.txt
 # tests/tiers.py says which of these tests are also in `make test`.
 IN_GATE := not long
 

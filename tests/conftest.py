@@ -29,6 +29,7 @@ pytest_plugins = [
     "tests.chromium",
     "tests.name_model",
     "tests.tiers",
+    "tests.file_times",
     "tests.compose.fixture",
 ]
 
