@@ -1,16 +1,22 @@
-"""What a release offers to programs: its modules, their public names, and what those are called with.
+"""The Python names that a release promises to programs, and what those are called with.
 
-Run in a checkout of the release, it prints what belongs in ``names/VERSION.json``.
+They are the names in the tables of ``docs/python.md``. Run in a checkout of the release, this
+prints what belongs in ``names/VERSION.json``. The files of 0.1.0 to 0.6.0 have the same form, but
+hold every public name of every module, because those releases promised them all.
 """
 
 import ast
 import importlib
 import inspect
 import json
+import re
 import sys
+import textwrap
 from enum import EnumMeta
+from functools import reduce
 from pathlib import Path
 
+DECLARATION = Path(__file__).resolve().parents[2] / "docs" / "python.md"
 PREFIX = {inspect.Parameter.VAR_POSITIONAL: "*", inspect.Parameter.VAR_KEYWORD: "**"}
 
 
@@ -32,42 +38,81 @@ def parameters(thing):
     )
 
 
-def defined(body):
-    """The public names that these statements define."""
-    for node in body:
-        if isinstance(node, ast.FunctionDef | ast.ClassDef):
-            names = [node.name]
-        elif isinstance(node, ast.Assign | ast.AnnAssign):
-            targets = node.targets if isinstance(node, ast.Assign) else [node.target]
-            names = [one.id for t in targets for one in ast.walk(t) if isinstance(one, ast.Name)]
-        else:
-            continue
-        yield from ((name, node) for name in names if not name.startswith("_"))
+def read_declared():
+    """Return the names that the manual declares, by their module."""
+    declared = {}
+    rows = re.findall(r"^\| `([\w.]+)` \|([^|]+)\|", DECLARATION.read_text(), re.MULTILINE)
+    for module, names in rows:
+        declared.setdefault(module, []).extend(re.findall(r"`(\w+)`", names))
+    return declared
 
 
-def offered(path):
-    """A module's public names, and those of its classes' members, with their parameters."""
-    module = importlib.import_module(".".join(path.with_suffix("").parts).removesuffix(".__init__"))
-    nodes = dict.fromkeys(getattr(module, "__all__", ()))
-    nodes |= dict(defined(ast.parse(path.read_text()).body))
-    found = {}
-    for name, node in nodes.items():
-        if not hasattr(module, name):
-            continue
-        thing = getattr(module, name)
-        found[name] = (
-            parameters(thing) if inspect.isroutine(thing) or inspect.isclass(thing) else None
-        )
-        for member, _ in defined(node.body if isinstance(node, ast.ClassDef) else ()):
-            if hasattr(thing, member):
+def list_members(kind):
+    """Return the public fields and methods that the body of a class defines."""
+    [definition] = ast.parse(textwrap.dedent(inspect.getsource(kind))).body
+    names = []
+    for statement in definition.body:
+        if isinstance(statement, ast.FunctionDef):
+            names.append(statement.name)
+        elif isinstance(statement, ast.AnnAssign):
+            names.append(statement.target.id)
+        elif isinstance(statement, ast.Assign):
+            names += [target.id for target in statement.targets]
+    return [name for name in names if not name.startswith("_") and hasattr(kind, name)]
+
+
+def describe_declared():
+    """Return the parameters of each declared name and member, by module. Fails if one is gone."""
+    described = {}
+    for module, names in read_declared().items():
+        loaded = importlib.import_module(module)
+        described[module] = {}
+        for name in names:
+            thing = getattr(loaded, name)
+            described[module][name] = parameters(thing)
+            for member in list_members(thing) if inspect.isclass(thing) else ():
                 part = getattr(thing, member)
-                found[f"{name}.{member}"] = parameters(part) if inspect.isroutine(part) else None
-    return module.__name__, found
+                takes = parameters(part) if inspect.isroutine(part) else None
+                described[module][f"{name}.{member}"] = takes
+    return described
+
+
+def still_takes(then, now):
+    """Whether every call that fitted ``then`` fits ``now``."""
+    then, now = then.split(), now.split()
+
+    def bare(word):
+        return word.strip(":=")
+
+    def by_position(words):
+        return [bare(one) for one in words if not one.startswith((":", "**"))]
+
+    needed = {bare(one) for one in then if not one.endswith("=")}
+    return (
+        by_position(now)[: len(by_position(then))] == by_position(then)
+        and {*map(bare, then)} <= {*map(bare, now)}
+        and all(one.endswith("=") or one.startswith("*") or bare(one) in needed for one in now)
+    )
+
+
+def list_broken(promised):
+    """Return each name of a release's record that is gone, or refuses a call that it took."""
+    broken = []
+    for module, names in promised.items():
+        loaded = importlib.import_module(module)
+        for name, then in names.items():
+            try:
+                now = parameters(reduce(getattr, name.split("."), loaded))
+            except AttributeError:
+                broken.append(f"{module}:{name} is gone")
+            else:
+                if then is not None and now is not None and not still_takes(then, now):
+                    broken.append(f"{module}:{name} took ({then}), takes ({now})")
+    return broken
 
 
 if __name__ == "__main__":
     sys.path.insert(0, "")
-    files = sorted(path for top in ("services", "shared") for path in Path(top).rglob("*.py"))
-    rows = [offered(p) for p in files if "migrations" not in p.parts and p.stem != "__main__"]
+    rows = describe_declared().items()
     lines = (f"{json.dumps(module)}: {json.dumps(names)}" for module, names in rows)
     sys.stdout.write("{\n" + ",\n".join(lines) + "\n}\n")

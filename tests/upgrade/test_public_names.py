@@ -1,10 +1,10 @@
-"""Every module and public name of a release is still there, and takes what it took."""
+"""Every name that a release promised is still there, and takes what it took."""
 
 import importlib
 import json
+import shutil
 import subprocess
 import sys
-from functools import reduce
 from pathlib import Path
 
 import pytest
@@ -13,48 +13,78 @@ from shared import _moved, moved
 from shared.adapters.sandbox_process import ProcessSandbox
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
-from tests.upgrade.public_names import parameters
+from tests.builders.project import PROJECT
+from tests.upgrade.public_names import describe_declared, list_broken, read_declared, still_takes
 
 RELEASED = {
-    version: json.loads((Path(__file__).parent / "names" / f"{version}.json").read_text())
-    for version in ("0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0")
+    record.stem: json.loads(record.read_text())
+    for record in sorted((Path(__file__).parent / "names").glob("*.json"))
 }
-
-
-def still_takes(then, now):
-    """Whether every call that fitted ``then`` fits ``now``."""
-    then, now = then.split(), now.split()
-
-    def bare(word):
-        return word.strip(":=")
-
-    def by_position(words):
-        return [bare(one) for one in words if not one.startswith((":", "**"))]
-
-    needed = {bare(one) for one in then if not one.endswith("=")}
-    return (
-        by_position(now)[: len(by_position(then))] == by_position(then)
-        and {*map(bare, then)} <= {*map(bare, now)}
-        and all(one.endswith("=") or one.startswith("*") or bare(one) in needed for one in now)
-    )
+CHECK_RECORD = """
+import json, sys
+from tests.upgrade.public_names import list_broken
+sys.exit("\\n".join(list_broken(json.load(sys.stdin))) or 0)
+"""
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("version", RELEASED)
 def test_every_released_module_and_name_imports_and_takes_what_it_took(version):
     """Programs written against the release keep working."""
-    broken = []
-    for module, names in RELEASED[version].items():
-        loaded = importlib.import_module(module)
-        for name, then in names.items():
-            try:
-                now = parameters(reduce(getattr, name.split("."), loaded))
-            except AttributeError:
-                broken.append(f"{module}:{name} is gone")
-            else:
-                if then is not None and now is not None and not still_takes(then, now):
-                    broken.append(f"{module}:{name} took ({then}), takes ({now})")
+    broken = list_broken(RELEASED[version])
     assert not broken, "\n".join(broken)
+
+
+def test_every_declared_name_is_there():
+    """The manual's list holds before a release has recorded it, too."""
+    described = describe_declared()
+    assert "Span.confidence" in described["services.redaction.domain.spans"]
+    assert described["shared.crypto.receipts"] == {"verify_receipt": "public receipt"}
+
+
+def test_a_declared_name_that_disappears_is_noticed(monkeypatch):
+    """The control of the test above."""
+    monkeypatch.delattr("services.redaction.detectors.plugged.Brought")
+    with pytest.raises(AttributeError, match="Brought"):
+        describe_declared()
+
+
+def test_an_undeclared_name_of_an_earlier_release_that_disappears_is_noticed(monkeypatch):
+    """Release 0.6.0 promised all its names, also those of modules that begin with an underscore."""
+    module = "services.redaction.domain._copy_comparison"
+    assert module not in read_declared()
+    promised = {module: RELEASED["0.6.0"][module]}
+    monkeypatch.delattr(importlib.import_module(module), "find_reason_to_close")
+    assert list_broken(promised) == [f"{module}:find_reason_to_close is gone"]
+
+
+def test_the_next_release_promises_no_internal_module(tmp_path):
+    """In a copy of the source, a release is recorded. Then modules are deleted."""
+    for package in ("services", "shared"):
+        shutil.copytree(PROJECT / package, tmp_path / package)
+    for file in ("docs/python.md", "tests/upgrade/public_names.py"):
+        (tmp_path / file).parent.mkdir(parents=True)
+        shutil.copy(PROJECT / file, tmp_path / file)
+
+    def run_python(*words, given=""):
+        return subprocess.run(
+            [sys.executable, *words],
+            cwd=tmp_path, input=given, capture_output=True, text=True, check=False,
+        )  # fmt: skip
+
+    internal = tmp_path / "services/redaction/new_helper.py"
+    internal.write_text("def help_out(): ...\n")
+    record = run_python("tests/upgrade/public_names.py").stdout
+    assert json.loads(record) == describe_declared()
+
+    internal.unlink()
+    checked = run_python("-c", CHECK_RECORD, given=record)
+    assert checked.returncode == 0, checked.stderr
+
+    (tmp_path / "shared/crypto/receipts.py").write_text("")
+    checked = run_python("-c", CHECK_RECORD, given=record)
+    assert checked.returncode == 1
+    assert "shared.crypto.receipts:verify_receipt is gone" in checked.stderr
 
 
 @pytest.mark.parametrize(
