@@ -39,6 +39,8 @@ FOREIGN = re.compile(
 )
 UNWANTED = re.compile(r"\b(?:TBC|TBD|lorem)\b|(?<!PKCS )#\d|coming soon")
 _CODE = re.compile(r"`([^`\n]+)`")
+PROMISES_RELEASED = 11
+"""How many guarantees the last release gave. A later one may only add to them."""
 
 
 def text_of(page: str | Path) -> str:
@@ -248,14 +250,42 @@ def test_no_page_has_the_fault(find, fault: str, tmp_path: Path) -> None:
 
 
 def test_the_security_page_names_a_test_for_each_promise() -> None:
-    """Each of the eight promises names at least one test file that is there."""
-    table = (PROJECT / "SECURITY.md").read_text().partition("## Guarantees")[2]
-    for number in range(1, 9):
-        row = re.search(rf"^\| P{number} \|.*$", table, re.MULTILINE)
-        assert row, f"P{number} is missing"
-        named = re.findall(r"`(tests/[\w/]+\.py)`", row.group())
-        assert named, f"P{number} names no test"
-        assert all((PROJECT / name).is_file() for name in named)
+    """Every row of the guarantees names a test file that is there, and no promise has gone."""
+    rows = list_guarantees((PROJECT / "SECURITY.md").read_text())
+    assert len(rows) >= PROMISES_RELEASED
+    assert list(find_untested_promises(rows)) == []
+
+
+def list_guarantees(page: str) -> list[str]:
+    """Return the rows of the table of guarantees, whatever they are called."""
+    section = page.partition("## Guarantees")[2].partition("\n#")[0]
+    _heading, _rule, *rows = re.findall(r"^\|.*", section, re.MULTILINE)
+    return rows
+
+
+def find_untested_promises(rows: list[str]) -> Iterator[str]:
+    """The promises are numbered from P1, and each cites tests that are there."""
+    for number, row in enumerate(rows, 1):
+        if not row.startswith(f"| P{number} |"):
+            yield f"P{number} is missing"
+        named = re.findall(r"`(tests/[\w/]+\.py)(?:::\w+)?`", row)
+        if not named:
+            yield f"P{number} names no test"
+        yield from (f"{name} is not there" for name in named if not (PROJECT / name).is_file())
+
+
+@pytest.mark.parametrize(
+    ("row", "fault"),
+    [
+        ("| P1 | It is so. | |", "P1 names no test"),
+        ("| P1 | It is so. | `tests/tea.py::test_tea` |", "tests/tea.py is not there"),
+        ("| P2 | It is so. | `tests/conftest.py` |", "P1 is missing"),
+    ],
+)
+def test_a_promise_without_a_test_is_noticed(row: str, fault: str) -> None:
+    """The control of the test above."""
+    rows = list_guarantees(f"## Guarantees\n\n| | Guarantee | Tests |\n|---|---|---|\n{row}\n")
+    assert list(find_untested_promises(rows)) == [fault]
 
 
 def test_decisions_have_their_parts() -> None:
