@@ -33,7 +33,10 @@ EACH = pytest.mark.parametrize(
 )
 SERVERS = {"database:5432", "broker:5671"}
 REACH = {
-    "intake-api": {"storage-api:8080", "storage-worker:8081", "intake-worker:8081"},
+    # The two share the network `notices`, on which notification asks for a case's notices.
+    "intake-api": {
+        "storage-api:8080", "storage-worker:8081", "intake-worker:8081", "notification-api:8080",
+    },
     "intake-worker": {"storage-api:8080", "storage-worker:8081", "intake-api:8080"},
     "redaction-api": {"storage-api:8080", "redaction-worker:8081"},
     "redaction-worker": {"storage-api:8080", "redaction-api:8080"},
@@ -47,6 +50,7 @@ REACH = {
     },
     "notification-api": {
         "storage-api:8080", "notification-worker:8081", "mail:2525", "panel:8080",
+        "intake-api:8080",
     },
     "notification-worker": {
         "storage-api:8080", "notification-api:8080", "mail:2525", "panel:8080",
