@@ -47,7 +47,7 @@ def texts() -> list[tuple[str, str]]:
     """Every tracked text file, by its path in the project."""
     found = []
     for path in tracked():
-        if path.suffix in {".png", ".lgp", ".woff2"} or not path.is_file():
+        if path.suffix in {".png", ".lgp", ".woff2", ".xz"} or not path.is_file():
             continue
         found.append(
             (str(path.relative_to(PROJECT)), path.read_text(encoding="utf-8", errors="replace"))

@@ -6,15 +6,12 @@ test, so that the folder is built once however the tests are shared out.
 
 from __future__ import annotations
 
-import io
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
 import lxml.html
-import pypdf
 import pytest
-import requests
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.review_story import ReviewStory
@@ -105,18 +102,9 @@ def release_to_father(story_of_note: ReviewStory) -> None:
     wait_for("its release", lambda: document in str(story_of_note._items("family-one")))
 
 
-def read_fathers_bundle(story: ReviewStory) -> str:
-    """Return the words of all that he can download."""
-    father = story.players["family-one"]
-    (release,) = father.api("GET", "/library/api/v1/releases")
-    bundle = father.call("GET", f"/library/api/v1/releases/{release['id']}/bundle.pdf").content
-    pages = pypdf.PdfReader(io.BytesIO(bundle)).pages
-    return " ".join(word for page in pages for word in page.extract_text().split())
-
-
 def check_fathers_copy(story: ReviewStory, note: Note, *, has_unasked: bool = True) -> None:
     """Check that his bundle has what was shown, with months for days, and nothing left out."""
-    text = read_fathers_bundle(story)
+    text = whole.read_fathers_bundle(story)
     assert note.shown in text
     assert (f"{note.unasked} on [date: {MONTH}]" in text) == has_unasked
     assert (note.unasked in text) == has_unasked
@@ -147,24 +135,10 @@ def close_unasked_copies(story: ReviewStory, released: ReviewStory, listing: str
     assert "No relative has such a copy" in manager.open_page(address)
 
 
-def download_reports(story: ReviewStory) -> list[bytes]:
-    """Return each published report, as somebody gets it from its page without signing in."""
-    base = story.players["manager"].base
-    reports = []
-    for review in story.public("reviews"):
-        page = requests.get(base + review["page"], timeout=60)
-        assert review["download"] in page.text
-        report = requests.get(base + review["download"], timeout=60)
-        assert report.content.startswith(b"%PDF")
-        reports.append(report.content)
-    return reports
-
-
 @pytest.mark.slow
+@pytest.mark.long
 @pytest.mark.usefixtures("with_model")
-@pytest.mark.parametrize(
-    "ocr", [True, pytest.param(False, marks=pytest.mark.long)], ids=["ocr", "without-ocr"]
-)
+@pytest.mark.parametrize("ocr", [True, False], ids=["ocr", "without-ocr"])
 def test_the_whole_story_of_the_fifth_release_opens_with_nothing_lost(
     ocr, request: pytest.FixtureRequest, tmp_path: Path
 ) -> None:
@@ -178,7 +152,7 @@ def test_the_whole_story_of_the_fifth_release_opens_with_nothing_lost(
         release_to_father(released_note)
         check_fathers_copy(story, RELEASED_BEFORE)
         waiting_note = leave_out_paragraphs(story, APPROVED_AFTER)
-        reports = download_reports(story)
+        reports = whole.download_reports(story)
         site.remember_what_users_read()
     assert {story._redaction("table"), story._redaction("board")} <= site.paths_read
     assert len(reports) == 2
@@ -201,6 +175,6 @@ def test_the_whole_story_of_the_fifth_release_opens_with_nothing_lost(
         release_to_father(released_note)
         check_fathers_copy(story, RELEASED_BEFORE, has_unasked=False)
         check_fathers_copy(story, APPROVED_AFTER)
-        assert download_reports(story) == reports
+        assert whole.download_reports(story) == reports
     assert site.count_emails(TO_THE_MANAGER) == 1
     assert site.count_emails("corrected") == corrections

@@ -24,7 +24,7 @@ def example():
     """The functions of the page's example."""
     [code] = re.findall(r"```python\n(.*?)```", DECLARATION.read_text(), re.DOTALL)
     names = {}
-    exec(code, names)  # noqa: S102 - the project's own manual
+    exec(code, names)
     return SimpleNamespace(**names)
 
 

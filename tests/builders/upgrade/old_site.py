@@ -41,7 +41,10 @@ class OldSite:
         self._guests_releases = self._read_as_guests()
         whole.export_cases(self._story, self._release, self._settings, self._export)
         self._published = self._story.public("reviews")
-        self.answers = whole.read_everything(self._story, lambda _path, answer: answer)
+        self._remember(whole.read_everything(self._story, lambda _path, answer: answer))
+
+    def _remember(self, answers: dict[tuple[str, str], object]) -> None:
+        self.answers = answers
         self.paths_read = {path for _, path in self.answers}
         self._bundles = [(who, path) for who, path in self.answers if path.endswith("/bundle")]
         assert {who for who, _ in self._bundles} >= {"reviewer", "family-one", "family-two"}

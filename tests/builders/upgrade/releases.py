@@ -46,6 +46,8 @@ def environment(source: Path, settings: Settings) -> dict[str, str]:
     kept = {k: v for k, v in os.environ.items() if not k.startswith(("LOCKGATE_", "PYTHONPATH"))}
     if (source / "services/redaction/ner").is_dir():  # a release refuses an unknown setting
         kept |= get_model_settings()
+    if "CLOCK_SECONDS_BEHIND" in kept:  # see ``stored_site``
+        kept["PYTHONPATH"] = f"{source}:{Path(__file__).with_name('clock_set_back')}"
     return kept | {
         "LOCKGATE_DATA_DIR": str(settings.data_dir),
         "LOCKGATE_BASE_URL": settings.base_url,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import io
 import json
 import re
 import time
@@ -13,6 +14,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import urljoin
 
+import pypdf
 import requests
 
 from services.commands.demo.client import PATIENCE, wait_for
@@ -173,6 +175,28 @@ def check_pages(story: ReviewStory, note: str, guests: list[dict[str, str]]) -> 
     for one in story.public("reviews"):
         report = requests.get(story.players["manager"].base + one["download"], timeout=60)
         assert sha256(report.content).hexdigest() == one["sha256"]
+
+
+def read_fathers_bundle(story: ReviewStory) -> str:
+    """Return the words of all that he can download."""
+    father = story.players["family-one"]
+    (release,) = father.api("GET", "/library/api/v1/releases")
+    bundle = father.call("GET", f"/library/api/v1/releases/{release['id']}/bundle.pdf").content
+    pages = pypdf.PdfReader(io.BytesIO(bundle)).pages
+    return " ".join(word for page in pages for word in page.extract_text().split())
+
+
+def download_reports(story: ReviewStory) -> list[bytes]:
+    """Return each published report, as somebody gets it from its page without signing in."""
+    base = story.players["manager"].base
+    reports = []
+    for review in story.public("reviews"):
+        page = requests.get(base + review["page"], timeout=60)
+        assert review["download"] in page.text
+        report = requests.get(base + review["download"], timeout=60)
+        assert report.content.startswith(b"%PDF")
+        reports.append(report.content)
+    return reports
 
 
 def read_as_guest(story: ReviewStory, guest: dict[str, str]) -> Any:
