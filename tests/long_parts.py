@@ -48,6 +48,7 @@ PARTS: dict[str, list[str]] = {
         "tests/browser/test_reader.py",
         "tests/browser/test_subject_access.py",
     ],
+    "browser-first-files": ["tests/browser/test_first_files.py"],
     "browser": ["tests/browser/"],
     "journeys-story": ["tests/journeys/test_story.py"],
     "journeys-whole-story": ["tests/journeys/test_whole_story.py"],
@@ -61,12 +62,14 @@ PARTS: dict[str, list[str]] = {
     ],
     "journeys": ["tests/journeys/"],
     "installing": [
-        "tests/journeys/test_demo_with_a_mailbox.py",
         "tests/journeys/test_package.py",
         "tests/runbooks/",
         "tests/unit/deploy/",
     ],
     "site-life": ["tests/runbooks/test_site_life.py"],
+    "demo": ["tests/journeys/test_demo_alone.py", "tests/journeys/test_demo_with_a_mailbox.py"],
+    "operator": ["tests/unit/backup/", "tests/unit/doctor/"],
+    "broker": ["tests/ports/test_bus_rabbit.py"],
     "faults": ["tests/faults/", "tests/ports/"],
     "canary-secrets": [
         f"{_BROKEN}::test_a_case_that_does_not_know_its_secrets",
@@ -78,6 +81,10 @@ PARTS: dict[str, list[str]] = {
     "sequences-from-108": [f"{_DRAWN}[{seed}]" for seed in (108, 132, 156, 180)],
     "sequences": ["tests/security/sequences/"],
     "leak-vectors": ["tests/security/test_leak_vectors.py"],
+    "wrong-child": [
+        "tests/journeys/test_wrong_child.py",
+        "tests/security/test_wrong_child_twins.py",
+    ],
     "security": ["tests/security/"],
     "upgrade-from-early": [
         "tests/upgrade/test_folder_of_0_1_0.py",

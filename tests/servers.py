@@ -40,6 +40,8 @@ _IN_CONTAINERS = {"postgres_cluster", "amqp_url", "postgresql", "rabbitmq", "apa
 _PRIVATE = {"postgres_pair", "rabbitmq", "rabbit_cluster"}
 """Fixtures whose tests kill or reconfigure the server's own processes."""
 _LOOKS = re.compile(r"\b(?:which|program|absent|started)\(|tests\.installations|tesseract|skipif")
+_MARKS_ITS_OWN_CASES = "tests/security/test_leak_vectors.py"
+"""Most of its cases hide tesseract, so CI would only repeat them with every program installed."""
 _VERIFY_WITH_OCR = tuple(
     f"tests/unit/redaction/{folder}/test_{name}.py"
     for folder, names in {
@@ -64,6 +66,8 @@ def mark_needs(item: pytest.Item) -> None:
     if (asked | fixtures) & _IN_CONTAINERS and not fixtures & _PRIVATE:
         item.add_marker(pytest.mark.containers)
     uses_program = _looks_for_programs(item.path) or item.nodeid.startswith(_VERIFY_WITH_OCR)
+    if item.nodeid.startswith(_MARKS_ITS_OWN_CASES):
+        uses_program = False
     if uses_program or item.get_closest_marker("server"):
         item.add_marker(pytest.mark.outside)
 

@@ -10,8 +10,6 @@ import pytest
 from tests.long_parts import PARTS, find_part
 from tests.servers import mark_needs
 
-LEAK_VECTORS = "tests/security/test_leak_vectors.py"
-"""Its cases carry their own marks."""
 _FILES = {
     "architecture": "docs duties house licences one_reading one_word possessive_groups typed_text",
     "ports": "crash",
@@ -54,7 +52,7 @@ IN_MAKE_TEST = (
 
 Tests elsewhere, those that need a server, and slow ones that use a program are marked `gate`.
 """
-LONGEST = ("tests/security/canary/test_canary.py", "tests/upgrade/test_folder_of_0_5_0.py")
+LONGEST = ("tests/security/canary/test_canary.py", "tests/journeys/test_story.py")
 """The files of the longest tests in the gate."""
 
 
@@ -84,7 +82,7 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     mark_needs(item)
     marks = {one.name for one in item.iter_markers()}
     # CI would run such a test twice: without the programs, and with them.
-    costly = marks >= {"outside", "slow"} and not item.nodeid.startswith(LEAK_VECTORS)
+    costly = marks >= {"outside", "slow"}
     if "server" in marks or costly or not item.nodeid.startswith(IN_MAKE_TEST):
         item.add_marker(pytest.mark.gate)
     if "long" in marks and find_part(item.nodeid) is None:

@@ -109,7 +109,8 @@ def _drop(page, folder):
         )
 
 
-@pytest.mark.parametrize("count", [8, pytest.param(300, marks=pytest.mark.long)])
+@pytest.mark.long
+@pytest.mark.parametrize("count", [8, 300])
 def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     """Without an email or a late clock. Given again, the folder adds nothing."""
     lockgate, manager = trial
@@ -166,6 +167,7 @@ def _list_agencies(manager, case):
     }
 
 
+@pytest.mark.long
 def test_nested_folders_are_assigned_one_by_one_or_together_and_can_be_moved(trial, tmp_path):
     """None is preselected as the hospital's, and the minutes need no agency."""
     lockgate, manager = trial
@@ -211,6 +213,7 @@ def test_nested_folders_are_assigned_one_by_one_or_together_and_can_be_moved(tri
     assert "The partnership's own records" in page.text_content("main")
 
 
+@pytest.mark.long
 def test_the_command_line_brings_in_a_case(trial, tmp_path):
     """And the page's account is the same."""
     lockgate, manager = trial
@@ -260,6 +263,7 @@ _ASK_MANY_TIMES = """async (count) => {
 }"""
 
 
+@pytest.mark.long
 def test_uploads_stay_within_the_sites_limit_on_requests(trial):
     """A folder of small files must not shut out everybody who shares the office's address."""
     page, limit = trial[1].page, int(WebSettings(secret_key=b"k" * 32).rate_limit.split()[0])

@@ -20,7 +20,7 @@ from tests.builders.upgrade.releases import lockgate as run_command
 from tests.installations import PROJECT
 from tests.plain_words import said
 
-pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
+pytestmark = [pytest.mark.long, pytest.mark.slow, pytest.mark.usefixtures("without_ocr")]
 
 WORDS = "Well child, no concerns"
 wait_for = partial(patiently, patience=90)

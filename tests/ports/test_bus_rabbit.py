@@ -21,6 +21,7 @@ from shared.ports.bus import Outcome, Verdict
 from tests.builders.bus import PATIENCE, Heard, consuming, eventually, msg
 from tests.server_processes.bus_kits import BusKit
 
+pytestmark = pytest.mark.long
 ANSWER = 6
 
 
@@ -376,7 +377,6 @@ def test_delay_is_rounded_up(wish, seconds):
     assert topology.rounded_delay(wish) == seconds
 
 
-@pytest.mark.long
 def test_retry_survives_a_broker_restart(bus, kit, rabbitmq):
     """A delayed message is as durable as a waiting one."""
     heard = Heard(Outcome(Verdict.RETRY, "busy", 4))

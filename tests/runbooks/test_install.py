@@ -37,7 +37,7 @@ from tests.server_processes.process import Process
 from tests.simulators.clamd import FakeClamd
 from tests.simulators.smtp import Relay, relay, write_certificate
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.long, pytest.mark.slow]
 
 PAGE = "runbooks/install.md"
 NAME, PANEL = "Wharfe Safeguarding Children Partnership", "reviews@panel.internal"
@@ -175,7 +175,6 @@ def test_the_root_key_still_opens_after_the_ceremony(shell, tmp_path):
     assert FileKeys.load_or_create(key, read_passphrase(passphrase)).root_id == made
 
 
-@pytest.mark.long
 @pytest.mark.usefixtures("with_model")
 def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tmp_path):
     """Its links to the ceremony are followed, and the site starts again after them."""

@@ -7,10 +7,13 @@ of two extractors, and what recognition reads from drawn pages.
 
 from __future__ import annotations
 
+import fcntl
 import json
+import pickle
 import shutil
 import tempfile
-from dataclasses import dataclass, replace
+from dataclasses import astuple, dataclass, replace
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -103,26 +106,41 @@ def in_each_batch(argument: str, files: dict[str, str], batches=tuple(BATCHES)):
 
 EACH_NEEDLE = in_each_batch("slug", {slug: one.plant.file for slug, one in NEEDLES.items()})
 EACH_BATCH = pytest.mark.parametrize("batch", [pytest.param(b, marks=MARKS[b]) for b in BATCHES])
-_OUTCOMES: dict[str, Outcome | None] = {}
 
 
 @pytest.fixture
-def outcome(batch: str, request: pytest.FixtureRequest, tmp_path_factory) -> Outcome:
-    """A batch, redacted once for a reviewer; the working files of the run have their own place."""
-    if batch not in _OUTCOMES:
-        if batch == "no-ocr":
-            request.getfixturevalue("without_ocr")
-        else:
-            program("tesseract")
-        _OUTCOMES[batch] = None
-        room = tmp_path_factory.mktemp("vectors")
-        scratch = room / "scratch"
-        scratch.mkdir()
-        with pytest.MonkeyPatch.context() as patch:
-            patch.setenv("TMPDIR", str(scratch))
-            patch.setattr(tempfile, "tempdir", None)
-            _OUTCOMES[batch] = redacted(room, scratch, BATCHES[batch], ocr=batch != "no-ocr")
-    return _OUTCOMES[batch] or pytest.fail("the batch was not redacted: see the first error")
+def outcome(batch: str, request: pytest.FixtureRequest, tmp_path_factory, worker_id) -> Outcome:
+    """A batch, redacted for a reviewer by the first worker that needs it, and shared by all."""
+    if batch != "no-ocr":
+        program("tesseract")
+    own = tmp_path_factory.getbasetemp()
+    room = (own if worker_id == "master" else own.parent) / f"vectors-{batch}"
+    with room.with_suffix(".lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not room.exists():
+            if batch == "no-ocr":
+                request.getfixturevalue("without_ocr")
+            redact_batch(batch, room)
+    if not (room / "outcome").exists():
+        pytest.fail("the batch was not redacted: see the first error")
+    return load_outcome(room / "outcome")
+
+
+def redact_batch(batch: str, room: Path) -> None:
+    """Leave the outcome in a new folder. The working files of the run have their own place."""
+    scratch = room / "scratch"
+    scratch.mkdir(parents=True)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("TMPDIR", str(scratch))
+        patch.setattr(tempfile, "tempdir", None)
+        made = redacted(room, scratch, BATCHES[batch], ocr=batch != "no-ocr")
+    (room / "outcome").write_bytes(pickle.dumps(astuple(made)))
+
+
+@cache
+def load_outcome(file: Path) -> Outcome:
+    """What ``redact_batch`` left, in this process or another."""
+    return Outcome(*pickle.loads(file.read_bytes()))
 
 
 def redacted(room: Path, scratch: Path, files: list[str], *, ocr: bool) -> Outcome:
@@ -298,6 +316,7 @@ def test_the_scan_finds_what_is_packed():
     assert vector_scan.scan(outer, {plain, orphan, wide, "Absentby"}) == {plain, orphan, wide}
 
 
+@pytest.mark.outside
 def test_the_scan_reads_pages():
     """Text drawn on a page is found by the extractors, and from its pixels."""
     page = pdf_text([["Seen with Kelmarsh today"]], size=24)

@@ -59,6 +59,7 @@ def test_a_file_that_was_sent_twice_closes_twice(twins, tmp_path):
     assert len(twins.case.manager.call("GET", f"{twins.case.api}/data-breach")) == 1
 
 
+@pytest.mark.long
 def test_a_version_that_was_replaced_can_be_closed(twins, tmp_path):
     """The right file that replaced it stays open."""
     wrong = twins.send("school", "events.csv", WRONG)
@@ -73,6 +74,7 @@ def test_a_version_that_was_replaced_can_be_closed(twins, tmp_path):
     assert find_in_export(WORD, twins.export(tmp_path)) == []
 
 
+@pytest.mark.long
 def test_a_file_that_was_withdrawn_for_another_reason_can_be_closed(twins):
     """The agency's page offers it, and the breach's clock starts then."""
     document = twins.send("school", "events.csv", WRONG)
@@ -87,6 +89,7 @@ def test_a_file_that_was_withdrawn_for_another_reason_can_be_closed(twins):
     assert len(twins.case.manager.call("GET", f"{twins.case.api}/data-breach")) == 1
 
 
+@pytest.mark.long
 def test_only_that_file_closes_inside_an_email(twins, tmp_path):
     """The email and the ZIP's other file keep their copies. No export has the email's bytes."""
     alone = twins.send("school", "events.csv", WRONG)
@@ -114,6 +117,7 @@ def test_only_that_file_closes_inside_an_email(twins, tmp_path):
     assert find_in_export(COVERING, exported)
 
 
+@pytest.mark.long
 def test_a_passage_that_was_withheld_in_a_locked_zips_twin_is_not_shown(twins, tmp_path):
     """The ZIP's other file can still be approved, and no unlocked copy of the ZIP is exported."""
     alone = twins.send("school", "events.csv", WRONG)
@@ -134,6 +138,7 @@ def test_a_passage_that_was_withheld_in_a_locked_zips_twin_is_not_shown(twins, t
     assert find_in_export(WORD, twins.export(tmp_path)) == []
 
 
+@pytest.mark.long
 def test_the_same_bytes_are_closed_when_they_arrive_later(twins):
     """By themselves they are refused. Inside an email they never open, and the rest is shared."""
     twins.withdraw("school", twins.send("school", "events.csv", WRONG))
@@ -147,6 +152,7 @@ def test_the_same_bytes_are_closed_when_they_arrive_later(twins):
     assert "reviewer copy" in twins.find_ways(OTHER, email)
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "content"), [("a.csv", WRONG), ("a.eml", EMAIL)], ids=["", "in"])
 def test_another_agencys_twin_is_held_and_released_with_its_work(twins, tmp_path, name, content):
     """It needs one approval again, and nothing else."""
@@ -177,6 +183,7 @@ def test_another_agencys_twin_is_held_and_released_with_its_work(twins, tmp_path
     assert "partnership checks it" not in twins.read_request("hospital")
 
 
+@pytest.mark.long
 @pytest.mark.parametrize(("name", "content"), [("a.csv", WRONG), ("a.eml", EMAIL)], ids=["", "in"])
 def test_the_manager_closes_a_twin_that_arrived_later(twins, name, content):
     """Its agency is told, and can no longer send the file."""
@@ -197,6 +204,7 @@ def test_the_manager_closes_a_twin_that_arrived_later(twins, name, content):
     assert [b"hospital@example.org" in mail for mail in told].count(True) == 1
 
 
+@pytest.mark.long
 def test_a_twin_that_is_released_unread_by_anybody_goes_to_the_officer(twins):
     """The email was sent on without it, and a name was registered while it was held."""
     twins.withdraw("school", twins.send("school", "events.csv", WRONG))

@@ -25,6 +25,7 @@ from tests.builders.upgrade.releases import (
 from tests.builders.upgrade.snapshot import find_losses
 from tests.installations import PROJECT, fresh_settings
 
+pytestmark = pytest.mark.long
 RELEASE = "d81e7267"
 PEOPLE = (
     "The lodger is Mr Paweł Głowacki. The driver was Mr Pawel Glowacki. "

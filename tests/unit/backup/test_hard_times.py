@@ -26,7 +26,7 @@ from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.runtime.compose import open_blobs, open_database
 from tests.builders.backups import CASES, Installation, killed
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.long, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -309,7 +309,6 @@ def test_sent_events_that_nobody_handled_are_sent_again(
     ("point", "left"),
     [("begun", 1), ("files", 1), ("databases", 1), ("object", 2), ("manifest", 1)],
 )
-@pytest.mark.long
 def test_killed_while_making(full: Installation, place: Path, point: str, left: int):
     """Earlier backups stay whole; the next one and pruning leave nothing of it but whole ones."""
     first, _ = command.make(full.settings, place)
@@ -327,7 +326,6 @@ def test_killed_while_making(full: Installation, place: Path, point: str, left: 
 
 
 @pytest.mark.parametrize(("point", "left"), [("backup-removed", 1), ("part-removed", 2)])
-@pytest.mark.long
 def test_killed_while_pruning(full: Installation, place: Path, point: str, left: int):
     """What is kept stays whole, and pruning again ends it."""
     for _ in range(3):
@@ -352,7 +350,6 @@ def test_killed_while_pruning(full: Installation, place: Path, point: str, left:
         ("finished", 1),
     ],
 )
-@pytest.mark.long
 def test_killed_while_restoring(
     full: Installation, tmp_path: Path, place: Path, point: str, left: int
 ):

@@ -16,6 +16,8 @@ from tests.builders.backups import Installation
 from tests.builders.project import PROJECT
 from tests.environment import clear_settings
 
+pytestmark = pytest.mark.long
+
 
 @pytest.fixture
 def stranger(tmp_path):

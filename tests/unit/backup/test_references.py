@@ -26,7 +26,7 @@ from tests.builders import exports as kit
 from tests.builders.backups import Installation
 from tests.builders.intake.room import Room
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.long, pytest.mark.slow]
 
 
 @pytest.fixture(scope="module")

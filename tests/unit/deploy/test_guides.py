@@ -131,6 +131,7 @@ def test_two_machines_enable_the_servers_that_they_need(heading: str, servers: s
 
 
 # --- users, folders and rights --------------------------------------------------------------------
+@pytest.mark.long
 def test_a_pilot_sends_nothing_and_the_live_site_begins_empty(made, root):
     """The proxy reaches the one port, clamd works in memory, and a live site takes no pilot."""
     shown = (
@@ -209,6 +210,7 @@ def test_an_overwritten_passphrase_is_put_back(made: str, root: Callable[[str], 
     assert now == first
 
 
+@pytest.mark.long
 def test_the_shell_reads_quoted_settings_as_systemd_does(
     made: str, root: Callable[[str], str]
 ) -> None:

@@ -39,7 +39,7 @@ from shared.settings import Settings, load_settings
 from tests.platform_kit import START
 from tests.simulators.clamd import FakeClamd
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.long, pytest.mark.slow]
 
 PROJECT = Path(__file__).resolve().parents[3]
 NOBODY = 1
