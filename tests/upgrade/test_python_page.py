@@ -1,12 +1,15 @@
-"""The example of the manual's Python interface works as it is written."""
+"""The examples of the manual's Python interface work as they are written."""
 
 import re
+import sys
 from datetime import UTC, datetime
 from hashlib import sha256
 from types import SimpleNamespace
 
 import pytest
 
+from services.redaction.detectors.plugged import detecting
+from services.redaction.domain.register import Register
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.packages import seal_package
 from shared.crypto.receipts import sign_receipt
@@ -22,9 +25,9 @@ SIGNER = new_signing_key()
 @pytest.fixture
 def example():
     """The functions of the page's example."""
-    [code] = re.findall(r"```python\n(.*?)```", DECLARATION.read_text(), re.DOTALL)
     names = {}
-    exec(code, names)
+    for code in re.findall(r"```python\n(.*?)```", DECLARATION.read_text(), re.DOTALL):
+        exec(code, names)
     return SimpleNamespace(**names)
 
 
@@ -53,6 +56,15 @@ def test_the_manual_imports_only_declared_names():
     assert imports
     for module, names in imports:
         assert set(names.split(", ")) <= set(declared.get(module, ())), module
+
+
+def test_the_recogniser_takes_part(example, monkeypatch):
+    """It is named as the page says, and its finding is in the original's place."""
+    monkeypatch.setitem(sys.modules, "recognisers", example)
+    text = "The cr\u00e8che has locker LK\u20134471."
+    spans = detecting(["recognisers:LockerCodes"])(text, Register())
+    found = [(text[span.start : span.end], span.label) for span in spans]
+    assert ("LK\u20134471", "locker code") in found
 
 
 def test_a_certificate_is_checked(example, save, signer_pem):
