@@ -12,6 +12,7 @@ from urllib.parse import urlencode
 import lxml.html
 
 from services.intake.people.team import TeamMember
+from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.records import SpotState
 from shared.domain.policy import Role
 from tests.builders import marked_files
@@ -44,6 +45,7 @@ class FullStory(Story):
         self.answer_public_request()
         self.answer_subject_access(self.share_twin_scans())
         self.choose_passages()
+        self.share_unasked_copies()
         self.bring_in_case()
         self.appoint_deputies()
         self.site.run_timers()
@@ -103,6 +105,28 @@ class FullStory(Story):
             assert person.send("POST", address, form=form).status_code == 303
         form = _read_form(case.approver, checking) | {"do": "send-back", "note": PHRASE}
         self.fill(case.approver, checking, **form)
+
+    def share_unasked_copies(self) -> None:
+        """Father B has copies as an upgrade finds them: with a passage that went unasked.
+
+        Only an earlier release makes such a copy, so the upgrade's mark is put on them here. The
+        manager may read a note and a scan, but not a note with a passage withheld from partners.
+        """
+        case, barred = self.first, "passage from partners"
+        quoted = ("register Father B", "passage from Father A", *PASTED)
+        readable = f"Routine {self.mark('unasked note')} visit."
+        readable += "".join(f"\n\nRoutine entry. {self.secrets[name]}." for name in quoted)
+        unreadable = f"Routine {self.mark('barred unasked note')} visit.\n\n{self.secrets[barred]}."
+        notes = [self._upload_file(case, "school", "txt", text) for text in (readable, unreadable)]
+        for note in notes:
+            self.approve(case, note, FATHER_B)
+        file = save_picture(self.markers.draw("unasked scan"), "PDF")
+        scan = self._upload_file(case, "school", "pdf", file)
+        self._approve_pictures(scan, FATHER_B)
+        with self.site.find_service("redaction").uow() as uow:
+            for selection in uow.find(Selection, document=[*notes, scan]):
+                uow.save(replace(selection, has_unasked=True))
+            uow.commit()
 
     # --- pictures -----------------------------------------------------------------------------
     def share_report(self, text: str, *audiences: str) -> None:
@@ -223,8 +247,7 @@ class FullStory(Story):
         self.people[by].call("POST", "/team", page="/cases/new", form=form)
 
     def _find_place(self, name: str) -> str:
-        (intake,) = (one for one in self.site.parts.services if one.name == "intake")
-        with intake.uow() as uow:
+        with self.site.find_service("intake").uow() as uow:
             (member,) = uow.find(TeamMember, person=self.ids[name])
         return member.id
 

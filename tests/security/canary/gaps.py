@@ -9,11 +9,6 @@ UNOPENED = {
         /cases/<case>/publication-plan /cases/<case>/reasons-sent
         /cases/<case>/publication-copies /cases/<case>/publication
         /redaction/documents/<document>/paragraphs /redaction/documents/<document>/dates""",
-    "It opens only with the receipt of the manager's own preview": """
-        /redaction/documents/<document>/public-changes""",
-    "Only an earlier release makes such a copy: see sequences/test_older_copies.py": """
-        /redaction/cases/<case>/unasked-copies/<edition>
-        /redaction/cases/<case>/unasked-copies/<edition>/pages/<int:page>.png""",
     "A step of signing in or of resetting an account, which shows nothing of a case": """
         /sign-in/code /sign-in/enrol /sign-in/enrol.svg /invitations/<secret>
         /cases/<case>/links/<link>""",

@@ -127,6 +127,11 @@ class Site:
     def _note_identity(self) -> None:
         self.identity = g.get("identity")  # an address without a route has none
 
+    def find_service(self, name: str) -> Service:
+        """One of the four services."""
+        (service,) = (one for one in self.parts.services if one.name == name)
+        return service
+
     def match_route(self, address: str, method: str) -> tuple[Route, Mapping[str, Any]] | None:
         """The route of an address and its arguments, if it has one."""
         path = urlsplit(address).path

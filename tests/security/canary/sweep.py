@@ -38,6 +38,8 @@ Query = dict[str, str]
 _Pairs = Collection[tuple[str, str]]
 
 SEARCH = "words"
+RECEIPT = "receipt"
+"""The parameter that opens one page for whoever saw the page before it."""
 _WITHOUT_QUERIES = {"deputy"}  # the partner tries them, with the same role on the same case
 _FORM_PARTS = re.compile(r"<(?:form|input|select|option|textarea|button)\b[^>]*>")
 _TOKEN = re.compile(r'name="csrf_token" value="[^"]*"')
@@ -71,6 +73,8 @@ class Sweep:
         self.declared = {one.path: self.description.list_parameters(one) for one in self.routes}
         self.parameters: dict[str, dict[str, Query]] = defaultdict(dict)
         """By route, its parameters, each with the query in which it was first looked for."""
+        self.receipts: dict[str, str] = {}
+        """By path, the newest receipt that a link to it has carried."""
         self._arguments = {tuple(one.items()): None for one in story.arguments}
         self._values: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
         self._compared: dict[tuple[str, str], dict[str, str]] = defaultdict(dict)
@@ -223,6 +227,8 @@ class Sweep:
             for name, value in parse_qsl(urlsplit(address).query):
                 if (name, value) not in asked:
                     self._learn_value(route, urlsplit(address).path, name, value)
+                    if name == RECEIPT:
+                        self.receipts[urlsplit(address).path] = value
                 if method == "GET":
                     self.parameters[route.path].setdefault(name, {})
 
@@ -321,6 +327,9 @@ class Visit:
             self._open(route, path, {})
             if SEARCH in declared and "/download" not in path and not redacts:
                 self.sweep.search_secrets(self.person, path)
+        if path in self.sweep.receipts:
+            # It fits this path alone, and everybody tries it, as if the link had been passed on.
+            self._open(route, path, {RECEIPT: self.sweep.receipts[path]})
         if not (redacts and is_further) and self.person.name not in _WITHOUT_QUERIES:
             self._read_queries(route, path)
 

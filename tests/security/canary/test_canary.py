@@ -15,6 +15,17 @@ from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("without_ocr", "with_model")]
+SHOWN_TO_THE_MANAGER = {
+    "/redaction/documents/<document>/public-changes": "text of the report",
+    "/redaction/cases/<case>/unasked-copies/<edition>": "unasked note",
+    "/redaction/cases/<case>/unasked-copies/<edition>/pages/<int:page>.png": "unasked scan",
+}
+"""Routes that are hard to reach, each with a marker that it must show once it is reached."""
+
+
+def list_routes(site, addresses):
+    """The routes of these addresses."""
+    return {site.match_route(address, "GET")[0].path for address in addresses}
 
 
 @pytest.fixture(autouse=True)
@@ -52,7 +63,13 @@ def test_each_marker_is_read_by_those_in_the_table_and_by_nobody_else(tmp_path, 
     }
     published = canary.seen["open"]["text of the report", "stranger"]
     ways = {re.sub(r"^/public/reviews/[\d-]+|\d+$", "", one) for one in published}
+    blind = {
+        route
+        for route, marker in SHOWN_TO_THE_MANAGER.items()
+        if route not in list_routes(site, canary.seen["open"].get((marker, "manager"), ()))
+    }
     faults = {
+        "pages of the manager's on which their text was not found": blind,
         "ways to the published report that were not read": {"", "/pictures/", "/download"} - ways,
         "leaks": leaks,
         "markers that a reader should see and does not": canary.unseen,
