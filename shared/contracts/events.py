@@ -636,7 +636,8 @@ _event(
     audience=_audience(),
     reason=_code(),
 )
-# A question has arisen about a live copy for the Panel or the public, or the last one is answered.
+# A question has arisen about a live copy for the Panel, the public or a subject access requester,
+# or the last one is answered.
 _event(
     "edition.questioned",
     "redaction",

@@ -514,7 +514,7 @@ _TEMPLATES: dict[str, Words] = {
         "/cases",
     ),
     "copy-questioned": Words(
-        "There is a new question about a copy for the Panel or the public",
+        "There is a new question about a copy that may have been sent",
         "A copy on one of your cases may show something that identifies somebody. It may have been "
         "sent or published already, and Lockgate has not taken it down. Open the case, then "
         "Documents, and ask the second reader to answer the question today.",

@@ -44,6 +44,10 @@ class Question(NamedTuple):
     """Whether that match is itself a guess, such as a misspelling or a name that fits two."""
     is_hint: bool = False
     """Whether it is only pointed out to those who choose a relative's passages."""
+    is_repeat: bool = False
+    """Whether it is about words that were left out for a relative in another place."""
+    is_taken_back: bool = False
+    """Whether those words had been approved for this very relative."""
 
 
 class Registers(NamedTuple):
@@ -84,6 +88,8 @@ class LiveCopy:
     """Whether it is not built yet, and the decisions that it was approved with have changed."""
     twins: frozenset[str] = frozenset()
     """The ids of the document's files that are closed or held as a wrong child's."""
+    is_given_answer: bool = False
+    """Whether it answered a subject access request that is now closed."""
 
 
 # It is one flat list, so that every reason and its rank can be read in one place.
@@ -117,11 +123,14 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
         return copy.failed_check
 
     # 3. It shows something that a person has yet to look at.
+    closing = [question for question in list_new_questions(copy) if _closes(question, copy)]
+    if any(question.is_taken_back for question in closing):
+        # This comes first because he is sent no email for it, as he is for the reasons below.
+        return ClosingReason.PASSAGE_LEFT_OUT
     # A spot is a region of a scanned page that an officer must cover or leave.
     has_new_spot = not set(copy.today.spots) <= set(copy.approved.spots)
     if copy.needs_page_check or has_new_spot:
         return ClosingReason.PAGE_NOT_CHECKED
-    closing = [question for question in list_new_questions(copy) if _closes(question, copy)]
     if any(question.matches_register and not question.is_unsure for question in closing):
         return _blame_register_or(ClosingReason.NEW_QUESTION, copy)
     if closing:
@@ -140,6 +149,12 @@ def find_reason_to_close(copy: LiveCopy) -> ClosingReason | None:  # noqa: C901,
 def _closes(question: Question, copy: LiveCopy) -> bool:
     """Return whether a new question closes the copy. If not, it waits for a person's answer."""
     kind = copy.audience.kind
+    if question.is_repeat and copy.is_given_answer:
+        # He has a right to it, and with his request closed no such copy can be made again.
+        return False
+    if question.is_taken_back:
+        # Its answer is always newer than the taking back, so it counts.
+        return not question.is_answered
     if kind is AudienceKind.FAMILY:
         # A relative recognises everybody, so she reads nothing that people have not judged.
         # An earlier answer does not count: it was given for what was known then.

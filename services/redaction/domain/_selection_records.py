@@ -48,6 +48,11 @@ class Selection:
     has_unasked: bool = False
     """Whether it shows a passage that an earlier release approved without asking anybody."""
     revision: int = 0
+    approved: tuple[str, ...] | None = None
+    """Each range that was ever approved for her, as a ``Choice`` whose verdict names the approval.
+
+    What it has and ``choices`` leave out was *taken back*.
+    """
 
 
 @dataclass(frozen=True, slots=True)
@@ -60,6 +65,8 @@ class LeftOutSentences:
     audience: str
     hashes: bytes
     revision: int = 0
+    taken_back: tuple[str, ...] | None = None
+    """A line for each sentence that was taken back: an id of that act, and its hashes in hex."""
 
 
 SELECTION_RECORDS = (

@@ -20,6 +20,7 @@ from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind
 from services.redaction.domain.spans import Replacement
+from services.redaction.domain.taking_back import get_shared_key
 from services.redaction.engine.reported_speech import Range
 
 _JOINT = frozenset({RiskKind.COMBINATION, RiskKind.BIRTH_DATE})
@@ -54,6 +55,9 @@ class FilePassages:
         A question about a whole file, which may have no words, shares its key with no other. A
         passage of a record has a key for each of its ``scopes`` instead.
         """
+        if shared_key := get_shared_key(risk):
+            # One answer covers a sentence that was taken back, whatever stands around it.
+            return (shared_key,) * len(risk.places)
         if risk.chooses:
             words = [" ".join(apply_within(self._text, made, *at).split()) for at in risk.places]
             return tuple(_derive_key(self._salt, reader, risk.kind, words, s) for s in risk.scopes)

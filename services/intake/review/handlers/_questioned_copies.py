@@ -1,7 +1,8 @@
-"""A question about a copy for the Panel or the public, which stays open while it is unanswered.
+"""A question about a copy that has left or is to leave, which stays open while it is unanswered.
 
-Closing the copy would take a published report down, or have a pack sent again, for what may be
-nothing. So the manager is told at once, and an unpublished report waits for the answer.
+Closing the copy would take a published report down, have a pack sent again, or take away the answer
+to a subject access request, for what may be nothing. So the manager is told at once, and an
+unpublished report waits for the answer.
 """
 
 from __future__ import annotations
@@ -40,6 +41,8 @@ def _is_sent_out(note: EditionNote, uow: UnitOfWork) -> bool:
     """Return whether a copy has left or is to leave. Most copies for the Panel are in no pack."""
     if note.audience == AudienceKind.PUBLIC:
         return True
+    if note.audience.startswith(AudienceKind.FAMILY):
+        return True  # Only the answer to a subject access request stays open with a question.
     for version in uow.find(DecisionVersion, case=note.case):
         if note.document in version.annexes:
             return True

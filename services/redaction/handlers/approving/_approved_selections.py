@@ -8,6 +8,7 @@ from dataclasses import replace
 from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.records import Review
+from services.redaction.domain.taking_back import note_approval
 from services.redaction.handlers.documents._selections import (
     find_selection,
     start_selection,
@@ -61,7 +62,9 @@ def approve_selections(
             raise Conflict(
                 "review-changed", "The chosen passages have changed. Look at them again."
             )
-        approved = replace(selection, state=SelectionState.APPROVED, choices_before=None)
+        approved = replace(
+            note_approval(selection), state=SelectionState.APPROVED, choices_before=None
+        )
         if selection.officers:
             # Two people have now read all that it shows.
             approved = replace(approved, has_unasked=False)

@@ -28,6 +28,7 @@ from services.redaction.handlers.approving._relatives_record import (
 from services.redaction.handlers.approving._told_work import tell_intake
 from services.redaction.handlers.approving.allocation import choose_recipients
 from services.redaction.handlers.approving.recipients import list_chosen
+from services.redaction.handlers.approving.relatives_copies import gather_approved
 from services.redaction.handlers.approving.waiting_work import announce_newly_waiting
 from services.redaction.handlers.approving.work_queue import list_case_work, work_on
 from services.redaction.handlers.documents._selections import store_selection
@@ -220,7 +221,8 @@ class Changes:
         record, uow = self.record, self.uow
         review = record.review
         is_handed_on = selection.state is not SelectionState.CHOOSING
-        is_taken_back = record.selection.state is not SelectionState.CHOOSING and not is_handed_on
+        is_reopened = record.selection.state is not SelectionState.CHOOSING and not is_handed_on
+        selection = replace(selection, approved=gather_approved(record, uow))
         store_selection(selection, uow)
         record.use(uow.get(Selection, selection.id))
 
@@ -229,14 +231,10 @@ class Changes:
         at_stake = set()
         if uow.count(Edition, document=review.id, audience=readers, state=LIVE):
             at_stake.add(review.id)
-        readings = {file.item: file.reading for file in record.files}
-        if is_handed_on and index_left_out(selection, readings, uow, record.vault):
-            papers = uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)
-            at_stake.update(paper for (paper,) in papers)
-            announce_secrets(review.case, uow, own_roles=False)  # Typed text is checked again.
+        at_stake |= self._index_left_out()
         if at_stake:
             reconcile_case(review.case, at_stake, uow, record.vault, announce=False)
-        if is_taken_back and review.state is ReviewState.SUBMITTED:
+        if is_reopened and review.state is ReviewState.SUBMITTED:
             # She is at the screen, so she needs no email.
             tell_intake(work_on(review, uow), uow)
 
@@ -249,6 +247,19 @@ class Changes:
             "audience": str(record.audience),
         }
         record.vault.log(LogEntry(new_id("change"), kind, record.review.case, facts))
+
+    def _index_left_out(self) -> set[str]:
+        """Store what the selection leaves out. Return the documents that may repeat what is new."""
+        record, uow = self.record, self.uow
+        case, selection = record.review.case, record.selection
+        readings = {file.item: file.reading for file in record.files}
+        if not index_left_out(selection, readings, uow, record.vault, record.register):
+            return set()
+        announce_secrets(case, uow, own_roles=False)  # Typed text is checked again.
+        papers = uow.tally(Review, ("id",), case=case, agency=PARTNERSHIP)
+        # Her records are compared only if their stamps say that something was taken back.
+        hers = uow.tally(Edition, ("document",), case=case, audience=selection.audience, state=LIVE)
+        return {document for (document,) in [*papers, *hers]}
 
     def _apply(self, new: Sequence[Choice]) -> Selection | None:
         """Return the selection with these choices, or None if they change nothing."""

@@ -438,8 +438,9 @@ def answer_risks(
                 # A first answer carries only to those passages that nobody has answered elsewhere.
                 changed.append((answer, question.new.intersection(keys)))
     keep_answers(changed, uow)
-    if _has_questioned_copy(review, uow):
-        reconcile_case(review.case, [review.id], uow, vault, announce=False)
+    if questioned := _list_questioned(review.case, uow):
+        # An answer about a sentence that was taken back holds in other documents too.
+        reconcile_case(review.case, questioned, uow, vault, announce=False)
     return len(changed)
 
 
@@ -449,10 +450,10 @@ def _is_doubt_in_chosen(question: AskedRisk, clearance: Clearance) -> bool:
     return question.risk.kind in DOUBTS and chosen_for.issuperset(question.audiences)
 
 
-def _has_questioned_copy(review: Review, uow: UnitOfWork) -> bool:
-    """Return whether a question arose about a copy of the document that is out already."""
-    copies = uow.tally(ApprovedCopy, ("open_questions",), document=review.id)
-    return any(open_questions for (open_questions,) in copies)
+def _list_questioned(case: str, uow: UnitOfWork) -> set[str]:
+    """Return the documents for which a question arose about a copy that is out already."""
+    copies = uow.tally(ApprovedCopy, ("document", "open_questions"), case=case)
+    return {document for document, open_questions in copies if open_questions}
 
 
 def _seal_note(typed: str, case: str, vault: Vault) -> tuple[str, bytes]:

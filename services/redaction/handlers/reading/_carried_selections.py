@@ -7,8 +7,9 @@ from dataclasses import replace
 
 from services.redaction.domain._carried_choices import CutFile, carry_choices
 from services.redaction.domain._selection_records import Selection
-from services.redaction.domain._selections import parse_choices, write_choices
+from services.redaction.domain._selections import Choice, parse_choices, write_choices
 from services.redaction.domain.records import Item, Review
+from services.redaction.domain.taking_back import list_still_approved
 from services.redaction.handlers.documents._selections import list_passages, start_selection
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading._file_tree import READER, ReadItem
@@ -38,18 +39,22 @@ def carry_selections(
 
     carried = []
     for earlier in of_officers:
-        before = parse_choices(earlier.choices)
-        choices = [
-            choice for old, new in pairs for choice in carry_choices(old, before, new, new.passages)
-        ]
         selection = replace(
             start_selection(review, earlier.audience, for_request=earlier.for_request),
             officers=earlier.officers,
-            choices=write_choices(choices),
+            choices=_carry(parse_choices(earlier.choices), pairs),
+            # What was taken back in the version before stays so there, with its answers.
+            approved=_carry(list_still_approved(earlier), pairs),
             was_submitted=earlier.was_submitted,
         )
         carried.append(selection)
     return carried
+
+
+def _carry(choices: Sequence[Choice], pairs: Sequence[tuple[CutFile, CutFile]]) -> tuple[str, ...]:
+    return write_choices(
+        choice for old, new in pairs for choice in carry_choices(old, choices, new, new.passages)
+    )
 
 
 def _pair_files(

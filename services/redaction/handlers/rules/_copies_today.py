@@ -22,6 +22,7 @@ from services.redaction.domain._approved_copies import (
     WithheldRange,
 )
 from services.redaction.domain._copy_comparison import Question
+from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import (
     Covered,
@@ -33,7 +34,13 @@ from services.redaction.domain.decisions import (
 )
 from services.redaction.domain.guesses import list_replacements
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import TO_THE_END, Passage, concerns, is_asked_afresh
+from services.redaction.domain.passages import (
+    LEFT_OUT,
+    TO_THE_END,
+    Passage,
+    concerns,
+    is_asked_afresh,
+)
 from services.redaction.domain.policy import Treatment, is_own, treatment
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -47,7 +54,9 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind
+from services.redaction.domain.second_reading import PassageAnswer
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Replacement, Span
+from services.redaction.domain.taking_back import TAKEN_BACK, get_shared_key, list_taken_back
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine._hints import Hint
 from services.redaction.engine.subject_access import RequestersCopy, plan_requesters_copy
@@ -358,6 +367,8 @@ class DocumentToday:
             audience = recipient.audience
             questions[audience] = [self._describe_risk(risk, audience, unsure) for risk in risks]
             questions[audience] += self._list_other_people(item, marks, audience)
+            if not recipient.is_requester:
+                questions[audience] += self._list_taken_back_in_request(item, audience)
             for mark in undecided:
                 # A mark that this reader may read either way is no question about her copy.
                 if treatment(span_of(mark), audience, self._register) is not Treatment.KEEP:
@@ -379,6 +390,29 @@ class DocumentToday:
             if Hint.OTHER_PERSON in own_hints:
                 keys = {at: _derive_key(Hint.OTHER_PERSON, at, ()) for at in passage.text_ranges}
                 yield Question("", keys, is_answered=False, matches_register=False, is_hint=True)
+
+    def _list_taken_back_in_request(self, item: Item, audience: Audience) -> Iterator[Question]:
+        """Yield what was taken back from a file while choosing for her subject access request.
+
+        Her earlier copy has it in the same place. So this finds pictures and short passages too,
+        which the search for sentences cannot.
+        """
+        selection = self.omissions.find_selection(audience, for_request=True)
+        if selection is None:
+            return
+        text = self._open_reading(item).text
+        omissions = self._describe_omissions(item, audience, for_request=False)
+        gone = Covered([*omissions.unchosen, *((at.start, at.end) for at in omissions.withheld)])
+        for choice in list_taken_back(selection, item.id):
+            places = list_pieces(text, [(choice.start, choice.end)], gone)
+            yield Question(
+                id="",
+                keys={place: _derive_key(TAKEN_BACK, place, (choice.verdict,)) for place in places},
+                is_answered=False,
+                matches_register=False,
+                is_hint=True,
+                is_taken_back=True,
+            )
 
     @cached_property
     def _questions(self) -> DocumentQuestions:
@@ -406,13 +440,21 @@ class DocumentToday:
         self, risk: Risk, audience: Audience, unsure: set[tuple[int, int]]
     ) -> Question:
         """Describe a risk. ``unsure`` are the places of the doubtful matches of the register."""
+        is_answered = (risk.id, str(audience)) in self._answered
+        shared_key = get_shared_key(risk)
+        if shared_key and not is_answered:
+            # It may have been answered in another of her copies.
+            answers = self._uow.count(PassageAnswer, case=self._review.case, passage=shared_key)
+            is_answered = bool(answers)
         return Question(
             id=risk.id,
             keys={place: _derive_key(risk.kind, place, risk.about) for place in risk.places},
-            is_answered=(risk.id, str(audience)) in self._answered,
+            is_answered=is_answered,
             matches_register=risk.kind in {RiskKind.REGISTERED_KEPT, RiskKind.MUST_CHANGE},
             # Keeping "Friday", which only might be Ann Friday, makes the match no more certain.
             is_unsure=unsure.issuperset(risk.places),
+            is_repeat=bool(shared_key) or risk.about == (LEFT_OUT,),
+            is_taken_back=bool(shared_key),
         )
 
 

@@ -79,10 +79,18 @@ def _list_selection_facts(
     case: str, ids: list[str], uow: UnitOfWork
 ) -> Iterator[tuple[str, object]]:
     """Yield, with its document, each fact about the passages that were chosen for relatives."""
-    columns = ("document", "id", "officers", "revision")
-    for document, selection, officers, revision in uow.tally(Selection, columns, document=ids):
+    taken_back: dict[str, list[str]] = defaultdict(list)
+    for audience, lines in uow.tally(LeftOutSentences, ("audience", "taken_back"), case=case):
+        taken_back[audience] += lines or ()
+
+    columns = ("document", "id", "audience", "officers", "revision")
+    selections = uow.tally(Selection, columns, document=ids)
+    for document, selection, audience, officers, revision in selections:
         if officers:  # A selection without them shapes no copy.
             yield document, (selection, revision)
+        # A record that was approved for a relative has a selection, whoever chose the passages.
+        if taken_back[audience]:
+            yield document, derive_id(sorted(taken_back[audience]))
     # A paper is asked about wherever it repeats what was left out of a record.
     if left_out := sorted(uow.tally(LeftOutSentences, ("id", "revision"), case=case)):
         for (document,) in uow.tally(Review, ("id",), id=ids, agency=PARTNERSHIP):

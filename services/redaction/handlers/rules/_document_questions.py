@@ -5,16 +5,24 @@ The second reader gets these questions before approval. Afterwards, a live copy 
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain._selections import EVERYTHING, FileChoices, parse_choices
+from services.redaction.domain._selections import (
+    EVERYTHING,
+    FileChoices,
+    list_pieces,
+    parse_choices,
+)
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk
+from services.redaction.domain.spans import Replacement
+from services.redaction.domain.taking_back import TAKEN_BACK
 from services.redaction.engine.reported_speech import reported
 from services.redaction.engine.subject_access import RequestersCopy
 from services.redaction.handlers.documents._record_dates import apply_to_file
@@ -25,7 +33,11 @@ from services.redaction.handlers.documents._selections import (
 from services.redaction.handlers.documents._versions import list_versions
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.reviews import name_documents
-from services.redaction.handlers.rules._left_out import load_left_out
+from services.redaction.handlers.rules._left_out import (
+    list_labels,
+    load_asked_about,
+    load_left_out,
+)
 from services.redaction.handlers.rules._passage_questions import (
     ID_PREFIX,
     PassageReader,
@@ -75,7 +87,7 @@ class DocumentQuestions:
             has_earlier_sentences=reading.has_earlier_sentences,
         )
         recipients = tuple(
-            self._describe_recipient(audience, requesters_copy, secrets)
+            self._describe_recipient(audience, requesters_copy, secrets, marks)
             for audience, requesters_copy in readers.items()
         )
         state = FileState(
@@ -129,7 +141,11 @@ class DocumentQuestions:
         return tuple(questions)
 
     def _describe_recipient(
-        self, audience: Audience, requesters_copy: RequestersCopy | None, secrets: FileSecrets
+        self,
+        audience: Audience,
+        requesters_copy: RequestersCopy | None,
+        secrets: FileSecrets,
+        marks: Sequence[Proposal],
     ) -> Recipient:
         """Return what is left out for an audience in a file, and what she reads as a requester."""
         item, for_request = secrets.item, requesters_copy is not None
@@ -139,7 +155,7 @@ class DocumentQuestions:
             secrets = secrets.for_requester()
         risks = [
             *secrets.list_risks(audience, withheld),
-            *self._ask_about_repeats(secrets, audience),
+            *self._ask_about_repeats(secrets, marks, audience, withheld),
         ]
         recipient = Recipient(
             audience=audience,
@@ -154,22 +170,53 @@ class DocumentQuestions:
         own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
         return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
 
-    def _ask_about_repeats(self, secrets: FileSecrets, audience: Audience) -> Iterator[Risk]:
-        """Yield a question wherever a paper repeats what was left out of a record for her."""
-        if self.omissions.is_record(secrets.item) or audience.kind is not AudienceKind.FAMILY:
-            return
-        item = secrets.item
+    def _ask_about_repeats(
+        self,
+        secrets: FileSecrets,
+        marks: Sequence[Proposal],
+        audience: Audience,
+        withheld: Sequence[Replacement],
+    ) -> Iterator[Risk]:
+        """Yield the questions about where a copy repeats what was left out of a record."""
+        item, text = secrets.item, secrets.text
+        is_record = self.omissions.is_record(item)
         with self.units() as uow:
-            left_out = load_left_out(item.case, audience, uow, self.vault)
-            repeats = list(left_out.find_repeats(secrets.text))
-            names = name_documents(item.case, uow) if repeats else {}
-        withheld = self.omissions.list_withheld(item, audience, self.register, for_request=False)
+            sought, origins = load_asked_about(
+                item.case, audience, uow, self.vault, is_record=is_record
+            )
+            if sought.is_empty:
+                return
+            labels = list_labels(item.case, text, marks, self.register, uow, self.vault)
+            names = name_documents(item.case, uow)
+
         gone = Covered((place.start, place.end) for place in withheld)
-        for start, end, document in repeats:
-            if not gone.holds(start, end):
-                risk = make_risk(f"{item.id} {audience}", RiskKind.SECRET_SHOWN, [(start, end)])
-                source = f"Left out for {audience.label} in {names[document]}"
-                yield replace(risk, item=item.id, source=source, about=(LEFT_OUT,))
+        taken_back, left_out = defaultdict(list), {}
+        for start, end, source in sought.list_every_repeat(text, labels):
+            origin = origins[source]
+            if not list_pieces(text, [(start, end)], gone):
+                continue
+            if origin.taken_back_as and origin.audience == audience:
+                taken_back[origin].append((start, end))
+            else:
+                left_out.setdefault((start, end), origin)
+
+        for origin, places in taken_back.items():
+            id_source = f"{item.id} {origin.taken_back_as}"
+            yield replace(
+                make_risk(id_source, RiskKind.SECRET_SHOWN, places),
+                item=item.id,
+                source=f"Taken back from {audience.label} in {names[origin.document]}",
+                about=(TAKEN_BACK, origin.taken_back_as),
+            )
+        asked = Covered(place for places in taken_back.values() for place in places)
+        for place, origin in left_out.items():
+            if not asked.holds(*place):
+                yield replace(
+                    make_risk(f"{item.id} {audience}", RiskKind.SECRET_SHOWN, [place]),
+                    item=item.id,
+                    source=f"Left out for {origin.audience.label} in {names[origin.document]}",
+                    about=(LEFT_OUT,),
+                )
 
 
 def _ask_about_speech(

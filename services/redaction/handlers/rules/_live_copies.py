@@ -28,13 +28,14 @@ from services.redaction.domain.second_reading import Why
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
+from services.redaction.handlers.documents.requesters import is_requester
 from services.redaction.handlers.documents.stored_register import open_stored
 from services.redaction.handlers.documents.withdrawals import LIVE, SHOWS_LESS, announce_submitted
 from services.redaction.handlers.rules._copies_today import CopyToday, DocumentToday, OpenedCase
 from services.redaction.handlers.rules._copy_records import describe_older_copy, open_case
 from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
 from shared.domain._closing_reasons import ClosingReason
-from shared.domain.audience import Audience
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.version import __version__
@@ -172,6 +173,7 @@ class _Loader:
                     else None,
                     cannot_be_built=self._cannot_be_built(edition, review),
                     twins=document.list_twins(),
+                    is_given_answer=self._is_given_answer(edition, record),
                 )
                 renewed = self._renew(record, review, copy, today, stamp)
                 yield DueCopy(edition, copy, renewed, bool(record.open_questions))
@@ -188,6 +190,9 @@ class _Loader:
         A worker reads the document again at once, and compares its copies then.
         """
         return review.register_version != self._case_record.version
+
+    def _is_given_answer(self, edition: Edition, record: ApprovedCopy) -> bool:
+        return record.for_requester and not is_requester(edition.case, edition.audience, self._uow)
 
     def _cannot_be_built(self, edition: Edition, review: Review) -> bool:
         if edition.state is not EditionState.APPROVED or review.state is not ReviewState.SUBMITTED:
@@ -243,8 +248,11 @@ def leave_open(due: DueCopy, uow: UnitOfWork) -> None:
 
 
 def announce_questioned(edition: Edition, uow: UnitOfWork, *, is_open: bool) -> None:
-    """Tell intake that a copy for the Panel or the public has an open question, or none now."""
-    if Audience.parse(edition.audience).kind not in MAY_HAVE_LEFT:
+    """Tell intake that a copy which may have left Lockgate has an open question, or none now.
+
+    A relative's copy stays open with a question only if it answered a subject access request.
+    """
+    if Audience.parse(edition.audience).kind not in {*MAY_HAVE_LEFT, AudienceKind.FAMILY}:
         return
     body = {
         "edition": edition.id,

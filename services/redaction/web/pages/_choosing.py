@@ -16,7 +16,13 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain._selection_records import SelectionState
-from services.redaction.domain._selections import EVERYTHING, list_pieces, parse_choices
+from services.redaction.domain._selections import (
+    EVERYTHING,
+    SHOWN,
+    Choice,
+    list_pieces,
+    parse_choices,
+)
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS
 from services.redaction.domain.records import ReviewState
@@ -24,8 +30,10 @@ from services.redaction.handlers.approving import _choosing as choosing
 from services.redaction.handlers.approving._checking import open_note
 from services.redaction.handlers.approving._first_choices import add_first_choices
 from services.redaction.handlers.approving._relatives_record import Position, RelativesRecord
+from services.redaction.handlers.approving.relatives_copies import name_copies_showing
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
 from services.redaction.handlers.rules.reconciling import catch_up_passages
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import _record_pages as record_pages
@@ -132,9 +140,26 @@ def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
     # The rest of a passage is still to be decided when only a part of it became a secret.
     following = last if action == "secret" and ticked else _find_following(record, last, action)
     with desk.units() as uow:
+        closings = Closings(record.review.case, uow)
         choosing.Changes(record, identity().actor, uow).choose(new)
+        closed = list_copies(record.review.case, closings.list_ids(), uow)
         uow.commit()
+    if closed:
+        told = "These copies are closed until the second reader approves them again"
+        flash(f"{told}: {name_copies(closed)}.", "success")
+    tell_where_readable(record, new)
     return following.id
+
+
+def tell_where_readable(record: RelativesRecord, new: Sequence[Choice]) -> None:
+    """Say on the next page in which documents the relative can read what was just left out."""
+    left_out = [choice for choice in new if choice.verdict != SHOWN]
+    if documents := name_copies_showing(record, left_out):
+        flash(
+            f"{record.audience.label} can already read words that you left out, in "
+            f"{'; '.join(documents)}. To take them back, leave them out there too.",
+            "warning",
+        )
 
 
 def _find_following(record: RelativesRecord, last: Position, action: str) -> Position:
@@ -251,6 +276,8 @@ def _list_last_secrets(record: RelativesRecord) -> list[str]:
 
 def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     person, review, label = identity().actor, record.review, record.audience.label
+    undecided = [position for position in record.positions if position.needs_decision]
+    unchosen = choosing.leave_out_undecided(undecided, LEFT_OUT)
     with desk.units() as uow:
         choosing.Changes(record, person, uow).submit()
         uow.commit()
@@ -262,6 +289,7 @@ def _submit(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     else:
         told = f"The passages for {label} go to the second reader when you send them this document."
     flash(told, "success")
+    tell_where_readable(record, unchosen)
     if review.state is not ReviewState.SUBMITTED:
         return redirect(url_for("redaction.document_page", document=review.id), 303)
 
@@ -326,6 +354,7 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
         "goes_with": record_pages.list_headings_above(current, but_left_out=True),
         "parts_of_passage": parts if len(parts) > 1 and not current.is_heading else [],
         "own_secrets": _list_own_secrets(desk, record, current),
+        "readable_in": name_copies_showing(record, _list_left_out(current)),
         "number": page_index + 1,
         "page_count": len(pages),
         "previous": ids[index - 1] if index else "",
@@ -333,6 +362,12 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
         "previous_page": pages[page_index - 1][0].id if page_index else "",
         "following_page": pages[page_index + 1][0].id if page_index + 1 < len(pages) else "",
     }
+
+
+def _list_left_out(position: Position) -> list[Choice]:
+    left_out = position.file.choices.left_out
+    pieces = [piece for place in position.passage.ranges for piece in left_out.list_within(*place)]
+    return choosing.choose(position, pieces, LEFT_OUT)
 
 
 def _list_own_secrets(desk: Desk, record: RelativesRecord, current: Position) -> list[str]:

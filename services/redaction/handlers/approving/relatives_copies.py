@@ -1,0 +1,95 @@
+"""What a relative's live copies show, for those who choose her passages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from services.redaction.domain._approved_copies import ApprovedCopy, CopyContents, Shows
+from services.redaction.domain._selections import (
+    EVERYTHING,
+    SHOWN,
+    Choice,
+    list_pieces,
+    write_choices,
+)
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.records import Edition, Item
+from services.redaction.domain.taking_back import list_approved, list_still_approved
+from services.redaction.engine._repeated_sentences import SentenceIndex, hash_both_ways
+from services.redaction.handlers.approving._relatives_record import RelativesRecord
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules._copy_records import record_older_copies
+from services.redaction.handlers.rules._left_out import list_labels
+from services.redaction.handlers.rules.name_search import pass_over
+from shared.ports.unit_of_work import UnitOfWork
+
+
+def _list_live_copies(
+    editions: Sequence[Edition], uow: UnitOfWork
+) -> Iterator[tuple[Edition, Covered]]:
+    """Yield each of some live editions with the ranges of which it shows nothing."""
+    by_id = {edition.id: edition for edition in editions}
+    for copy in uow.find(ApprovedCopy, id=sorted(by_id)):
+        replaced = CopyContents.from_bytes(copy.contents).replaced
+        gone = [(place.start, place.end) for place in replaced if place.shows == Shows.NOTHING]
+        yield by_id[copy.id], Covered(gone)
+
+
+def gather_approved(record: RelativesRecord, uow: UnitOfWork) -> tuple[str, ...]:
+    """Return ``Selection.approved`` for a record, as it is before a change closes her copy."""
+    review = record.review
+    record_older_copies(review.case, uow, record.vault, review.id)
+    editions = uow.find(Edition, document=review.id, audience=str(record.audience), state=LIVE)
+    shown = [
+        Choice(edition.item, start, end, SHOWN)
+        for edition, gone in _list_live_copies(editions, uow)
+        for start, end in gone.list_gaps(*EVERYTHING)
+    ]
+    if record.for_request:
+        as_relative = record.omissions.find_selection(record.audience, for_request=False)
+        shown += list_still_approved(as_relative) if as_relative else []
+    return write_choices(list_approved(record.selection, also=shown))
+
+
+def name_copies_showing(record: RelativesRecord, places: Sequence[Choice]) -> list[str]:
+    """Return the names of the documents in which she can read a sentence of these places."""
+    case, vault = record.review.case, record.vault
+    with record.units() as uow:
+        editions = uow.find(Edition, case=case, audience=str(record.audience), state=LIVE)
+        if not editions or not places:
+            return []
+        sought = _index_places(record, places, uow)
+        if sought.is_empty:
+            return []
+
+        documents: set[str] = set()
+        for edition, gone in _list_live_copies(editions, uow):
+            item = uow.get(Item, edition.item)
+            with pass_over(item):
+                text = open_text(item, vault)
+                repeats = [(found.start, found.end) for found in sought.find_repeats(text)]
+                if list_pieces(text, repeats, gone):
+                    documents.add(edition.document)
+        names = name_documents(case, uow)
+    return sorted(names[document] for document in documents)
+
+
+def _index_places(
+    record: RelativesRecord, places: Sequence[Choice], uow: UnitOfWork
+) -> SentenceIndex:
+    case, vault = record.review.case, record.vault
+    salt = open_salt(case, uow, vault)
+    entries: set[bytes] = set()
+    for file in record.files:
+        text = file.reading.text
+        # A picture's place lies beyond the text.
+        ranges = [(p.start, p.end) for p in places if p.item == file.item.id and p.end <= len(text)]
+        if ranges:
+            marks = find_proposals(file.item, uow)
+            labels = list_labels(case, text, marks, record.register, uow, vault)
+            entries.update(*hash_both_ways(text, ranges, salt, labels))
+    return SentenceIndex({record.review.id: b"".join(entries)}, salt)
