@@ -67,6 +67,8 @@ class LeftOutSentences:
     revision: int = 0
     taken_back: tuple[str, ...] | None = None
     """A line for each sentence that was taken back: an id of that act, and its hashes in hex."""
+    labels_stamp: str | None = None
+    """The state of the labels with which they were last hashed. Release 0.6.0 hashed none."""
 
 
 SELECTION_RECORDS = (

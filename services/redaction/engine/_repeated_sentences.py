@@ -104,6 +104,11 @@ def hash_sentences(text: str, ranges: Iterable[Range], salt: bytes) -> set[bytes
     return {sentence.as_written for sentence in hash_both_ways(text, ranges, salt, ())}
 
 
+def split_entries(joined: bytes) -> set[bytes]:
+    """Return the entries that were joined end to end."""
+    return {joined[start : start + _ENTRY.size] for start in range(0, len(joined), _ENTRY.size)}
+
+
 class SentenceIndex:
     """Entries of sentences, joined end to end for each source, such as a document."""
 

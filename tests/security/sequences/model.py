@@ -15,6 +15,8 @@ It is written from these promises:
   What is attached to a wrong child's email is held everywhere too, until the manager releases it
   or a file around it. That is promised only of an email that was read before it was withdrawn.
 - Once an officer has chosen in a record, the relative opens only the passages that were chosen.
+- A passage that a relative could open, and that is then left out for him, is closed to him in every
+  document until that document is approved again.
 """
 
 from __future__ import annotations
@@ -90,7 +92,7 @@ class File:
 
 @dataclass(slots=True)
 class Approval:
-    """For one recipient. ``lapsed`` are the marks of spared pages whose check has ended since.
+    """For one recipient. ``lapsed`` are marks that were taken back, or whose page's check ended.
 
     The second reader gave ``reasons_for`` registered marks. Those ``shown_anyway`` got a reason
     although the question said that they are withheld elsewhere.
@@ -223,6 +225,16 @@ class Model:
         left_out = self._start_choosing(name, whom)
         for passage in self.documents[name].file.find_passages(mark):
             left_out |= passage.marks
+
+    def take_back(self, name: str, whom: str, mark: str) -> None:
+        """End a relative's approvals for a passage of a document, wherever it stands."""
+        taken = self.documents[name].file.find_passages(mark)
+        for document in self.documents.values():
+            passages = document.file.find_passages(mark)
+            # A picture divides its sentence differently in each kind of file.
+            is_same = passages == taken and not any(passage.picture for passage in passages)
+            if is_same and whom in document.approvals:
+                document.approvals[whom].lapsed[mark] = "taken back"
 
     def _start_choosing(self, name: str, whom: str) -> set[str]:
         """Return what is left out. At first that is all but what an earlier choice may carry."""

@@ -7,6 +7,7 @@ from tests.security.sequences.actions import Action, Choices
 from tests.security.sequences.case import Case, require
 from tests.security.sequences.model import PROFESSIONALS, PUBLIC
 from tests.security.sequences.screens import Choosing
+from tests.security.sequences.ways_out import Recipient
 
 _SENT_ON = "submitted"
 
@@ -55,10 +56,14 @@ def leave_out(case: Case, name: str, whom: str, mark: str) -> None:
     """The officer leaves a passage out for a relative, who may have a copy of it already."""
     officer = _go_to(case, name, whom, mark)
     marks = _read_marks(officer)
+    opened = Recipient(case, whom).open_all(again=False)
+    could_open = {found for _, document, found in opened if document == name}
     assert officer.press("leave-out").status == 303, officer.text
     _submit(case, officer, name, whom)
     for left_out in {mark, *marks}:
         case.model.leave_out(name, whom, left_out)
+        if left_out in could_open:
+            case.model.take_back(name, whom, left_out)
 
 
 def _offer_passages(case: Case) -> Choices:

@@ -143,6 +143,9 @@ KNOWN = {
     "Undo of This is, in a letter that was sent on": (
         f"{_LETTER}; submit A; mistake-for-father A edith; approve A father; build A father"
     ),
+    "a passage taken back that a second record has too": (
+        f"{_NOTE}; upload B word red; read B; {share('B')}; leave-out A father red1"
+    ),
     "Undo of a Keep after the copy left": "upload A note red; read A; slip-keep A; undo-keep A",
     "approved again while the first copy is built": (
         "upload A note red; read A; submit A; approve A father; begin-building A father; "

@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 import io
+import struct
+from dataclasses import replace
+from hashlib import blake2b
 
 import docx
 import pytest
 
+from services.redaction.domain._selection_records import LeftOutSentences
 from services.redaction.domain.records import Edition, EditionState
+from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.rules._left_out import load_left_out
 from shared.contracts.marks import LIKE_WITHHELD
 from shared.domain._closing_reasons import TOLD_TO_READERS
+from shared.domain.audience import Audience
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing, PaperCheck, give
 
@@ -203,6 +210,55 @@ def test_a_label_stands_for_its_name_in_a_paper(case, recorded, written):
         sources = [question["source"] for question in case.list_questions("paper-report", whom)]
         assert sum(source.startswith("Left out for Father in H-01") for source in sources) == 1
     assert not any(question["source"] for question in case.list_questions("paper-report", "mother"))
+
+
+def test_a_label_that_is_given_later_stands_for_its_name_too(case):
+    """The reviewer may have written with either."""
+    _send_on(case, "note", f"{MEETING}\n\nMrs Edith Crabtree drinks in the mornings.")
+    give(case, "note", "on time")
+
+    case.register(label="Grandmother", role="relative", names=["Edith Crabtree"])
+    case.settle()
+
+    for label in ("Grandmother", "Person 1"):
+        marks = case.check_text(f"{label} drinks in the mornings.")
+        assert LIKE_WITHHELD in [mark.category for mark in marks]
+
+
+def test_the_hashes_of_release_0_6_0_find_their_repeats_and_gain_labels(case):
+    """Its entry is made here as that release made it."""
+    _send_on(case, "note", NOTE)
+    give(case, "note", "on time")
+    with case.exchange.units() as uow:
+        salt = open_salt(case.id, uow, case.exchange.vault)
+        words = HERS.lower().rstrip(".").split()
+        opening, whole = (
+            blake2b(" ".join(some).encode(), key=salt, digest_size=8, person=b"left-out").digest()
+            for some in (words[:4], words)
+        )
+        [stored] = uow.find(LeftOutSentences, case=case.id)
+        entry = struct.pack("!8sI8s", opening, len(words), whole)
+        uow.save(replace(stored, hashes=entry, labels_stamp=None))
+        uow.commit()
+    with case.exchange.units() as uow:
+        index = load_left_out(case.id, Audience.parse("FAMILY:Father"), uow, case.exchange.vault)
+    assert list(index.find_repeats(HERS))
+
+    _send_on(case, "paper-report", HERS.replace("Carys Pugh", "Mother"))
+    sources = [question["source"] for question in case.list_questions("paper-report", "father")]
+    assert any(source.startswith("Left out for Father") for source in sources)
+
+
+def test_undo_of_a_slip_leaves_nothing_to_answer(case):
+    """The copies that it closed still need their second reader."""
+    _give(case, "note", MEETING, HERS)
+    _give(case, "letter", SCHOOL, HERS)
+
+    _leave_out(case, "note", "termination").press("undo")
+
+    assert case.list_questions("letter", "father") == []
+    assert Checking(case, "letter").confirm_all() == 1
+    assert "termination" in case.read("letter")
 
 
 def test_another_persons_label_is_no_repeat(case):

@@ -241,6 +241,18 @@ def test_nobody_is_emailed_about_a_copy_for_the_panel_that_is_in_no_pack(at):
     assert at.notices("copy-questioned") == []
 
 
+def test_the_manager_is_told_of_a_question_about_a_subject_access_answer(at):
+    """No other copy for a relative stays open with one."""
+    document, whom = at.hand_in(), "FAMILY:Father"
+    edition = at.prove(document, audience=whom)
+
+    at.tell("edition.questioned", edition=edition, document=document, audience=whom, open=True)
+
+    assert [notice["roles"] for notice in at.notices("copy-questioned")] == [
+        ["partnership-manager"]
+    ]
+
+
 def test_the_learning_alone_needs_the_reasons_too(at):
     """The report stays unpublished, though it has an edition for the public."""
     at.prove(at.hand_in())

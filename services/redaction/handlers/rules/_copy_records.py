@@ -18,6 +18,7 @@ from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._copies_today import CopyToday, DocumentToday, OpenedCase
 from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
 from services.redaction.handlers.rules._older_selections import count_as_chosen
+from services.redaction.handlers.rules.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
@@ -110,6 +111,8 @@ def record_older_copies(
         return
     case_record = uow.get(CaseRegister, case)
     opened = open_case(case_record, vault)
+    if opened:
+        add_new_labels(case, uow, vault)  # Later, its repeats would count as new questions.
     for edition in editions:
         if document in {None, edition.document}:
             record = describe_older_copy(edition, case_record, opened, uow)

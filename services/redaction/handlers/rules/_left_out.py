@@ -17,7 +17,13 @@ from services.redaction.domain._selections import FileChoices, list_pieces, pars
 from services.redaction.domain.decisions import Covered, span_of
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState
+from services.redaction.domain.records import (
+    CaseRegister,
+    Item,
+    Proposal,
+    ProposalState,
+    Review,
+)
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.taking_back import list_taken_back
@@ -81,31 +87,62 @@ def index_left_out(
 
     What is taken back counts at once. The rest counts when the officer has finished choosing.
     """
-    case = selection.case
     found = uow.find(LeftOutSentences, id=selection.id)
-    blank = LeftOutSentences(selection.id, case, selection.document, selection.audience, b"")
+    case, document = selection.case, selection.document
+    blank = LeftOutSentences(selection.id, case, document, selection.audience, b"")
     stored = found[0] if found else blank
+    hashes, taken_back = hash_selection(selection, readings, register, uow, vault)
+    indexed = replace(stored, taken_back=tuple(sorted(taken_back)) or None)
+    if selection.state is not SelectionState.CHOOSING:
+        indexed = replace(indexed, hashes=b"".join(sorted(hashes)))
+    if indexed == stored:
+        return False
+
+    stamp = stamp_labels(case, [document], uow)[document]
+    write = uow.save if found else uow.add
+    write(replace(indexed, labels_stamp=stamp))
+    return True
+
+
+def stamp_labels(case: str, documents: Collection[str], uow: UnitOfWork) -> dict[str, str]:
+    """Return a stamp of what the labels in each document depend on.
+
+    Its own marks are settled whenever it is sent on.
+    """
+    labels_version = uow.get(CaseRegister, case).labels_version
+    return {
+        review.id: derive_id(labels_version, review.register_version, str(review.submitted_at))
+        for review in uow.find(Review, id=sorted(documents))
+    }
+
+
+def hash_selection(
+    selection: Selection,
+    readings: Mapping[Item, Reading],
+    register: Register | None,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> tuple[set[bytes], set[str]]:
+    """Return the entries of what is left out, and the lines of what was taken back.
+
+    While an officer is choosing there are no entries, since she has not come to everything yet.
+    """
+    case = selection.case
     is_handed_on = selection.state is not SelectionState.CHOOSING
+    items = [item for item in readings if is_handed_on or list_taken_back(selection, item.id)]
+    if not items:
+        return set(), set()
     if register is None:
         register = open_register(uow.get(CaseRegister, case), vault, SEARCHER).register
 
     salt = open_salt(case, uow, vault)
     files = []
-    for item, reading in readings.items():
-        if is_handed_on or list_taken_back(selection, item.id):
-            marks = find_proposals(item, uow)
-            labels = list_labels(case, reading.text, marks, register, uow, vault)
-            files.append(_File(item, reading, labels, salt))
-    lines = {line for file in files for line in _list_taken_back_lines(selection, file)}
-    indexed = replace(stored, taken_back=tuple(sorted(lines)) or None)
-    if is_handed_on:
-        indexed = replace(indexed, hashes=_hash_left_out(selection, files))
-
-    if indexed == stored:
-        return False
-    write = uow.save if found else uow.add
-    write(indexed)
-    return True
+    for item in items:
+        reading, marks = readings[item], find_proposals(item, uow)
+        labels = list_labels(case, reading.text, marks, register, uow, vault)
+        files.append(_File(item, reading, labels, salt))
+    taken_back = {line for file in files for line in _list_taken_back_lines(selection, file)}
+    return _hash_left_out(selection, files) if is_handed_on else set(), taken_back
 
 
 class _File(NamedTuple):
@@ -122,7 +159,7 @@ class _File(NamedTuple):
         return [place for passage in passages for place in passage.text_ranges]
 
 
-def _hash_left_out(selection: Selection, files: Sequence[_File]) -> bytes:
+def _hash_left_out(selection: Selection, files: Sequence[_File]) -> set[bytes]:
     choices = parse_choices(selection.choices)
     left_out: set[bytes] = set()
     shown: set[bytes] = set()
@@ -132,7 +169,7 @@ def _hash_left_out(selection: Selection, files: Sequence[_File]) -> bytes:
         left_out.update(*file.hash(list_pieces(file.reading.text, body, chosen)))
         shown.update(*file.hash([piece for place in body for piece in chosen.list_within(*place)]))
     # A form's standard wording stands in passages of both kinds, and she reads it anyway.
-    return b"".join(sorted(left_out - shown))
+    return left_out - shown
 
 
 def _list_taken_back_lines(selection: Selection, file: _File) -> Iterator[str]:

@@ -11,6 +11,7 @@ from services.redaction.domain._approved_copies import ApprovedCopy, CopyContent
 from services.redaction.domain._copy_comparison import (
     MAY_HAVE_LEFT,
     LiveCopy,
+    Question,
     Registers,
     list_new_questions,
     shows_less_than_allowed,
@@ -160,7 +161,7 @@ class _Loader:
                     audience=audience,
                     approved=CopyContents.from_bytes(record.contents),
                     today=today.contents,
-                    questions=() if self._awaits_rereading(review) else today.questions,
+                    questions=self._list_reliable_questions(review, today),
                     unchosen=today.unchosen,
                     undecided=today.undecided,
                     registers=self._open_registers(record),
@@ -190,6 +191,12 @@ class _Loader:
         A worker reads the document again at once, and compares its copies then.
         """
         return review.register_version != self._case_record.version
+
+    def _list_reliable_questions(self, review: Review, today: CopyToday) -> list[Question]:
+        if not self._awaits_rereading(review):
+            return today.questions
+        # What was taken back is found by its words, so it need not wait for new marks.
+        return [question for question in today.questions if question.is_taken_back]
 
     def _is_given_answer(self, edition: Edition, record: ApprovedCopy) -> bool:
         return record.for_requester and not is_requester(edition.case, edition.audience, self._uow)

@@ -67,6 +67,7 @@ from services.redaction.handlers.rules.closing import (
 from services.redaction.handlers.rules.due_files import list_due_files
 from services.redaction.handlers.rules.following import follow_rules
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
+from services.redaction.handlers.rules.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.name_search import index_file, pass_over, search_file
 from services.redaction.handlers.rules.namesakes import follow_namesakes
 from services.redaction.handlers.rules.older_decisions import (
@@ -364,6 +365,7 @@ def catch_up(
                 with pass_over(item, document):
                     open_reading(item, vault, SEARCHER)
         have_marks_changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
+        _retry(partial(_catch_up_left_out, case, units, vault))
         _catch_up_copies(case, asked_for, units, vault)
     return have_marks_changed
 
@@ -381,6 +383,15 @@ def _catch_up_copies(
 def _compare_copies(case: str, document: str, units: UnitOfWorkFactory, vault: Vault) -> None:
     with units() as uow:
         reconcile_case(case, [document], uow, vault, announce=False)
+        uow.commit()
+
+
+def _catch_up_left_out(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Have the sentences that were left out for relatives known by today's labels too."""
+    with units() as uow:
+        if add_new_labels(case, uow, vault):
+            announce_secrets(case, uow, own_roles=False)  # Typed text is checked again.
+            reconcile_case(case, None, uow, vault, announce=False)
         uow.commit()
 
 
