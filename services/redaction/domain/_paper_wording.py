@@ -8,10 +8,12 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.domain._paper_days import gives_day
 from services.redaction.domain.date_labels import DateLabels
+from services.redaction.domain.day_wording import follows_preposition, write_days
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
@@ -27,9 +29,9 @@ _DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _READ_MONTHS = frozenset({AudienceKind.FAMILY, AudienceKind.PUBLIC})
 _WORD_BEFORE = re.compile(r"(?<!\w)(\w+) \Z")
 _NEED_A_DAY = frozenset({"after", "before", "by", "of"})
-"""After these a month alone is false: what came before 12 June need not have come before June."""
+"""After these a period alone is false: before 12 June need not mean before the summer."""
 _GO_WITH_A_DAY = frozenset({"on", "next", "last", "this"})
-"""These go when their day goes: "next Friday, 8 January" is not "next January"."""
+"""These go when their day goes: "next Friday, 8 January" is not "next winter"."""
 _ARTICLE = re.compile(r"(?i)the (?=\d+ )")
 _OPEN_A_RANGE = frozenset({"between", "from"})
 _PARAGRAPH_NUMBER = re.compile(r"[\d.\s(\"'\u2018\u201c]*")
@@ -102,6 +104,7 @@ class _Offers:
         self._spans = {span.start: span for span in sorted(spans)}
         places = [(span.start, span.end) for span in spans if span.category is Category.DATE]
         self._dates = DateLabels(reading.text, places, register)
+        self._date_before = {place: earlier for earlier, place in pairwise(sorted(set(places)))}
 
     def choose(self, label: Replacement, typed: str | None) -> tuple[int, str]:
         """Return where the plain words for a label begin, and those words; none if it stays."""
@@ -137,8 +140,29 @@ class _Offers:
         return ". ".join([entry.report_name] * len(sentences))
 
     def _write_date(self, span: Span, label: Replacement) -> tuple[int, str]:
+        if span.end != label.end:
+            return label.start, ""
         written = self._text[span.start : span.end]
-        period = self._name_period(span, written) if span.end == label.end else ""
+        asks_for_seasons = dict(self._register.dates).get(self._audience.kind) is DateStyle.SEASON
+        if span.category is Category.DATE and gives_day(written) and not asks_for_seasons:
+            return self._write_days(span, label)
+        return self._write_period(span, label, written)
+
+    def _write_days(self, span: Span, label: Replacement) -> tuple[int, str]:
+        place = (span.start, span.end)
+        months = self._dates.name_months(place)
+        if not months:
+            return label.start, ""
+        start, words = write_days(self._text, *place, months, self._date_before.get(place))
+        if not words:
+            return label.start, ""
+        if follows_preposition(self._text, start):
+            return start, words
+        return start, self._fit_case(words, start)
+
+    def _write_period(self, span: Span, label: Replacement, written: str) -> tuple[int, str]:
+        """Return the words for a birth, or for a day of which only the season may be told."""
+        period = self._name_period(span, written)
         if not period:
             return label.start, ""
         before = _WORD_BEFORE.search(self._text, max(0, span.start - _REACH), span.start)
@@ -157,11 +181,9 @@ class _Offers:
         return span.start, self._fit_case(period, span.start)
 
     def _name_period(self, span: Span, written: str) -> str:
-        """Return the month of a day, or the year of a birth or of a month; nothing if unclear."""
+        """Return the season of a day, or the year of a birth or of a month; nothing if unclear."""
         if span.category is Category.DATE and gives_day(written):
-            asked = dict(self._register.dates).get(self._audience.kind)
-            style = DateStyle.SEASON if asked is DateStyle.SEASON else DateStyle.MONTH
-            return self._dates.write((span.start, span.end), style).partition(": ")[2]
+            return self._dates.write((span.start, span.end), DateStyle.SEASON).partition(": ")[2]
         dates = read_dates(written)
         years = {
             0 if found.short_year or not found.read.month else found.read.year for found in dates

@@ -59,12 +59,20 @@ class DateLabels:
             if days and all(days):
                 return _join(dates, [days_from(one, incident) for one in days if one])
         if style is not DateStyle.SEASON:
-            words = [f"{one.season} {month_and_year(one.read)}".strip() for one in dates]
+            words = self.name_months(place)
         elif with_years and (counted := self._count_years(self._add_year(dates, place))):
             return _join(dates, counted)
         else:
             words = list(map(_name_season, dates))
         return f"date: {_join(dates, words)}" if words and all(words) else "date"
+
+    def name_months(self, place: Range) -> list[str]:
+        """Return the month, with its year if written, of each date at a place; none if unclear."""
+        months = [
+            f"{written.season} {month_and_year(written.read)}".strip()
+            for written in self._read_certain(place)
+        ]
+        return months if all(months) else []
 
     def _has_birth(self, days: Iterable[date | None]) -> bool:
         return any(day == one.dob for day in days if day for one in self._register.entries)

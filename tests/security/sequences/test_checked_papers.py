@@ -112,9 +112,9 @@ def test_each_recipient_reads_her_own_offer_and_the_verifier_agrees(known, monke
     _publish(known, "\n\n".join([*AS_WRITTEN, *SLIPS]), answers, whom=("public", "panel"))
 
     public, panel = (_read_copy(known, whom) for whom in ("public", "panel"))
-    assert "In September 2024 the health visitor saw a bruise." in public
+    assert "On a day in September 2024 the health visitor saw a bruise." in public
     assert "Her teacher at her school heard that he shook Poppy." in public
-    assert "She was injured in October 2024." in public
+    assert "She was injured on a day in October 2024." in public
     assert "rang from [address]. The audit must be finished by 30 June 2029." in public
     assert "On [Day 0 - 46] the health visitor" in panel
     assert "at her school" in panel
@@ -126,9 +126,20 @@ def test_each_recipient_reads_her_own_offer_and_the_verifier_agrees(known, monke
     ("written", "read"),
     [
         ("It began before 12 June 2024.", "It began before a day in June 2024."),
-        ("It has been an offence since 7 June 2022.", "It has been an offence since June 2022."),
-        ("He was ill from 2 to 4 October 2024.", "He was ill in October 2024."),
-        ("3.3 On Monday 28 October she fell.", "3.3 In October she fell."),
+        (
+            "It has been an offence since 7 June 2022.",
+            "It has been an offence since a day in June 2022.",
+        ),
+        (
+            "He was ill from 2 to 4 October 2024.",
+            "He was ill from a day in October 2024 to a later day that month.",
+        ),
+        ("3.3 On Monday 28 October she fell.", "3.3 On a day in October she fell."),
+        ("She did not visit on 12 August 2024.", "She did not visit on a day in August 2024."),
+        (
+            "No checks were made between 3 and 10 August 2024.",
+            "No checks were made between two dates in August 2024.",
+        ),
         ("She was born on 11 February 2023.", "She was born in 2023."),
         ("She was born in February 2023.", "She was born in 2023."),
         ("It was on Christmas Day 2023.", "It was on [date]."),
@@ -151,7 +162,8 @@ def test_a_coming_day_is_never_in_the_one_action(known):
 
     officer.answer({"13 March 2029": "offer", "30 June": "pass"}, do="submit")
     PaperCheck(known, NAME, "approver").approve("public")
-    assert "in March 2029. Reply by 30 June. He came in May 2024." in _read_copy(known, "public")
+    copy = _read_copy(known, "public")
+    assert "on a day in March 2029. Reply by 30 June. He came on a day in May 2024." in copy
 
 
 def test_the_day_of_a_death_cannot_be_passed_by_any_route(known):
@@ -301,13 +313,14 @@ def test_a_month_before_a_number_is_a_day(known):
     assert "still need an answer: 1" in officer.press("offers").text
     known.share(NAME, "public")
 
-    assert "She moves in February. She fell in October." in _read_copy(known, "public")
+    copy = _read_copy(known, "public")
+    assert "She moves on a day in February. She fell on a day in October." in copy
 
 
 @pytest.mark.parametrize(
     ("written", "read"),
     [
-        ("She moves next Friday, 8 January 2027.", "She moves in January 2027."),
+        ("She moves next Friday, 8 January 2027.", "She moves on a day in January 2027."),
         ("The 12 September 2024 visit was late.", "The September 2024 visit was late."),
         ("In May Mother said no. Mother agreed.", "In May Mother said no. Mother agreed."),
     ],
