@@ -286,6 +286,7 @@ def _consumers(
                 read=read,
                 read_table=partial(read, hint="csv"),
                 read_paper=partial(read, hint="paper"),
+                unpack=partial(read, ocr=False),
                 ocr=ocr,
                 detect=detect,
                 certain=CERTAIN,

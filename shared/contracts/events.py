@@ -545,6 +545,7 @@ _event(
 # The case's files are to be searched for this document's names.
 _event("names.changed", "redaction", ("redaction.work",), document=_id())
 # An officer has a document read again from the same original, as this version.
+# Or a wrong child's document is to be unpacked, because it was withdrawn before it was read.
 _event("reading.requested", "redaction", ("redaction.work",), document=_id(), version=_count())
 # A confirmed role, a label, the register or a secret changed. No key has roles until this version
 # is listed.

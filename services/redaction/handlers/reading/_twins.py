@@ -59,6 +59,7 @@ class _Verdict(NamedTuple):
 
 
 _OPEN = _Verdict(FileAccess.OPEN)
+_HOLD_NO_FILES = frozenset({"txt", "csv", *PICTURES})
 
 
 def on_wrong_file_decided(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -78,15 +79,38 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
     """``document.withdrawn``. The files inside a wrong child's are held wherever else they are.
 
     Its agency has not said which of them is the wrong child's, and may send the others again. So
-    none is closed for good, and the manager decides.
+    none is closed for good, and the manager decides. If it was never read, a worker unpacks it.
     """
     ended_versions.on_document_withdrawn(event, uow)
     if event.body["reason"] != WRONG_CHILD:
         return
     review = uow.get(Review, event.body["document"])
+    if must_be_unpacked(review, uow):
+        # Its own reading may have been passed over already, after a correction or a withdrawal.
+        body = {"document": review.id, "version": review.version}
+        uow.emit("reading.requested", case=event.case, aggregate=review.id, body=body)
+    else:
+        hold_files_inside(review, current_items(review, uow), event, uow, vault)
+
+
+def must_be_unpacked(review: Review, uow: UnitOfWork) -> bool:
+    """Return whether a document is a wrong child's, and may have files that nobody has listed.
+
+    One without a version has not been heard of yet. It is unpacked when its acceptance arrives.
+    """
+    is_wrong_childs = review.state is ReviewState.WITHDRAWN and review.reason == WRONG_CHILD
+    if not (is_wrong_childs and review.version) or review.file_type in _HOLD_NO_FILES:
+        return False
+    return not current_items(review, uow)
+
+
+def hold_files_inside(
+    review: Review, items: Sequence[Item], event: Event, uow: UnitOfWork, vault: Vault
+) -> None:
+    """Hold every twin of the files inside a wrong child's document, whose files are ``items``."""
     hashes: set[str] = set()
     with ignore_destroyed_key():
-        for item in _list_files_inside(review, uow):
+        for item in _list_files_inside(items):
             hashes.update(_list_hashes(item, review, vault))
     for sha256 in sorted(hashes):
         key = name_wrong_file(event.case, sha256, NO_AGENCY)
@@ -96,12 +120,11 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork, *, vault: Vault) -> Non
         _settle_case(event, uow, vault)
 
 
-def _list_files_inside(review: Review, uow: UnitOfWork) -> list[Item]:
+def _list_files_inside(items: Sequence[Item]) -> list[Item]:
     """Return a document's attachments and members, without the pictures that stand in a text.
 
     Such a picture is most often a logo, which would be held in every letter of its agency.
     """
-    items = current_items(review, uow)
     with_pictures = {item.path for item in items if "pictures-apart" in item.warnings}
     inside = []
     for item in items:

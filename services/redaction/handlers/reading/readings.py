@@ -61,7 +61,11 @@ from services.redaction.handlers.reading._proposing import (
     list_spots,
     propose,
 )
-from services.redaction.handlers.reading._twins import settle_twins
+from services.redaction.handlers.reading._twins import (
+    hold_files_inside,
+    must_be_unpacked,
+    settle_twins,
+)
 from services.redaction.handlers.reading._version_before import (
     ByHand,
     carry_boxes,
@@ -87,10 +91,11 @@ from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.secret_search import search_files
 from shared.contracts.envelope import Event
-from shared.domain.errors import Unavailable
+from shared.domain.errors import Invalid, Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 __all__ = [
     "MAX_DEPTH",
@@ -144,6 +149,7 @@ def on_document_accepted(
     read_paper: ReadFile | None = None,
     ocr: bool = True,
     publisher: str = "",
+    unpack: ReadFile | None = None,
 ) -> None:
     """Read a new document or version and propose what to take out.
 
@@ -157,8 +163,15 @@ def on_document_accepted(
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     ``publisher`` is the partnership's name, which is not proposed in its own papers.
     It also takes ``reading.requested``, by which an officer has the same original read again.
+    A wrong child's document is only unpacked, by ``unpack``, which need recognise no text.
     """
     review = retry_transaction(partial(_begin, event, units), is_race=is_lost_race)
+    with units() as lookup:
+        is_only_unpacked = must_be_unpacked(review, lookup)
+    if is_only_unpacked:
+        items = _unpack(review, unpack or read, vault)
+        commit_with_retry(partial(hold_files_inside, review, items, event, uow, vault), uow)
+        return
     if not _is_waiting_for(event, review):
         return
 
@@ -262,6 +275,27 @@ def _is_waiting_for(event: Event, review: Review) -> bool:
 def _is_still_waiting(current: Review, being_read: Review) -> bool:
     """Return False if the document was withdrawn, or got a new version, while it was being read."""
     return current.state is ReviewState.WAITING and current.version == being_read.version
+
+
+def _unpack(review: Review, read: ReadFile, vault: Vault) -> list[Item]:
+    """Return a withdrawn document's files. No record of them is stored, so no page lists them."""
+    reader = TreeReader(
+        review,
+        vault,
+        read=read,
+        read_table=read,
+        report=lambda _done, _total: None,
+        recall=lambda _digest: None,
+        ocr=False,
+    )
+    try:
+        with ignore_destroyed_key():
+            return [file.item for file in reader.read_all()]
+    except Invalid as error:
+        # The event may be heard again after two people have deleted the file.
+        if error.code != "object-missing":
+            raise
+    return []
 
 
 # --- while reading --------------------------------------------------------------------------------

@@ -184,11 +184,11 @@ def test_files_that_hold_too_much_together_are_held_back(room: Room, monkeypatch
 
 
 def test_a_document_withdrawn_before_it_is_heard_of_stays_closed(room: Room):
-    """Facts overtake work: the later acceptance changes nothing."""
+    """Facts overtake work: the later acceptance only has it unpacked, to find its twins."""
     room.withdraw("doc-1")
     room.accept("doc-1", TEXT)
     assert room.review("doc-1").state is ReviewState.WITHDRAWN
-    assert room.read.reads == 0
+    assert room.items("doc-1") == []
     assert room.sent("document.proposed") == []
 
 
