@@ -15,6 +15,7 @@ from itertools import product
 from typing import Any
 
 from shared.contracts.events import specs
+from shared.domain._wrong_child import TWIN_REASONS
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences import papers, table_actions, undo_actions
 from tests.security.sequences.case import (
@@ -25,7 +26,7 @@ from tests.security.sequences.case import (
     read_answer,
     require,
 )
-from tests.security.sequences.exchange import BUILD, READ, RELEASE
+from tests.security.sequences.exchange import BUILD, READ, RELEASE, Job
 from tests.security.sequences.model import (
     CHILD,
     CLOSED,
@@ -111,7 +112,6 @@ def correct(case: Case, name: str, earlier: str, queued: str = "") -> None:
     before = case.model.documents[earlier]
     _accept(case, name, papers.correct_file(before.file, name), queued=queued, replaces=earlier)
     before.replaced = True
-    note_if_unread(case, earlier)
 
 
 def withdraw(case: Case, name: str) -> None:
@@ -125,9 +125,12 @@ def withdraw(case: Case, name: str) -> None:
 
 
 def note_if_unread(case: Case, name: str) -> None:
-    """Tell the model if a document that has just ended was still waiting to be read."""
-    if case.list_jobs(READ, name):
-        case.model.documents[name].ended_unread = True
+    """Tell the model if no worker has taken up a document that has just been withdrawn.
+
+    Until one has, nobody knows which files are inside it.
+    """
+    jobs = case.list_jobs(READ, name)
+    case.model.documents[name].ended_unread = any(not job.begun for job in jobs)
 
 
 # --- workers --------------------------------------------------------------------------------------
@@ -142,7 +145,14 @@ def _finish_jobs(case: Case, event_type: str, *about: str) -> None:
     jobs = case.list_jobs(event_type, *about)
     require(jobs)
     for job in jobs:
-        case.exchange.finish(job)
+        _finish_job(case, job)
+
+
+def _finish_job(case: Case, job: Job) -> None:
+    case.exchange.finish(job)
+    if job.event.type == READ:
+        [name] = case.describe_job(job)
+        case.model.documents[name].ended_unread = False
 
 
 def begin_reading(case: Case, name: str) -> None:
@@ -176,7 +186,7 @@ def finish_work(case: Case) -> None:
     """Every job ends, the oldest first."""
     require(case.exchange.jobs)
     while case.exchange.jobs:
-        case.exchange.finish(case.exchange.jobs[0])
+        _finish_job(case, case.exchange.jobs[0])
 
 
 def _offer_jobs(
@@ -363,10 +373,14 @@ def stop_withholding(case: Case, name: str) -> None:
     """The officer takes back all that was withheld in a document itself; what it repeats stays."""
     require(name in case.list_documents(_OPEN))
     shown = case.ask_about(name, "officer", "GET", "/workbench")["withheld"]
-    own = [one["id"] for one in shown if not (one["source"] or one["implied"])]
+    own = [one for one in shown if not (one["source"] or one["implied"])]
     require(own)
+    # She may not stop withholding what she cannot open.
+    items = case.ask_about(name, "officer", "GET")["items"]
+    twins = {item["id"] for item in items if item["reason"] in TWIN_REASONS.values()}
+    require(not any(twins if passage["whole"] else passage["item"] in twins for passage in own))
     for passage in own:
-        case.change(name, "unwithhold", passage=passage)
+        case.change(name, "unwithhold", passage=passage["id"])
     document, model = case.model.documents[name], case.model
     document.stopped_withholding = True
     model.withholdings = [one for one in model.withholdings if not one.stands_in(document)]

@@ -15,6 +15,7 @@ from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders import files
 from tests.security.sequences.case import AUDIENCES
+from tests.security.sequences.exchange import READ
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.play import Leak, Outcome, _play, describe_leak, play_script
 from tests.security.sequences.screens import Choosing
@@ -59,6 +60,17 @@ KNOWN = {
     "attached to a wrong child's email, and again to its correction": (
         f"upload A note red; {share('A')}; enclose B A same; {share('B')}; wrong-child B; "
         f"correct C B; {share('C')}; decide-twin A 0 released; {share('A')}"
+    ),
+    "attached to an email that is withdrawn before it is read": (
+        f"upload A note red; {share('A')}; enclose B A same queued; wrong-child B; finish"
+    ),
+    "attached to an email that is withdrawn while it is read": (
+        f"upload A note red; {share('A')}; enclose B A another queued; begin-reading B; "
+        "wrong-child B; finish"
+    ),
+    "attached to an email that was taken back unread for another reason": (
+        f"upload A note red; {share('A')}; enclose B A same queued; take-back B; finish; "
+        "wrong-child B"
     ),
     "attached to an email that is released": (
         f"upload A forward red; {share('A')}; twin B A; read B; wrong-child A; "
@@ -311,3 +323,110 @@ def test_an_earlier_reason_that_is_heard_late_opens_nothing(case):
         case.exchange.vault.read(
             document, ObjectContext(case.id, document, 1, "original"), Actor(officer, "review")
         )
+
+
+def test_a_file_deep_inside_an_unread_zip_is_held_elsewhere(case, monkeypatch):
+    """Also one that arrives later. The ZIP itself gets no files that anybody could open."""
+    wrong = b"Another pupil had chickenpox."
+    case.upload("earlier", wrong)
+    case.share("earlier", "reviewer")
+    packed = files.zip_of({"mail.eml": files.eml("See this.", attachments={"a.txt": wrong})})
+    with monkeypatch.context() as busy_workers:
+        busy_workers.setattr(case, "settle", case.exchange.deliver)
+        case.upload("zip", packed, kind="zip")
+    assert case.list_jobs(READ, "zip")
+
+    case.withdraw("zip")
+    case.upload("later", wrong)
+
+    assert case.read("earlier", "reviewer") == ""
+    for name in ("earlier", "later"):
+        [item] = case.ask_about(name, "officer", "GET")["items"]
+        assert item["reason"] == "twin-held"
+    assert case.ask_about("zip", "officer", "GET")["items"] == []
+
+    case.announce("deletion.agreed", document=case.make_id("zip"), first="per-1", second="per-2")
+    case.settle()
+    case.withdraw("zip")  # Heard again, when there is nothing left to unpack.
+    assert case.read("earlier", "reviewer") == ""
+
+
+def withhold_in_twin(case, agency):
+    """Return the id of a passage of an attachment that is then closed or held."""
+    wrong = b"They said that another pupil had chickenpox. Nobody rang."
+    case.upload("email", files.eml("See this.", attachments={"a.txt": wrong}), kind="eml")
+    case.withhold("email", "another pupil had chickenpox")
+    [passage] = case.list_withheld("email")
+    case.add_relative("aunt")
+    sha256 = hashlib.sha256(wrong).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency=agency, access="closed")
+    case.settle()
+    return passage["id"]
+
+
+def send_passage_form(case, person, page, route, **form):
+    """Return the status of a form on the document's or the case's list of passages."""
+    # The list has no form, and so no token, if it offers nothing. The document's page has one.
+    with_token = f"/documents/{case.make_id('email')}/withhold" if person == "officer" else page
+    answer = case.exchange.send_form(case.make_id(person), with_token, page + route, **form)
+    return answer.status_code
+
+
+@pytest.mark.parametrize("agency", ["agency-1", "agency-2"], ids=["closed", "held"])
+def test_an_officer_cannot_stop_withholding_words_that_she_may_not_open(case, agency):
+    """Not at the workbench, not on the page, and not for one relative."""
+    passage = withhold_in_twin(case, agency)
+    page = f"/documents/{case.make_id('email')}/withhold"
+
+    refused = case.try_change("email", "unwithhold", passage=passage)
+    assert refused["error"]["code"] == "passage-closed"
+    assert send_passage_form(case, "officer", page, "", remove=passage) == 409
+    for_aunt = {"passage": passage, "audience": AUDIENCES["aunt"]}
+    assert send_passage_form(case, "officer", page, "/lift", **for_aunt) == 409
+    shown = case.exchange.visit("redaction", case.make_id("officer"), page).text
+    assert 'name="remove"' not in shown
+    assert "Let Aunt read it" not in shown
+    assert [found["id"] for found in case.list_withheld("email")] == [passage]
+
+
+def test_two_people_cannot_end_a_held_passage_until_its_source_is_destroyed(case):
+    """The manager may yet release the file. Once it is destroyed, nobody can ever read it."""
+    passage, page = withhold_in_twin(case, "agency-2"), f"/cases/{case.id}/withheld"
+
+    assert send_passage_form(case, "officer", page, "/ask", passage=passage) == 409
+    shown = case.exchange.visit("redaction", case.make_id("officer"), page).text
+    assert "Ask to stop withholding" not in shown
+
+    case.destroy_sources()
+
+    assert send_passage_form(case, "officer", page, "/ask", passage=passage) == 303
+    assert send_passage_form(case, "approver", page, "/agree", passage=passage) == 303
+
+
+def test_a_second_reader_cannot_agree_once_the_file_is_held(case):
+    """The officer asked before that. The second reader can still refuse."""
+    wrong = b"They said that another pupil had chickenpox. Nobody rang."
+    case.upload("email", "Seen in class.")
+    case.upload("note", wrong)
+    case.withhold("note", "another pupil had chickenpox")
+    [passage] = case.list_withheld("note")
+    case.withdraw("note", "wrong-document")
+    page, form = f"/cases/{case.id}/withheld", {"passage": passage["id"]}
+    assert send_passage_form(case, "officer", page, "/ask", **form) == 303
+    sha256 = hashlib.sha256(wrong).hexdigest()
+    case.announce("wrong-file.decided", sha256=sha256, agency="agency-2", access="closed")
+    case.settle()
+
+    assert send_passage_form(case, "approver", page, "/agree", **form) == 409
+    assert send_passage_form(case, "approver", page, "/refuse", **form) == 303
+
+
+def test_a_held_passage_is_not_given_to_a_relative_through_its_repeat(case):
+    """Letting her read it holds for the whole case, and a repeat may be only a part of it."""
+    case.upload("log", "We hear that another pupil had chickenpox. Officers visited.")
+    withhold_in_twin(case, "agency-2")
+    [repeat] = case.list_withheld("log")
+    page = f"/documents/{case.make_id('log')}/withhold"
+
+    for_aunt = {"passage": repeat["id"], "audience": AUDIENCES["aunt"]}
+    assert send_passage_form(case, "officer", page, "/lift", **for_aunt) == 409

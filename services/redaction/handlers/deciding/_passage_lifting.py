@@ -10,6 +10,7 @@ from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 
+from services.redaction.domain._closed_items import ClosedItem
 from services.redaction.domain.passages import LiftedPassage, Passage
 from services.redaction.domain.records import Item
 from services.redaction.domain.secret_records import LiftRequest, Secret
@@ -21,11 +22,21 @@ from services.redaction.handlers.documents.wrong_child import (
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.taken_words import find_index_key
+from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Conflict, Refused
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry, Vault
+
+_FILE_IS_HELD = (
+    "You cannot stop withholding this while its file is held. The case's manager must first close "
+    "or release the file."
+)
+_FILE_IS_CLOSED = (
+    "You cannot stop withholding this here, because its file is about the wrong child. Ask in the "
+    "list of this case's withheld passages."
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,6 +54,11 @@ class CasePassage:
     is_wrong_childs: bool
     is_held: bool
     asked_by: str
+
+    @property
+    def waits_for_manager(self) -> bool:
+        """Whether it cannot be ended yet, because nobody may read it until its file is released."""
+        return self.is_held and not self.is_destroyed
 
 
 def list_case_passages(case: str, uow: UnitOfWork, vault: Vault) -> list[CasePassage]:
@@ -82,9 +98,9 @@ def list_case_passages(case: str, uow: UnitOfWork, vault: Vault) -> list[CasePas
 def ask_to_lift(case: str, secret_id: str, *, person: str, uow: UnitOfWork, vault: Vault) -> None:
     """Record that an officer wants a passage lifted. It stays withheld until somebody agrees.
 
-    Raises Conflict ``passage-changed``.
+    Raises Conflict ``passage-changed`` or ``passage-closed``.
     """
-    _find_liftable(case, secret_id, uow, vault)
+    _refuse_if_held(_find_liftable(case, secret_id, uow, vault))
     note_request(case, secret_id, person, uow)
     _log("passage-lift-asked", case, secret_id, person, vault)
 
@@ -103,9 +119,10 @@ def agree_to_lift(
 ) -> None:
     """End a passage that somebody else asked to lift. Copies show it once approved again.
 
-    Raises Conflict ``passage-changed``; Refused ``own-work`` for whoever asked.
+    Raises Conflict ``passage-changed`` or ``passage-closed``; Refused ``own-work`` for whoever
+    asked.
     """
-    _require_request(case, secret_id, uow, vault)
+    _refuse_if_held(_require_request(case, secret_id, uow, vault))
     _require_second_person(secret_id, person, uow)
     for stopped in uow.find(LiftedPassage, case=case):
         if stopped.secret_id == secret_id:
@@ -175,9 +192,42 @@ def _find_liftable(case: str, secret_id: str, uow: UnitOfWork, vault: Vault) -> 
     raise Conflict("passage-changed", "This passage has changed. Check the list again.")
 
 
-def _require_request(case: str, secret_id: str, uow: UnitOfWork, vault: Vault) -> None:
-    if not _find_liftable(case, secret_id, uow, vault).asked_by:
+def _require_request(case: str, secret_id: str, uow: UnitOfWork, vault: Vault) -> CasePassage:
+    passage = _find_liftable(case, secret_id, uow, vault)
+    if not passage.asked_by:
         raise Conflict("passage-changed", "Nobody has asked to stop withholding this passage.")
+    return passage
+
+
+def _refuse_if_held(passage: CasePassage) -> None:
+    if passage.waits_for_manager:
+        raise Conflict("passage-closed", _FILE_IS_HELD)
+
+
+def explain_unreadable(passage: Passage, uow: UnitOfWork) -> str:
+    """Return why nobody may stop withholding a passage in its document, if she cannot open it.
+
+    A file that is closed for good never comes back, so it does not bind the rest of a document
+    that is withheld whole.
+    """
+    twins = uow.find(ClosedItem, document=passage.document)
+    if not passage.whole:
+        twins = [twin for twin in twins if twin.id == passage.item]
+    if any(twin.access is FileAccess.HELD for twin in twins):
+        return _FILE_IS_HELD
+    return _FILE_IS_CLOSED if twins and not passage.whole else ""
+
+
+def require_readable(passage: Passage, uow: UnitOfWork) -> None:
+    """Raise Conflict ``passage-closed`` if a passage is in a file that nobody may open."""
+    if refusal := explain_unreadable(passage, uow):
+        raise Conflict("passage-closed", refusal)
+
+
+def require_none_held(passages: Collection[Passage], uow: UnitOfWork) -> None:
+    """Raise Conflict ``passage-closed`` if any of these passages is in a file that is held."""
+    if any(explain_unreadable(passage, uow) == _FILE_IS_HELD for passage in passages):
+        raise Conflict("passage-closed", _FILE_IS_HELD)
 
 
 def _log(kind: str, case: str, secret_id: str, person: str, vault: Vault) -> None:

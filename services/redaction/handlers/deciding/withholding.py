@@ -27,7 +27,13 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.second_reading import Approval
 from services.redaction.domain.secret_records import LiftRequest, SecretSearch
-from services.redaction.handlers.deciding._passage_lifting import end_earlier_versions, note_request
+from services.redaction.handlers.deciding._passage_lifting import (
+    end_earlier_versions,
+    list_versions,
+    note_request,
+    require_none_held,
+    require_readable,
+)
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.documents.reviews import current_items
@@ -130,13 +136,14 @@ def unwithhold(
     """Stop withholding a passage and return it. Editions show it once they are approved again.
 
     One that was approved stays withheld in the rest of the case until a second reader agrees.
-    Raises Conflict ``review-not-open``; Invalid ``passage-missing``.
+    Raises Conflict ``review-not-open`` or ``passage-closed``; Invalid ``passage-missing``.
     """
     review = _changeable(document, uow, at_approval=at_approval)
     found = uow.find(Passage, id=passage_id, document=document, version=review.version)
     if not found:
         raise Invalid("passage-missing", "This passage is not withheld in this document.")
     passage = found[0]
+    require_readable(passage, uow)
     if passage.implied:
         raise Conflict(
             "passage-repeated",
@@ -199,12 +206,14 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
     """Let one relative whom nobody named read a passage, wherever it is in the case.
 
     They read it in a document only once another person has given a reason and approved it again.
-    Raises Conflict ``review-not-open`` or ``passage-named``; Invalid ``passage-missing``.
+    Raises Conflict ``review-not-open``, ``passage-closed`` or ``passage-named``; Invalid
+    ``passage-missing``.
     """
     review = _changeable(document, uow, at_approval=True)
     found = uow.find(Passage, id=passage_id, document=document, version=review.version)
     if not found:
         raise Invalid("passage-missing", "This passage is not withheld in this document.")
+    require_readable(found[0], uow)
     if audience not in list_added_later(found[0], list_relatives(review.case, uow) or ()):
         raise Conflict(
             "passage-named",
@@ -213,6 +222,8 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
         )
     secret = found[0].secret or found[0].id
     same = [one for one in uow.find(Passage, case=review.case) if secret in {one.id, one.secret}]
+    # She may be reading only a repeat, of a part of what was withheld.
+    require_none_held(list_versions(review.case, secret, uow), uow)
     for one in same:
         uow.save(replace(one, lifted={**(one.lifted or {}), audience: person}))
     documents = {one.document for one in same}

@@ -16,6 +16,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, TO_THE_END, Passage, repeats
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
 from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.deciding._passage_lifting import explain_unreadable
 from services.redaction.handlers.deciding.case_places import (
     describe_reach,
     list_open_likenesses,
@@ -74,6 +75,8 @@ class ShownPassage:
     later: Sequence[Audience] = ()
     """The relatives from whom it is withheld though nobody named them."""
     lifted: str = ""
+    refusal: str = ""
+    """Why nobody can stop withholding it here, if its file is held or closed."""
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -167,6 +170,7 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
             for passage in passages
             if withholding.may_take_back(passage, identity().actor, uow)
         }
+        refusals = {passage.id: explain_unreadable(passage, uow) for passage in passages}
     reading = cache(lambda item: desk.reading(items[item]))
     form = _form_for(review)
     shown = []
@@ -181,13 +185,13 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
         elif not one.whole:
             where += ", all of it"
         may_stop = review.state is ReviewState.PROPOSED or one.id in mine
-        removable = bool(form) and not one.implied and may_stop
+        removable = bool(form) and not one.implied and may_stop and not refusals[one.id]
         whom, source = name_audiences(one.audiences), sources.get(one.id, "")
         later = [Audience.parse(text) for text in withholding.list_added_later(one, relatives)]
         shown.append(
             ShownPassage(
                 one, words, where, whom, REASONS[one.reason], removable, source, later,
-                name_audiences(sorted(one.lifted or ())),
+                name_audiences(sorted(one.lifted or ())), refusals[one.id],
             )
         )  # fmt: skip
     return shown
