@@ -9,7 +9,16 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
-from services.redaction.domain._passage_changes import WithheldPlace, subtract_passages
+from services.redaction.domain._passage_changes import (
+    WithheldPlace,
+    list_losers,
+    name_readers,
+    subtract_passages,
+    write_losers,
+)
+from services.redaction.domain._selection_records import SelectionState
+from services.redaction.domain._selections import EVERYTHING, SHOWN, parse_choices
+from services.redaction.domain.passages import EVERY_RELATIVE
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import (
     Edition,
@@ -20,19 +29,32 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Holder, Look
-from services.redaction.handlers.approving.recipients import CaseRecipients
+from services.redaction.handlers.approving._approved_selections import load_selections
+from services.redaction.handlers.approving.recipients import CaseRecipients, list_chosen
+from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     find_typed_titles,
 )
 from services.redaction.handlers.documents.withheld_passages import passages_of
+from shared.domain.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 
 _LIVE = frozenset({EditionState.APPROVED, EditionState.PROVED})
 _CLOSED = frozenset({ReviewState.WITHDRAWN, ReviewState.SUPERSEDED})
+
+_FULL_LOOK = "look||0|0|2"
+"""Marks a look that also has who loses each passage, what is chosen, and which files are held."""
+_WITHHOLDINGS = frozenset({"passage", "whole"})
+_CHOICES = frozenset({"selection", "chosen"})
+_LISTED_IF_ADDED = frozenset({"words", "box", "title", "register", "not-given"})
+_LISTED_IF_GONE = frozenset({"words", "box", "title", "held"})
+_PROFESSIONALS = (str(AudienceKind.REVIEWER), str(AudienceKind.PARTNER), str(AudienceKind.PANEL))
 
 
 @dataclass(frozen=True, slots=True)
@@ -133,7 +155,8 @@ class Change:
     """A decision that is there now and was not at the last look, or (not ``added``) the reverse.
 
     ``kind`` is ``words``, ``passage``, ``whole``, ``box`` (``start`` is its page), ``title``,
-    ``register`` or ``not-given`` (``detail`` is a recipient who was taken off the document).
+    ``register``, ``not-given`` (``detail`` is a recipient who was taken off the document),
+    ``left-out`` (of the passages chosen for the relative in ``detail``) or ``held`` (a file).
     """
 
     kind: str
@@ -176,7 +199,13 @@ def digest_of(decisions: Sequence[str]) -> str:
 
 
 def look_again(
-    review: Review, now: tuple[str, ...], person: str, *, uow: UnitOfWork, clock: Clock
+    review: Review,
+    now: tuple[str, ...],
+    person: str,
+    *,
+    uow: UnitOfWork,
+    clock: Clock,
+    register: Register | None = None,
 ) -> list[Change] | None:
     """Note what a second reader is shown, and say how it differs from their look before.
 
@@ -186,24 +215,81 @@ def look_again(
     """
     key = f"{review.id}.{review.version}.{hashlib.sha256(person.encode()).hexdigest()[:16]}"
     known = uow.find(Look, id=key)
-    held_back = {item.id for item in current_items(review, uow) if item.state == "quarantined"}
-    shown = [line for line in now if not _is_within(line, held_back)]
-    shown += [line for last in known for line in last.seen if _is_within(line, held_back)]
-    look = Look(key, review.id, review.case, person, tuple(sorted(shown)), (), clock.now())
+    last_seen = known[0].seen if known else ()
+    items = current_items(review, uow)
+    held_back = {item.id for item in items if item.state == "quarantined"}
+
+    lines = [line for line in now if _get_kind(line) not in _WITHHOLDINGS]
+    lines += _describe_withholdings(review, items, register, uow)
+    lines += _describe_selections(review, last_seen, uow)
+    shown = _keep_held_back([*lines, _FULL_LOOK], last_seen, held_back)
+    seen = tuple(sorted({*shown, *(f"held|{item}|0|0|" for item in held_back)}))
+
+    look = Look(key, review.id, review.case, person, seen, (), clock.now())
     if not known:
         uow.add(look)
-    elif known[0].seen != look.seen or known[0].looked_at < (review.submitted_at or clock.now()):
-        look = replace(look, before=known[0].seen, revision=known[0].revision)
-        uow.save(look)
+        return None
+    if _FULL_LOOK in last_seen:
+        # A file that is newly held changes nothing that she was reading. A released one does.
+        is_same = set(shown) <= set(last_seen) <= set(seen)
     else:
-        look = known[0]
+        is_same = set(_keep_held_back(now, last_seen, held_back)) == set(last_seen)
+    if is_same and known[0].looked_at >= (review.submitted_at or clock.now()):
+        look = replace(known[0], seen=seen)
+    else:
+        look = replace(look, before=last_seen, revision=known[0].revision)
+    if look != known[0]:
+        uow.save(look)
     if not look.before:
         return None
-    seen = {line for line in look.seen if not _is_within(line, held_back)}
-    before = {line for line in look.before if not _is_within(line, held_back)}
-    changes = _list_changes(before, seen, added=False) + _list_changes(seen, before, added=True)
-    kept = [one for one in changes if one.added or one.kind not in {"register", "not-given"}]
-    return sorted(kept, key=lambda one: (one.added, one.item, one.start, one.kind))
+    return _compare_looks(look, held_back, _list_readers(review, look, uow))
+
+
+# --- what a look keeps ----------------------------------------------------------------------------
+def _describe_withholdings(
+    review: Review, items: Sequence[Item], register: Register | None, uow: UnitOfWork
+) -> list[str]:
+    """Return a line for each passage, with who loses it and not only whom it names."""
+    relatives = list_relatives(review.case, uow) or []
+    files = [item for item in items if item.state == "read"]
+    requesters = [
+        relative for relative in relatives if files and is_for_requester(files[0], relative, uow)
+    ]
+    lines = []
+    for passage in passages_of(review, uow):
+        kind = "whole" if passage.whole else "passage"
+        losers = write_losers(passage, relatives, requesters, register)
+        lines.append(f"{kind}|{passage.item}|{passage.start}|{passage.end}|{losers}")
+    return lines
+
+
+def _describe_selections(review: Review, last_seen: Sequence[str], uow: UnitOfWork) -> list[str]:
+    """Return a line for each relative for whom officers chose, and for each range that he gets."""
+    relatives = map(Audience.parse, list_relatives(review.case, uow) or ())
+    lines = []
+    for relative, selection in load_selections(review, relatives, uow).items():
+        if selection.state is SelectionState.CHOOSING:
+            # It is not hers to read yet, so what she last saw of it is kept.
+            for line in last_seen:
+                decision = _change(line, added=True)
+                if decision.kind in _CHOICES and decision.detail == str(relative):
+                    lines.append(line)
+        elif selection.officers:
+            lines.append(f"selection||0|0|{relative}")
+            lines += [
+                f"chosen|{choice.item}|{choice.start}|{choice.end}|{relative}"
+                for choice in parse_choices(selection.choices)
+                if choice.verdict == SHOWN
+            ]
+    return lines
+
+
+def _keep_held_back(
+    lines: Sequence[str], last_seen: Sequence[str], held_back: Collection[str]
+) -> list[str]:
+    """Return the lines, with those of the last look in place of any about held files."""
+    shown = [line for line in lines if not _is_within(line, held_back)]
+    return shown + [line for line in last_seen if _is_within(line, held_back)]
 
 
 def _is_within(line: str, files: Collection[str]) -> bool:
@@ -212,31 +298,122 @@ def _is_within(line: str, files: Collection[str]) -> bool:
     return decision.kind != "whole" and decision.item in files
 
 
-def _list_changes(lines: set[str], others: set[str], *, added: bool) -> list[Change]:
-    """Return the decisions of ``lines`` that ``others`` lack.
-
-    Passages are compared by their words and audiences. If one was only made longer, nothing in
-    it is "no longer withheld".
-    """
-    differing = lines - others
-    decisions = [_change(line, added=added) for line in differing]
-    changes = [decision for decision in decisions if decision.kind != "passage"]
-    pieces = subtract_passages(_list_passages(differing), _list_passages(others))
-    for item, start, end, audiences in pieces:
-        changes.append(Change("passage", item, start, end, ",".join(audiences), added))
-    return changes
-
-
-def _list_passages(lines: set[str]) -> list[WithheldPlace]:
-    passages = []
-    for line in sorted(lines):
-        decision = _change(line, added=True)
-        if decision.kind == "passage":
-            audiences = tuple(decision.detail.split(","))
-            passages.append(WithheldPlace(decision.item, decision.start, decision.end, audiences))
-    return passages
+def _get_kind(line: str) -> str:
+    return line.partition("|")[0]
 
 
 def _change(line: str, *, added: bool) -> Change:
     kind, item, start, end, detail = line.split("|", 4)
     return Change(kind, item, int(start), int(end), detail, added)
+
+
+# --- how two looks differ -------------------------------------------------------------------------
+def _list_readers(review: Review, look: Look, uow: UnitOfWork) -> list[str]:
+    """Return those whom a change may concern. The public is one only if somebody chose it."""
+    others = {EVERY_RELATIVE, *(list_relatives(review.case, uow) or ()), *list_chosen(review, uow)}
+    for line in (*look.before, *look.seen):
+        if _get_kind(line) in _WITHHOLDINGS:
+            audiences = _change(line, added=True).detail.partition(";")[0]
+            others.update(audiences.split(","))
+    return [*_PROFESSIONALS, *sorted(others.difference(_PROFESSIONALS))]
+
+
+def _compare_looks(look: Look, held_back: Collection[str], readers: Sequence[str]) -> list[Change]:
+    """Return the changes. Released files come first, and a relative's many passages last."""
+    before = [_change(line, added=False) for line in look.before if not _is_within(line, held_back)]
+    now = [_change(line, added=True) for line in look.seen if not _is_within(line, held_back)]
+
+    changes = _compare_withholdings(before, now, readers)
+    seen = set(look.seen)
+    for line in seen.symmetric_difference(look.before):
+        change = _change(line, added=line in seen)
+        kinds = _LISTED_IF_ADDED if change.added else _LISTED_IF_GONE
+        if change.kind in kinds and not _is_within(line, held_back):
+            changes.append(change)
+    # A look of 0.6.0 does not say what was chosen then, so nothing can be called new.
+    if _FULL_LOOK in look.before:
+        changes += _compare_selections(before, now, readers)
+
+    def rank(change: Change) -> tuple[object, ...]:
+        group = {"held": 0, "left-out": 2}.get(change.kind, 1)
+        return group, change.added, change.item, change.start, change.kind, change.detail
+
+    return sorted(changes, key=rank)
+
+
+def _compare_withholdings(
+    before: Sequence[Change], now: Sequence[Change], readers: Sequence[str]
+) -> list[Change]:
+    """Return who has lost or regained which words, whichever decision takes them.
+
+    If a passage was only made longer, or gave way to a wider decision, nothing in it is "no longer
+    withheld".
+    """
+    lost_all_before, lose_all = _list_losing_all(before, readers), _list_losing_all(now, readers)
+    changes = [
+        Change("whole", "", 0, 0, name_readers(lost_all_before - lose_all, readers), added=False),
+        Change("whole", "", 0, 0, name_readers(lose_all - lost_all_before, readers), added=True),
+    ]
+    others = [reader for reader in readers if reader not in lose_all]
+    withheld_before, withheld = _list_passages(before, others), _list_passages(now, others)
+    unchosen = _list_unchosen(now, {passage.item for passage in withheld_before})
+    regained = subtract_passages(withheld_before, [*withheld, *unchosen])
+    lost = subtract_passages(withheld, withheld_before)
+    for pieces, added in ((regained, False), (lost, True)):
+        for item, start, end, audiences in pieces:
+            detail = name_readers(audiences, readers)
+            changes.append(Change("passage", item, start, end, detail, added))
+    return [change for change in dict.fromkeys(changes) if change.detail]
+
+
+def _compare_selections(
+    before: Sequence[Change], now: Sequence[Change], readers: Sequence[str]
+) -> list[Change]:
+    """Return what is newly chosen for a relative, or left out, unless it is withheld from him."""
+    chosen_before, chosen = _list_chosen(before), _list_chosen(now)
+    withheld, lose_all = _list_passages(now, readers), _list_losing_all(now, readers)
+    given = subtract_passages(chosen, [*chosen_before, *withheld])
+    taken = subtract_passages(chosen_before, [*chosen, *withheld])
+    changes = []
+    for pieces, is_left_out in ((given, False), (taken, True)):
+        for item, start, end, (relative,) in pieces:
+            if relative not in lose_all:
+                changes.append(Change("left-out", item, start, end, relative, is_left_out))
+    return changes
+
+
+def _list_losing_all(decisions: Sequence[Change], readers: Sequence[str]) -> set[str]:
+    losers: set[str] = set()
+    for decision in decisions:
+        if decision.kind == "whole":
+            losers.update(list_losers(decision.detail, readers))
+    return losers
+
+
+def _list_passages(decisions: Sequence[Change], readers: Sequence[str]) -> list[WithheldPlace]:
+    passages = []
+    for decision in decisions:
+        if decision.kind == "passage":
+            losers = list_losers(decision.detail, readers)
+            passages.append(WithheldPlace(decision.item, decision.start, decision.end, losers))
+    return passages
+
+
+def _list_chosen(decisions: Sequence[Change]) -> list[WithheldPlace]:
+    return [
+        WithheldPlace(decision.item, decision.start, decision.end, (decision.detail,))
+        for decision in decisions
+        if decision.kind == "chosen"
+    ]
+
+
+def _list_unchosen(decisions: Sequence[Change], files: Collection[str]) -> list[WithheldPlace]:
+    """Return what officers did not choose of these files. The public does not get it either."""
+    everything = []
+    for decision in decisions:
+        if decision.kind == "selection":
+            everything += [WithheldPlace(item, *EVERYTHING, (decision.detail,)) for item in files]
+    return [
+        place._replace(audiences=(*place.audiences, str(AudienceKind.PUBLIC)))
+        for place in subtract_passages(everything, _list_chosen(decisions))
+    ]

@@ -138,13 +138,16 @@ def changes_shown(changes: Sequence[Change], read: Callable[[str], Reading]) -> 
     opened: dict[str, tuple[Reading, Pagination]] = {}
     shown = []
     for one in changes[:MOST_LINES]:
-        if one.kind not in {"words", "passage"}:
+        if one.kind not in {"words", "passage", "left-out"}:
             shown.append(_Changed(one, one.start if one.kind == "box" else 0, None))
             continue
         if one.item not in opened:
             reading = read(one.item)
             opened[one.item] = reading, Pagination(reading)
         reading, pagination = opened[one.item]
+        if one.kind == "left-out" and one.start > len(reading.text):
+            shown.append(_Changed(one, 0, None))  # A picture's place lies beyond the text.
+            continue
         words = views.around_of(reading, one.start, min(one.end, len(reading.text)))
         shown.append(_Changed(one, pagination.number_at(one.start), words))
     return shown
