@@ -104,6 +104,13 @@ def hash_sentences(text: str, ranges: Iterable[Range], salt: bytes) -> set[bytes
     return {sentence.as_written for sentence in hash_both_ways(text, ranges, salt, ())}
 
 
+def hash_openings(text: str, salt: bytes) -> bytes:
+    """Return the hash of every run of words with which a repeat in a text could begin."""
+    folded = [word.folded for word in _list_words(text, 0, len(text))]
+    runs = (folded[first : first + _FEWEST_WORDS] for first in range(len(folded)))
+    return b"".join(_hash_words(run, salt) for run in runs)
+
+
 def split_entries(joined: bytes) -> set[bytes]:
     """Return the entries that were joined end to end."""
     return {joined[start : start + _ENTRY.size] for start in range(0, len(joined), _ENTRY.size)}
@@ -123,6 +130,10 @@ class SentenceIndex:
     def is_empty(self) -> bool:
         """Whether there is nothing to find."""
         return not self._by_opening
+
+    def may_be_in(self, openings: bytes) -> bool:
+        """Return whether the text with these ``hash_openings`` may repeat one of the sentences."""
+        return any(opening in openings for opening in self._by_opening)
 
     def find_repeats(self, text: str, start: int = 0, end: int | None = None) -> Iterator[Repeat]:
         """Yield each place that has one of the sentences, also inside a longer one."""

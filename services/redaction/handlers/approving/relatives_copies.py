@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
+from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain._approved_copies import ApprovedCopy, CopyContents, Shows
 from services.redaction.domain._selections import (
     EVERYTHING,
@@ -15,7 +16,11 @@ from services.redaction.domain._selections import (
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.records import Edition, Item
 from services.redaction.domain.taking_back import list_approved, list_still_approved
-from services.redaction.engine._repeated_sentences import SentenceIndex, hash_both_ways
+from services.redaction.engine._repeated_sentences import (
+    SentenceIndex,
+    hash_both_ways,
+    hash_openings,
+)
 from services.redaction.handlers.approving._relatives_record import RelativesRecord
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import open_text
@@ -26,6 +31,10 @@ from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules._left_out import list_labels
 from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+
+_OPENINGS: Cache[bytes] = Cache(None, 15 * MINUTE, 32 << 20, len)
+"""By file. Without them, each key that an officer presses would open all a relative's files."""
 
 
 def _list_live_copies(
@@ -62,27 +71,40 @@ def name_copies_showing(record: RelativesRecord, places: Sequence[Choice]) -> li
         editions = uow.find(Edition, case=case, audience=str(record.audience), state=LIVE)
         if not editions or not places:
             return []
-        sought = _index_places(record, places, uow)
+        salt = open_salt(case, uow, vault)
+        sought = _index_places(record, places, salt, uow)
         if sought.is_empty:
             return []
+        items = {
+            item.id: item
+            for item in uow.find(Item, id=[edition.item for edition in editions])
+            if _may_repeat(item, sought, salt, vault)
+        }
 
         documents: set[str] = set()
-        for edition, gone in _list_live_copies(editions, uow):
-            item = uow.get(Item, edition.item)
-            with pass_over(item):
-                text = open_text(item, vault)
-                repeats = [(found.start, found.end) for found in sought.find_repeats(text)]
-                if list_pieces(text, repeats, gone):
-                    documents.add(edition.document)
+        candidates = [edition for edition in editions if edition.item in items]
+        for edition, gone in _list_live_copies(candidates, uow):
+            text = open_text(items[edition.item], vault)
+            repeats = [(found.start, found.end) for found in sought.find_repeats(text)]
+            if list_pieces(text, repeats, gone):
+                documents.add(edition.document)
         names = name_documents(case, uow)
     return sorted(names[document] for document in documents)
 
 
+def _may_repeat(item: Item, sought: SentenceIndex, salt: bytes, vault: Vault) -> bool:
+    """Return whether a file is worth searching. One that is damaged or destroyed is not."""
+    with pass_over(item):
+        key = (item.id, item.reading, salt)
+        openings = _OPENINGS.get(key, lambda: hash_openings(open_text(item, vault), salt))
+        return sought.may_be_in(openings)
+    return False
+
+
 def _index_places(
-    record: RelativesRecord, places: Sequence[Choice], uow: UnitOfWork
+    record: RelativesRecord, places: Sequence[Choice], salt: bytes, uow: UnitOfWork
 ) -> SentenceIndex:
     case, vault = record.review.case, record.vault
-    salt = open_salt(case, uow, vault)
     entries: set[bytes] = set()
     for file in record.files:
         text = file.reading.text

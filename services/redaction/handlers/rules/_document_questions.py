@@ -34,6 +34,7 @@ from services.redaction.handlers.documents._versions import list_versions
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules._left_out import (
+    Origin,
     list_labels,
     load_asked_about,
     load_left_out,
@@ -190,7 +191,8 @@ class DocumentQuestions:
             names = name_documents(item.case, uow)
 
         gone = Covered((place.start, place.end) for place in withheld)
-        taken_back, left_out = defaultdict(list), {}
+        taken_back: dict[Origin, list[tuple[int, int]]] = defaultdict(list)
+        left_out: dict[tuple[int, int], Origin] = {}
         for start, end, source in sought.list_every_repeat(text, labels):
             origin = origins[source]
             if not list_pieces(text, [(start, end)], gone):

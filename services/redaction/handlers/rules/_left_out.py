@@ -231,7 +231,8 @@ def load_asked_about(
     elif audience.kind is AudienceKind.PUBLIC and not is_record:
         rows = uow.find(LeftOutSentences, case=case)
 
-    entries, origins = {}, {}
+    entries: dict[str, bytes] = {}
+    origins: dict[str, Origin] = {}
     for origin, hashes in _list_entries(rows):
         if hashes and (origin.taken_back_as or not is_record):
             source = f"{origin.document} {len(entries)}"
