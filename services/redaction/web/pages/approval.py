@@ -334,10 +334,13 @@ def _look(
 ) -> tuple[str, list[Change] | None]:
     """The digest of the decisions and, for a second reader, what changed since their last look."""
     person, changes = identity().actor, None
+    register = desk.register(review.case)[1] if approving else None
     with desk.units() as uow:
         now = second_reading.decisions_of(review, uow)
         if approving:
-            changes = second_reading.look_again(review, now, person, uow=uow, clock=desk.clock)
+            changes = second_reading.look_again(
+                review, now, person, uow=uow, clock=desk.clock, register=register
+            )
             second_reading.take(review, person, uow)
             uow.commit()
     return second_reading.digest_of(now), None if copies.approved else changes
@@ -345,11 +348,13 @@ def _look(
 
 def _is_only_punctuation(change: Change, read: Callable[[str], Reading]) -> bool:
     """Return whether a passage merely gained or lost a full stop or a space at its edge."""
-    if change.kind != "passage":
+    if change.kind not in {"passage", "left-out"}:
         return False
     text = read(change.item).text
     if change.start == 0 and change.end >= len(text):
         return False  # A whole file, which may be a picture with no text.
+    if change.kind == "left-out" and change.start > len(text):
+        return False  # A picture on a page.
     piece = text[change.start : change.end]
     return all(sign.isspace() or unicodedata.category(sign).startswith("P") for sign in piece)
 
