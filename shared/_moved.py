@@ -362,6 +362,7 @@ _UNUSED = {
     "redaction.handlers.approving.work_queue": "progress_of",
     "redaction.handlers.building.editions": "case_labels",
     "redaction.handlers.deciding.case_decisions": "remember_words selected_words remember",
+    "redaction.handlers.deciding.file_titles": "choose_title",
     "redaction.handlers.deciding.term_decisions": "withdraw_unasked",
     "redaction.handlers.documents.withdrawals": "withdraw_outdated withdraw_for_approval",
     "redaction.handlers.rules.closing": "close_copies",

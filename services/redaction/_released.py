@@ -38,6 +38,8 @@ from services.redaction.handlers.approving.clearance import Clearance
 from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.approving.work_queue import Progress, measure_progress
 from services.redaction.handlers.deciding.case_decisions import _take_out
+from services.redaction.handlers.deciding.file_titles import CheckTitle, choose_file_title
+from services.redaction.handlers.deciding.own_titles import OwnTitle
 from services.redaction.handlers.deciding.proposals import (
     decide_marks,
     find_labelled,
@@ -74,7 +76,7 @@ from services.redaction.readers.recognition.scans import read_ringed_scan
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import Layout, split_sentences
 from shared.web.titles import titles_of
@@ -393,3 +395,28 @@ SHORTER: tuple[Callable[[str], str], ...] = (clipped, initials)
 def shorten(label: str, form: int) -> str:
     """A label, with or without its brackets, in the first or second shorter form; whole for 0."""
     return SHORTER[form - 1](bracketed(label)[1:-1]) if form else label
+
+
+def choose_title(
+    edition: Edition,
+    review: Review,
+    check: CheckTitle,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    own: OwnTitle | None = None,
+    check_own: CheckTitle | None = None,
+    *,
+    is_whole: bool = True,
+) -> tuple[str, bytes | None]:
+    """What an edition's recipients see it called and, if that was typed, the sealed words."""
+    return choose_file_title(
+        edition.item,
+        edition.audience,
+        review,
+        check,
+        units,
+        vault,
+        own,
+        check_own,
+        is_whole=is_whole,
+    )

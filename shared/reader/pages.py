@@ -31,6 +31,10 @@ class Page:
     height: float = 0
     words: tuple[Box, ...] = ()
     pixels: str = ""
+    pictures: tuple[str, ...] = ()
+    """A digest of each of its pictures, if they were asked for."""
+    descriptions: tuple[str, ...] = ()
+    """With those, what a screen reader says for each of them."""
 
     @property
     def number(self) -> int:

@@ -4,7 +4,8 @@
 or the rows of a workbook or CSV. ``{"task": "picture", "page": n}`` emits that page as a PNG, or
 nothing if there is no such page; a ``watermark`` is drawn into it. ``{"task": "pages", "type": t,
 "first": n, "last": m, "words": bool}`` emits an object for each of these pages (``last`` 0: to the
-end). ``{"task": "publication"}`` emits a PDF in the publication layout as one object and then its
+end); with ``"figures": true`` each also has its pictures' digests and descriptions.
+``{"task": "publication"}`` emits a PDF in the publication layout as one object and then its
 pictures, or nothing for any other PDF. It reads what Lockgate builds, and no other kind of file.
 """
 
@@ -94,8 +95,42 @@ def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> Non
         section = asdict(_section(page, number, source, drawn))
         words = list(_words(page)) if request["words"] else []
         about = {"count": len(document), "size": page.get_size(), "pixels": _hash_pictures(drawn)}
+        if request.get("figures"):
+            about |= _describe_figures(page, drawn)
         emit({**about, "section": section, "words": words})
         page.close()
+
+
+def _describe_figures(page: Any, drawn: Sequence[Any]) -> dict[str, Any]:
+    """Return a digest of each picture of a page, and the descriptions that its tags give them."""
+    pictures = [shape for shape in drawn if shape.type == pdfium.FPDF_PAGEOBJ_IMAGE]
+    tree = pdfium.FPDF_StructTree_GetForPage(page)
+    descriptions = [words for top in _list_tops(tree) for words in _list_descriptions(top)]
+    pdfium.FPDF_StructTree_Close(tree)
+    return {
+        "pictures": [hashlib.sha256(picture.get_data()).hexdigest() for picture in pictures],
+        "descriptions": descriptions,
+    }
+
+
+def _list_tops(tree: Any) -> list[Any]:
+    """Return the outermost tags of a page."""
+    count = pdfium.FPDF_StructTree_CountChildren(tree)
+    tops = [pdfium.FPDF_StructTree_GetChildAtIndex(tree, index) for index in range(count)]
+    return list(filter(None, tops))
+
+
+def _list_descriptions(element: Any) -> Iterator[str]:
+    if words := _read_description(element):
+        yield words
+    for child in filter(None, _children(element)):
+        yield from _list_descriptions(child)
+
+
+def _read_description(element: Any) -> str:
+    room = ctypes.create_string_buffer(pdfium.FPDF_StructElement_GetAltText(element, None, 0))
+    pdfium.FPDF_StructElement_GetAltText(element, room, len(room))
+    return room.raw.decode("utf-16-le", "replace").rstrip("\x00")
 
 
 def _hash_pictures(drawn: Sequence[Any]) -> str:
@@ -153,12 +188,9 @@ def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]
         marked = read_marked_text(source.file(), number - 1, typeset=typeset)
     tags = _Tags(marked)
     tree = pdfium.FPDF_StructTree_GetForPage(page)
-    tops = [
-        pdfium.FPDF_StructTree_GetChildAtIndex(tree, at)
-        for at in range(pdfium.FPDF_StructTree_CountChildren(tree))
-    ]
-    found = [one for top in tops if top for one in tags.passages(top) if any(one.cells)]
-    has_figure = any(map(_holds_figure, filter(None, tops)))
+    tops = _list_tops(tree)
+    found = [one for top in tops for one in tags.passages(top) if any(one.cells)]
+    has_figure = any(map(_holds_figure, tops))
     pdfium.FPDF_StructTree_Close(tree)
     return Section(number, tuple(found), has_figure or (bool(edges) and not typeset))
 
@@ -269,9 +301,7 @@ def _holds_figure(element: Any) -> bool:
     """Whether there is a picture or a diagram to see, other than the logo of a letterhead."""
     if _tag(element) != "Figure":
         return any(map(_holds_figure, filter(None, _children(element))))
-    room = ctypes.create_string_buffer(32)
-    pdfium.FPDF_StructElement_GetAltText(element, room, len(room))
-    return room.raw.decode("utf-16-le", "replace").rstrip("\x00") != "Logo"
+    return _read_description(element) != "Logo"
 
 
 def _tidy(text: str) -> str:

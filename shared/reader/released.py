@@ -56,9 +56,12 @@ def released_pages(
     last: int = 0,
     *,
     words: bool = False,
+    figures: bool = False,
 ) -> Generator[Page, None, None]:
     """The pages from ``first`` to ``last`` or the end, as they are read; raises as the sandbox."""
     request = {"task": "pages", "type": file_type, "first": first, "last": last, "words": words}
+    if figures:
+        request["figures"] = True
     for number, untrusted in enumerate(sandbox.run(PROGRAM, request, source, _LIMITS), start=first):
         page = _page(untrusted)
         if not number == page.number <= page.count:
@@ -81,7 +84,10 @@ def _page(untrusted: Any) -> Page:
         width, height = map(float, untrusted.get("size", (0, 0)))
         words = tuple(Box(str(text), *map(float, box)) for text, *box in untrusted.get("words", ()))
         section, pixels = _section(untrusted["section"]), str(untrusted.get("pixels", ""))
-        return Page(int(untrusted["count"]), section, width, height, words, pixels)
+        pictures = tuple(map(str, untrusted.get("pictures", ())))
+        descriptions = tuple(map(str, untrusted.get("descriptions", ())))
+        count = int(untrusted["count"])
+        return Page(count, section, width, height, words, pixels, pictures, descriptions)
     except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise _crash() from error
 

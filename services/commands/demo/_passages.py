@@ -53,7 +53,8 @@ class Screen:
     def press(self, button: str, **fields: str | list[str]) -> None:
         """Press the button with this value. Raises NotNow if the page refuses."""
         [form] = self.find("//form[@id='record']")
-        sent = {**dict(form.form_values()), **fields, "do": button}
+        pages = {"copy-page": form.xpath(".//*[@name='copy-page']/@value")}  # There may be several.
+        sent = {**dict(form.form_values()), **pages, **fields, "do": button}
         self._show(self._person.send_form(self._html, form.action, sent))
         if problems := self.find("//*[@id='problem']/p"):
             raise NotNow(_read(problems[0]))

@@ -42,7 +42,7 @@ class Selection:
     choices_before: tuple[str, ...] | None = None
     """What Undo gives back to ``changed_by``."""
     confirmed: tuple[str, ...] = ()
-    """A keyed hash of each passage that a second reader confirmed, as the relative reads it."""
+    """Keyed hashes of the passages and warnings that a second reader confirmed or left out."""
     sealed_note: bytes = b""
     """Why a second reader sent it back, until it is submitted again."""
     has_unasked: bool = False

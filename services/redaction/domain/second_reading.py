@@ -129,6 +129,22 @@ class SecondView:
 
 
 @dataclass(frozen=True, slots=True)
+class CopyConfirmation:
+    """What second readers have confirmed of one recipient's copy of one file."""
+
+    id: str
+    case: str
+    document: str
+    readers: tuple[str, ...] = ()
+    words: tuple[str, ...] = ()
+    """Each range as ``start:end``."""
+    others: tuple[str, ...] = ()
+    covers: tuple[str, ...] = ()
+    """Each as ``page:box``."""
+    revision: int = 0
+
+
+@dataclass(frozen=True, slots=True)
 class Holder:
     """Who last opened a document to work on it, and in which ``state``; ``id`` is its own."""
 
@@ -177,6 +193,7 @@ RECORDS = (
     Record(Look, "last_look", indexed=(("case",),)),
     Record(PassageAnswer, "passage_answer", indexed=(("case", "passage"),)),
     Record(SecondView, "second_view", indexed=(("case",), ("item",))),
+    Record(CopyConfirmation, "copy_confirmation", indexed=(("case",),)),
     Record(Holder, "holder", indexed=(("case",),)),
     Record(Deadline, "deadline", indexed=(("case",),)),
     Record(Requester, "requester", indexed=(("case",),)),

@@ -13,7 +13,7 @@ from services.redaction.domain.page_changes import PageChanges, Written
 from services.redaction.domain.page_remarks import list_comment_places
 from services.redaction.domain.pagination import A4
 from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import BlockKind, Reading
+from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, edited_blocks
 from services.redaction.editions.chips import Chip, ChipKey, Chips
@@ -40,17 +40,14 @@ def list_closing_paragraphs(
     replacements: Sequence[Replacement],
     regions: Sequence[Region],
     notes: Sequence[str],
+    *,
+    has_comments: bool = True,
 ) -> list[Sequence[Piece]]:
     """The notes and the redacted comments under their headings; none if there are neither.
 
     A comment may repeat what it is about, so one with a word that only occurs under a box goes.
     """
-    blocks, part = [], ""
-    for block in reading.blocks:
-        if block.kind is BlockKind.PART:
-            part = reading.text[block.start : block.end]
-        elif part in _PARTS:
-            blocks.append(block)
+    blocks = list_comment_blocks(reading) if has_comments else []
     if blocks and not list_comment_places(reading.text, list_notes(reading)):
         # Read by 0.1.0 or 0.2.0, whose officers were told that no copy prints comments.
         blocks, notes = [], [*notes, COMMENTS_LEFT_OUT]
@@ -66,6 +63,17 @@ def list_closing_paragraphs(
     if comments:
         paragraphs += [[Piece(_COMMENTS, look="bold")], *comments]
     return paragraphs
+
+
+def list_comment_blocks(reading: Reading) -> list[Block]:
+    """The blocks of a file's comments and annotations."""
+    blocks, part = [], ""
+    for block in reading.blocks:
+        if block.kind is BlockKind.PART:
+            part = reading.text[block.start : block.end]
+        elif part in _PARTS:
+            blocks.append(block)
+    return blocks
 
 
 def _list_covered_words(reading: Reading, regions: Sequence[Region]) -> set[str]:

@@ -54,7 +54,7 @@ from shared.domain.errors import Invalid
 from shared.pdf.typesetting import forget
 from shared.system.heap import give_back
 
-__all__ = ["Region", "build_page_edition"]
+__all__ = ["Region", "build_closing_pages", "build_page_edition"]
 
 _LONG = 50  # pages that are worth the time to hand memory back
 
@@ -74,6 +74,7 @@ def build_page_edition(
     cache: BuildCache | None = None,
     chosen_areas: Sequence[Region] | None = None,
     typesetting: Typesetting | None = None,
+    has_comments: bool = True,
 ) -> None:
     """Writes the masked pages of a reading to ``out`` as one PDF.
 
@@ -84,7 +85,8 @@ def build_page_edition(
     larger, for a picture that a paper shows smaller than it is. A page that is in ``cache`` is not
     painted again, and a function that stands for its pixels is not called. With
     ``chosen_areas``, all outside them is erased. With ``typesetting``, typed pages stay real type
-    where they can; their pixels are not used, and ``on_page`` is not told of them.
+    where they can; their pixels are not used, and ``on_page`` is not told of them. Without
+    ``has_comments``, neither the comments nor their places are printed.
 
     Raises:
         Invalid: ``page-not-read`` (pixels nobody has read or reviewed), ``pages-do-not-match``,
@@ -93,7 +95,8 @@ def build_page_edition(
     """
     check_replacements(len(reading.text), replacements)
     _check_regions(reading, regions)
-    replacements = mark_comment_places(reading.text, replacements, list_notes(reading))
+    if has_comments:
+        replacements = mark_comment_places(reading.text, replacements, list_notes(reading))
     segmenter = Segmenter(reading, replacements, regions)
     for page in reading.pages:
         _check_page(reading, page, replacements, segmenter, reviewed)
@@ -111,8 +114,23 @@ def build_page_edition(
             rows = built.image.height
             height = page.height * rows / (rows - built.changes.foot)
             file.page(page.width, height, built.image, built.paragraphs, tags=built.tags)
-        closing = list_closing_paragraphs(reading, replacements, regions, notes)
-        _add_closing_pages(file, closing, len(reading.pages) + 1, on_page, typesetting)
+        closing = list_closing_paragraphs(
+            reading, replacements, regions, notes, has_comments=has_comments
+        )
+        typed = typesetting.changes if typesetting and typesetting.changes else None
+        _add_closing_pages(file, closing, len(reading.pages) + 1, on_page, typed)
+    finally:
+        forget()
+    file.finish()
+
+
+def build_closing_pages(
+    paragraphs: Sequence[Sequence[Piece]], out: BinaryIO, *, title: str, as_type: bool
+) -> None:
+    """Writes the pages that close a page edition to ``out``, as a PDF of their own."""
+    file = TypedPdf(out, title=title)
+    try:
+        _add_closing_pages(file, paragraphs, 1, None, {} if as_type else None)
     finally:
         forget()
     file.finish()
@@ -213,13 +231,16 @@ def _add_closing_pages(
     paragraphs: Sequence[Sequence[Piece]],
     first_number: int,
     on_page: Callable[[PageChanges], None] | None,
-    typesetting: Typesetting | None,
+    typed: dict[int, PageChanges] | None,
 ) -> None:
-    """Set the closing pages as type if other pages are; else, or in another script, draw them."""
-    if typesetting and typesetting.changes:
+    """Set the closing pages as type, and add them to the ``typed`` pages, if those are given.
+
+    Otherwise, or in another script, draw them.
+    """
+    if typed is not None:
         with suppress(NotTypeset):
             for number, content in enumerate(set_closing_pages(paragraphs), first_number):
-                typesetting.changes[number] = PageChanges(number)
+                typed[number] = PageChanges(number)
                 file.typed_page(content, make_blank_ground())
             return
     for number, (image, layer) in enumerate(draw_closing_pages(paragraphs), first_number):

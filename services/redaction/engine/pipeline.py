@@ -6,6 +6,7 @@ so that neither the edition nor the register touches a disk.
 
 from __future__ import annotations
 
+import io
 import os
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
@@ -17,7 +18,7 @@ from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEA
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.page_changes import PageChanges
 from services.redaction.domain.papers import Paper
-from services.redaction.domain.passages import is_everything, with_withheld
+from services.redaction.domain.passages import WITHHELD, is_everything, with_withheld
 from services.redaction.domain.policy import may_stay
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import EditionKind, Reading
@@ -27,10 +28,14 @@ from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions._stamp_covers import STAMP, cover_stamps
 from services.redaction.editions._typesetting import Typesetting
 from services.redaction.editions.built_pages import BuildCache, hash_inputs
-from services.redaction.editions.closing_pages import COMMENTS_LEFT_OUT, HEADINGS
+from services.redaction.editions.closing_pages import (
+    COMMENTS_LEFT_OUT,
+    HEADINGS,
+    list_closing_paragraphs,
+)
 from services.redaction.editions.figures import Figure
 from services.redaction.editions.kept import KeptMention, kept_mentions
-from services.redaction.editions.page_edition import Region, build_page_edition
+from services.redaction.editions.page_edition import Region, build_closing_pages, build_page_edition
 from services.redaction.editions.paper_edition import Pictures, build_paper, list_own_words
 from services.redaction.editions.paper_labels import list_names
 from services.redaction.editions.pixels import REMOVED
@@ -42,7 +47,7 @@ from services.redaction.editions.withheld import (
     with_covers,
     without_blocks,
 )
-from services.redaction.engine._grounds import Grounds
+from services.redaction.engine._grounds import Grounds, list_typed_pages
 from services.redaction.engine.expected_words import _count_typed_words, count_expected_words
 from services.redaction.engine.page_cache import PageCache
 from services.redaction.engine.paper_wording import _describe_paper
@@ -111,6 +116,8 @@ class Wanted:
     """Whether it has only the passages that an officer chose."""
     wordings: Sequence[Replacement] | None = None
     """Given for a file of the partnership's own papers: what officers typed for some places."""
+    has_comments: bool = True
+    """Whether the original's comments follow its printed pages."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -201,8 +208,7 @@ def _build_pages(
     if witness is not None:
         witness.note_kept(wanted.kept, [(one.start, one.end) for one in made])
         witness.grounds = grounds
-    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
-    regions = [*covers, *cover_stamps(reading, made, covers)]
+    regions = list_covers(reading, wanted, made)
     typed: dict[int, PageChanges] = {}
     # A buffer that grows moves through the heap and leaves half its size behind there.
     with os.fdopen(create_memfd("edition"), "w+b") as out:
@@ -214,12 +220,13 @@ def _build_pages(
             title=wanted.title,
             regions=regions,
             reviewed=wanted.reviewed,
-            notes=[*list_page_remarks(reading), *_notes(wanted)],
+            notes=_list_closing_notes(reading, wanted),
             on_page=witness.hear if witness else None,
             is_figure=wanted.is_figure,
             cache=built,
             chosen_areas=wanted.chosen_areas,
             typesetting=Typesetting(grounds, typed) if grounds else None,
+            has_comments=wanted.has_comments,
         )
         if witness is not None and typed:
             for changes in typed.values():
@@ -229,6 +236,45 @@ def _build_pages(
             give_back()  # what the pages and their chips held
         out.seek(0)
         return out.read()
+
+
+def list_covers(reading: Reading, wanted: Wanted, made: Sequence[Replacement]) -> list[Region]:
+    """The boxes of a page edition: people's, and those over withheld pictures and over stamps."""
+    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    return [*covers, *cover_stamps(reading, made, covers)]
+
+
+def build_closing(reading: Reading, wanted: Wanted, labeller: Labeller) -> bytes:
+    """The pages that follow the source's in a page edition, as a PDF. Empty if there are none."""
+    made = written(reading, wanted, labeller)
+    paragraphs = list_closing_paragraphs(
+        reading,
+        made,
+        list_covers(reading, wanted, made),
+        _list_closing_notes(reading, wanted),
+        has_comments=wanted.has_comments,
+    )
+    if not paragraphs:
+        return b""
+    out = io.BytesIO()
+    build_closing_pages(
+        paragraphs, out, title=wanted.title, as_type=bool(list_typed_pages(reading))
+    )
+    return out.getvalue()
+
+
+def _list_closing_notes(reading: Reading, wanted: Wanted) -> list[str]:
+    return [*list_page_remarks(reading), *_notes(wanted)]
+
+
+def list_fixed_words(reading: Reading, wanted: Wanted) -> list[str]:
+    """All that an edition may say of its own accord, however much is left out of it."""
+    return [*_list_own_words(reading, wanted), _ONLY_CHOSEN, WITHHELD, _PAGE_NUMBER]
+
+
+def _list_own_words(reading: Reading, wanted: Wanted) -> list[str]:
+    own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
+    return [*own, COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]
 
 
 def _typeset(
@@ -297,8 +343,7 @@ def withheld_words(reading: Reading, wanted: Wanted, labeller: Labeller) -> With
     marks |= {REMOVED, PARTLY_HIDDEN} if wanted.regions or wanted.withheld else set()
     marks |= {STAMP, REMOVED, PARTLY_HIDDEN} if reading.stamps else set()
     marks |= {HANDWRITING, UNCLEAR} if reading.handwritten or reading.doubtful else set()
-    own = [wanted.title, *notices(reading), *_notes(wanted), NOTHING_SHOWN, notice(), *HEADINGS]
-    own += [COMMENTS_LEFT_OUT, *(list_own_words(wanted.paper) if wanted.paper else ())]
+    own = _list_own_words(reading, wanted)
     secrets, text = wanted.secrets, reading.text if wanted.withheld else ""
     if secrets:
         secrets = replace(secrets, allowed=[*secrets.allowed, *marks, *own, _PAGE_NUMBER])

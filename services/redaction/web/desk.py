@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import threading
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, field
 from functools import cache, partial
+from typing import Any
 
+from services.redaction._cache import Cache
 from services.redaction.domain.decisions import require_other_person
 from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.policy import POLICY_VERSION
@@ -35,7 +37,8 @@ from services.redaction.handlers.approving import approvals, clearance, second_r
 from services.redaction.handlers.approving._approved_selections import require_submitted
 from services.redaction.handlers.approving._checking import Checking, require_confirmed
 from services.redaction.handlers.approving._relatives_record import RelativesRecord
-from services.redaction.handlers.building import editions
+from services.redaction.handlers.building import copy_reading, editions
+from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.documents import relatives, requesters, stored_register
@@ -96,6 +99,7 @@ class Desk:
     sandbox: Sandbox
     clock: Clock
     publisher: Publisher = UNNAMED
+    _drafts: Cache[Any] = field(default_factory=make_cache, init=False, repr=False, compare=False)
 
     # --- whose is it --------------------------------------------------------------------------
     def document_target(self, document: str) -> Target:
@@ -224,6 +228,20 @@ class Desk:
         return editions.written_for(
             item, reading, audience, units=self.units, vault=self.vault, actor=actor
         )
+
+    def draft_copy(self, item: Item, audience: Audience) -> DraftCopy:
+        """A file's copy for this audience, as it would be built now."""
+        return DraftCopy(item, audience, self._make_drafter())
+
+    def list_copies(
+        self, document: str, audiences: Sequence[Audience]
+    ) -> list[copy_reading.CopyToRead]:
+        """The copies that a second reader must read before she approves for these audiences."""
+        return copy_reading.list_copies(document, audiences, self._make_drafter())
+
+    def _make_drafter(self) -> Drafter:
+        actor = Actor(identity().actor, "review")
+        return Drafter(self.units, self.vault, self.sandbox, self.publisher, actor, self._drafts)
 
     # --- the register -------------------------------------------------------------------------
     def register(self, case: str) -> tuple[CaseRegister, Register]:
@@ -456,17 +474,42 @@ class Desk:
             for key, file in files.items():
                 second_views.mark_seen(file, readings[key], by_file[key], person, now, uow)
 
+    def confirm_pages(
+        self, document: str, copies: Sequence[copy_reading.CopyToRead], receipts: Collection[str]
+    ) -> int:
+        """Record that a second reader confirmed the pages of some copies that have these receipts.
+
+        Return how many pages are still unconfirmed. Raises Refused ``own-work``, and Conflict
+        ``review-not-submitted``.
+        """
+        person = identity().actor
+        require_other_person(self.authors(document), person)
+        for copy in copies:
+            copy.describe_pages()  # This builds it, which must not happen in a transaction.
+        with self._change() as uow:
+            if uow.get(Review, document).state is not ReviewState.SUBMITTED:
+                raise Conflict("review-not-submitted", "This document is not waiting for approval.")
+            for copy in copies:
+                copy.confirm(receipts, person, uow)
+            return sum(len(copy.list_unconfirmed(uow)) for copy in copies)
+
     def note(self, answer: RiskAnswer) -> str:
         """What the approver wrote beside a reason."""
         return clearance.open_note(answer, self.vault)
 
     def approve(self, document: str, audiences: Sequence[Audience]) -> list[str]:
-        """Approve a document for audiences; their editions are built in the background."""
+        """Approve a document for audiences; their editions are built in the background.
+
+        In a browser, raises Conflict ``copy-unread`` unless she has read the copies themselves.
+        """
         looked = self.look(document, audiences)
         for relative, selection in looked.selections.items():
             require_submitted(relative, selection)
             if selection.officers and identity().by_cookie:
                 require_confirmed(self.check_passages(self.open_record(document, relative), looked))
+        copies = self.list_copies(document, audiences) if identity().by_cookie else []
+        for copy in copies:
+            copy.describe_pages()  # This builds it, which must not happen in a transaction.
         with self._change() as uow:
             return approvals.approve(
                 document,
@@ -477,6 +520,7 @@ class Desk:
                 uow=uow,
                 vault=self.vault,
                 clock=self.clock,
+                require_read=partial(copy_reading.require_read, copies),
             )
 
     def open_record(self, document: str, relative: Audience) -> RelativesRecord:

@@ -103,7 +103,10 @@ class Browser:
         return answer.text
 
     def post(self, page: str, path: str, status: int = 303, **form: object) -> str:
-        """Send a form that stands on ``page``; answers the text, or the text it leads to."""
+        """Send a form that stands on ``page``; answers the text, or the text it leads to.
+
+        If an approval leads to the copies themselves, she confirms them.
+        """
         found = _TOKEN.search(self.get(page))
         assert found, page
         answer = self.client.post(
@@ -112,7 +115,12 @@ class Browser:
         assert answer.status_code == status, (path, answer.status_code, answer.text[:2000])
         if status != 303:
             return answer.text
-        return self.get(answer.location.removeprefix("/redaction"))
+        following = answer.location.removeprefix("/redaction")
+        text = self.get(following)
+        if '<form id="copies"' not in text:
+            return text
+        pages = re.findall(r'name="copy-page" value="(\w+)"', text)
+        return self.post(following, following, **{"copy-page": pages})
 
 
 def make_site(make_database, clock: FakeClock, *, really_prove: bool = False) -> Site:

@@ -25,10 +25,11 @@ from tests.security.canary.story import FATHER_A, FATHER_B, PASTED, Story
 _FIRST, _LAST = "Next door forwarded this message", "and begged us never to tell him"
 
 
-def _read_form(person: Browser, address: str) -> dict[str, str]:
+def _read_form(person: Browser, address: str) -> dict[str, Any]:
     """The hidden fields of a page of passages."""
     form = lxml.html.fromstring(person.get(address).text).get_element_by_id("record")
-    return {name: value for name, value in form.form_values() if name != "csrf_token"}
+    fields = {name: value for name, value in form.form_values() if name != "csrf_token"}
+    return fields | {"copy-page": form.xpath(".//*[@name='copy-page']/@value")}
 
 
 class FullStory(Story):

@@ -27,6 +27,7 @@ class _Screen:
         """Send the form as its button with this value would, whether or not there is one."""
         form = self.page.get_element_by_id("record")
         sent = {name: value for name, value in form.form_values() if name != "csrf_token"}
+        sent["copy-page"] = form.xpath(".//*[@name='copy-page']/@value")
         exchange = self.case.exchange
         answer = exchange.send_form(
             self.person, self.address, form.action, **sent | fields | {"do": action}
@@ -38,6 +39,13 @@ class _Screen:
             answer = exchange.follow(self.person, answer)
         self.page = lxml.html.fromstring(answer.text)
         return self
+
+    def step(self, key):
+        """Follow the link that has this key; false if there is none."""
+        links = self.page.xpath(f"//a[@data-key='{key}']")
+        if links:
+            self.open(links[0].get("href"))
+        return bool(links)
 
     @property
     def text(self):
@@ -74,13 +82,6 @@ class Choosing(_Screen):
         """The id and the words of each passage on this page."""
         links = self.page.xpath("//a[@data-passage]")
         return {link.get("data-passage"): link.get("aria-label") or _read(link) for link in links}
-
-    def step(self, key):
-        """Follow the link that has this key; false if there is none."""
-        links = self.page.xpath(f"//a[@data-key='{key}']")
-        if links:
-            self.open(links[0].get("href"))
-        return bool(links)
 
     def go_to(self, words):
         """Make the first passage with these words the current one."""
@@ -132,6 +133,35 @@ class Checking(_Screen):
             assert self.press("confirm").status == 303, self.text
             presses += 1
         return presses
+
+
+class ReadingCopies(_Screen):
+    """The second reader, who has pressed Approve for a record, at the copies themselves."""
+
+    def __init__(self, case, name, whom="public", person="approver"):
+        self.case, self.person = case, case.make_id(person)
+        self.address = f"/documents/{case.make_id(name)}/approval?view=sides"
+        self._send(f"/documents/{case.make_id(name)}/approve", audience=AUDIENCES[whom])
+
+    @property
+    def is_waiting(self):
+        """Whether there are pages to confirm."""
+        return bool(self.page.xpath("//form[@id='copies']"))
+
+    def confirm(self):
+        """Press the page's one button."""
+        assert self.is_waiting, self.text
+        form = self.page.get_element_by_id("copies")
+        self._send(form.action, **{"copy-page": form.xpath(".//*[@name='copy-page']/@value")})
+
+    def _send(self, action, **fields):
+        exchange = self.case.exchange
+        answer = exchange.send_form(self.person, self.address, action, **fields)
+        assert answer.status_code == 303, answer.text[-2000:]
+        self.case.settle()
+        following = exchange.follow(self.person, answer)
+        assert following.status_code == 200, following.text[-2000:]
+        self.page = lxml.html.fromstring(following.text)
 
 
 def give(case, name, *passages, whom="father"):

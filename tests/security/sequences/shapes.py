@@ -10,6 +10,8 @@ from random import Random
 
 import docx
 import openpyxl
+import pypdf
+from pypdf.annotations import Text
 from reportlab.lib.styles import getSampleStyleSheet
 from reportlab.platypus import Image, PageBreak, Paragraph, SimpleDocTemplate, Table
 
@@ -194,3 +196,38 @@ SHAPES = {
     "email": ("eml", _write_email),
 }
 """By name, the type of file and what writes it."""
+
+
+def add_sticky_note(pdf, words):
+    """Return a PDF with a sticky note beside the first lines of its first page."""
+    writer = pypdf.PdfWriter(clone_from=io.BytesIO(pdf))
+    writer.add_annotation(0, Text(rect=(520, 700, 540, 720), text=words))
+    writer.write(out := io.BytesIO())
+    return out.getvalue()
+
+
+def decide_for_professionals(case, name):
+    """Leave every picture as it is, and confirm the columns of every chronology."""
+    seen = case.ask_about(name, "officer", "GET")
+    for item in seen["items"]:
+        for page in item["unread_pages"]:
+            case.change(name, "checked", item=item["id"], page=page)
+    if spots := [spot["id"] for spot in seen["spots"]]:
+        case.change(name, "spots", spots=spots, state="left")
+    # Detectors take some invented words for names. Kept, they can be looked for in the copy.
+    states = {mark["id"]: mark["state"] for mark in seen["proposals"]}
+    for group in case.ask_about(name, "officer", "GET", "/workbench")["groups"]:
+        for value in group["values"]:
+            if papers.find_in_text(value["text"]) - {"child"}:
+                marks = {mark: states[mark] for mark in value["marks"]}
+                case.change(name, "decide", marks=marks, state="rejected")
+    case.submit(name)
+    for file in case.ask_about(name, "manager", "GET", "/chronology"):
+        taken = [table for table in file["tables"] if table["taken"]]
+        roles = {
+            table["mapping"]: [column["role"] for column in table["columns"]] for table in taken
+        }
+        if roles:
+            sent = {"item": file["item"], "tables": roles}
+            case.ask_about(name, "manager", "PUT", "/chronology/columns", json=sent)
+    case.settle()

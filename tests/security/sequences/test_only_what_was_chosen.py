@@ -23,7 +23,7 @@ from tests.security.sequences.case import read_answer
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.notes import case
 from tests.security.sequences.screens import Checking, Choosing, give
-from tests.security.sequences.shapes import SHAPES, Writer
+from tests.security.sequences.shapes import SHAPES, Writer, decide_for_professionals
 from tests.security.sequences.ways_out import WAYS, Copy
 
 __all__ = ["case"]
@@ -34,33 +34,6 @@ def exchange(tmp_path_factory):
     """Pages are drawn as on a site: a cover has a margin of dots, which at 30 dpi takes a line."""
     with closing(Exchange(tmp_path_factory.mktemp("exchange"), page_dpi=150)) as made:
         yield made
-
-
-def _decide_for_professionals(case):
-    """Leave every picture as it is, and confirm the columns of every chronology."""
-    seen = case.ask_about("record", "officer", "GET")
-    for item in seen["items"]:
-        for page in item["unread_pages"]:
-            case.change("record", "checked", item=item["id"], page=page)
-    if spots := [spot["id"] for spot in seen["spots"]]:
-        case.change("record", "spots", spots=spots, state="left")
-    # Detectors take some invented words for names. Kept, they can be looked for in the copy.
-    states = {mark["id"]: mark["state"] for mark in seen["proposals"]}
-    for group in case.ask_about("record", "officer", "GET", "/workbench")["groups"]:
-        for value in group["values"]:
-            if papers.find_in_text(value["text"]) - {"child"}:
-                marks = {mark: states[mark] for mark in value["marks"]}
-                case.change("record", "decide", marks=marks, state="rejected")
-    case.submit("record")
-    for file in case.ask_about("record", "manager", "GET", "/chronology"):
-        taken = [table for table in file["tables"] if table["taken"]]
-        roles = {
-            table["mapping"]: [column["role"] for column in table["columns"]] for table in taken
-        }
-        if roles:
-            sent = {"item": file["item"], "tables": roles}
-            case.ask_about("record", "manager", "PUT", "/chronology/columns", json=sent)
-    case.settle()
 
 
 def _look_at_current(officer):
@@ -144,7 +117,7 @@ def _play(case, shape, seed):
     kind, write = SHAPES[shape]
     writer = Writer(random, f"{shape}{seed}-")
     case.upload("record", write(writer), kind=kind)
-    _decide_for_professionals(case)
+    decide_for_professionals(case, "record")
 
     officer = Choosing(case, "record")
     officer.open(f"{officer.address}&at={next(iter(officer.list_passages()))}")
@@ -204,7 +177,7 @@ def test_his_chronology_has_no_row_for_what_was_left_out(case):
     events = ["The kettle broke.", "The fence fell.", "The gate stuck.", "The shed leaked."]
     rows = [f"0{day}/03/2024,{event}" for day, event in enumerate(events, 1)]
     case.upload("record", "\n".join(["Date,Event", *rows]), kind="csv")
-    _decide_for_professionals(case)
+    decide_for_professionals(case, "record")
     give(case, "record", "kettle", "gate")
 
     chronology = repr(case.ask("father", "GET", f"/cases/{case.id}/chronology"))
@@ -225,7 +198,7 @@ def test_a_drawing_beside_a_chosen_paragraph_is_not_in_his_copy(case):
     page.lines([(470, 775, 500, 750), (500, 750, 520, 772), (480, 715, 510, 690)])
     page.save()
     case.upload("record", out.getvalue(), kind="pdf")
-    _decide_for_professionals(case)
+    decide_for_professionals(case, "record")
     give(case, "record", "kettle", "fence")
 
     [release] = read_answer(case.ask_storage("father", "GET", "/releases"))
@@ -242,7 +215,7 @@ def test_he_is_given_no_file_of_which_nothing_was_chosen(case):
     """Each would be a document in his list that says only that it is withheld."""
     packed = {"a.txt": b"The kettle was mended.", "b.txt": b"The fence was painted."}
     case.upload("record", files.zip_of(packed), kind="zip")
-    _decide_for_professionals(case)
+    decide_for_professionals(case, "record")
     give(case, "record", "kettle")
 
     [release] = read_answer(case.ask_storage("father", "GET", "/releases"))

@@ -1,7 +1,8 @@
 """What a second reader does with the passages that an officer chose: confirm them, or send back.
 
-She confirms each passage as the relative will read it. Leaving more out therefore unsettles
-nothing, and after a change she is brought back only to the pages that differ.
+This module keeps which passages and warnings she has had beside the copy, and which she left out.
+What the copy itself shows is confirmed through ``building.copy_reading``. Leaving more out
+unsettles neither, and after a change she is brought back only to the pages that show more.
 """
 
 from __future__ import annotations
@@ -14,7 +15,7 @@ from services.redaction.domain._selection_records import Selection, SelectionSta
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, require_other_person
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Item, Region, ReviewState
+from services.redaction.domain.records import Item, ReviewState
 from services.redaction.domain.residual import Risk
 from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving._choosing import Changes
@@ -38,6 +39,8 @@ from shared.ports.unit_of_work import UnitOfWork
 
 WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
 """Returns what the relative's copy of a file has in place of what."""
+_IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
+_CONFIRMED, _LEFT_OUT = "confirmed", "left out"
 
 
 class Checking:
@@ -51,7 +54,6 @@ class Checking:
         self._copies: dict[str, Sequence[Replacement]] = {}
         with record.units() as uow:
             self._salt = open_salt(record.review.case, uow, record.vault)
-            self._boxes = uow.find(Region, item=list(record.omissions.items))
 
     def list_pages(self) -> list[list[Position]]:
         """Return the pages that she reads. For a requester, what is left out needs checking too."""
@@ -88,32 +90,59 @@ class Checking:
         return self._copies[item.id]
 
     def hash_page(self, page: Sequence[Position]) -> list[str]:
-        """Return what confirming a page stores: a keyed hash of each passage as it is now."""
-        return [self._hash_passage(position) for position in page if self._needs_check(position)]
+        """Return what confirming a page stores: keyed hashes of its passages and their warnings."""
+        hashes = []
+        for position in filter(self._needs_check, page):
+            facts: list[object] = [_CONFIRMED, *sorted(self.record.list_fixed_hints(position))]
+            facts += sorted({(risk.kind, risk.about) for risk in self.list_risks(position)})
+            if self.record.for_request:
+                # A requester has a right to all of it, so what she does not get is checked too.
+                facts.append(position.file.list_shown(position.number))
+            hashes += [_hash_fact(position, fact, self._salt) for fact in facts]
+        return hashes
+
+    def find_who_left_out(self, position: Position, person: str) -> str:
+        """Return who left out a passage that is shown again: "you", "another", or nothing."""
+        confirmed = self.record.selection.confirmed
+        if _hash_fact(position, _LEFT_OUT, self._salt) not in confirmed:
+            return ""
+        is_hers = _hash_fact(position, (_LEFT_OUT, person), self._salt) in confirmed
+        return "you" if is_hers else "another"
 
     def _needs_check(self, position: Position) -> bool:
-        return self.record.for_request or position.state in {PassageState.SHOWN, PassageState.PART}
+        return self.record.for_request or position.state in _IN_COPY
 
-    def _hash_passage(self, position: Position) -> str:
-        item = position.file.item
-        # Those of its page, and those on the pictures that stand in its file's text.
-        boxes = [
-            box.id
-            for box in self._boxes
-            if (box.item, box.page) == position.page_id or box.item.startswith(f"{item.id}.")
-        ]
-        as_read = (
-            item.id,
-            position.passage.ranges,
-            position.file.list_shown(position.number),
-            self.read(position),
-            sorted(self.record.list_fixed_hints(position)),
-            sorted(boxes),
-            sorted({(risk.kind, risk.about) for risk in self.list_risks(position)}),
-        )
-        return hmac.digest(self._salt, b"confirmed\0" + ascii(as_read).encode(), "sha256").hex()[
-            :16
-        ]
+
+def _hash_fact(position: Position, fact: object, salt: bytes) -> str:
+    said = ascii((position.file.item.id, position.passage.ranges, fact))
+    return hmac.digest(salt, b"confirmed\0" + said.encode(), "sha256").hex()[:16]
+
+
+def note_left_out(changes: Changes, position: Position) -> None:
+    """Take back the confirmation of a passage that a second reader left out, and note that she did.
+
+    If an officer shows it again, she is then brought to it, and told.
+    """
+    record, uow = changes.record, changes.uow
+    salt = open_salt(record.review.case, uow, record.vault)
+    confirmed = set(record.selection.confirmed) - {_hash_fact(position, _CONFIRMED, salt)}
+    for fact in (_LEFT_OUT, (_LEFT_OUT, changes.person)):
+        confirmed.add(_hash_fact(position, fact, salt))
+    _store_confirmed(record, confirmed, uow)
+
+
+def forget_left_out(
+    record: RelativesRecord, positions: Sequence[Position], person: str, uow: UnitOfWork
+) -> None:
+    """Drop that note for those of these passages that she has undone or confirmed."""
+    salt = open_salt(record.review.case, uow, record.vault)
+    notes = {
+        _hash_fact(position, fact, salt)
+        for position in positions
+        if position.state in _IN_COPY
+        for fact in (_LEFT_OUT, (_LEFT_OUT, person))
+    }
+    _store_confirmed(record, set(record.selection.confirmed) - notes, uow)
 
 
 def require_second_reader(record: RelativesRecord, person: str) -> None:
@@ -132,8 +161,11 @@ def is_ready_to_check(record: RelativesRecord) -> bool:
 
 def confirm(record: RelativesRecord, hashes: Collection[str], uow: UnitOfWork) -> None:
     """Store that a second reader has confirmed the passages with these hashes."""
-    confirmed = tuple(sorted({*record.selection.confirmed, *hashes}))
-    store_selection(replace(record.selection, confirmed=confirmed), uow)
+    _store_confirmed(record, {*record.selection.confirmed, *hashes}, uow)
+
+
+def _store_confirmed(record: RelativesRecord, hashes: Collection[str], uow: UnitOfWork) -> None:
+    store_selection(replace(record.selection, confirmed=tuple(sorted(hashes))), uow)
     record.use(uow.get(Selection, record.selection.id))
 
 

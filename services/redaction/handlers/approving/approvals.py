@@ -7,7 +7,7 @@ that recipient. An approval is bound to the decisions as they stood, by their ha
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from services.redaction.domain._approved_copies import ApprovedCopy
@@ -200,6 +200,7 @@ def approve(
     uow: UnitOfWork,
     vault: Vault,
     clock: Clock,
+    require_read: Callable[[UnitOfWork], None] = lambda _uow: None,
 ) -> list[str]:
     """Approve the decisions for each audience and return the editions that will be built.
 
@@ -209,6 +210,7 @@ def approve(
     document shows what is taken out here, and for a letter to another relative. Approving the same
     decisions twice changes nothing, except that an edition that was stopped is tried again.
     Editions by earlier decisions are withdrawn at once: they may show what was taken out since.
+    ``require_read`` is the last check, before anything is logged.
     """
     review = uow.get(Review, document)
     if review.state is not ReviewState.SUBMITTED:
@@ -225,6 +227,7 @@ def approve(
     require_still_checked(review, uow)
     approve_selections(review, audiences, clearance.selections, person, uow)
     answers = require_clear(clearance, audiences, uow)
+    require_read(uow)
     record_older_copies(review.case, uow, vault)
     was_sent_on_anew = bool(uow.count(Approval, id=document, stands=False))
     _remember(review, audiences, uow, clock)

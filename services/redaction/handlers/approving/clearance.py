@@ -22,6 +22,7 @@ from functools import partial
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain._unasked import changes_a_copy
+from services.redaction.domain.copy_confirmations import is_read_as_copy
 from services.redaction.domain.decisions import is_unasked, require_other_person, span_of
 from services.redaction.domain.records import (
     CaseRegister,
@@ -196,9 +197,9 @@ def look(
     page_risks = _ask_about_pages(state, audiences, readings, units)
 
     readings_to_show = {}
-    # Passages that an officer chose are confirmed one by one, and the rest is in nobody's copy.
-    chosen_for = [relative for relative, chosen in state.selections.items() if chosen.officers]
-    if with_pages and (not audiences or set(audiences) - set(chosen_for)):
+    # For relatives and the public she reads their copies, and need not see the rest of the source.
+    needs_source = not all(is_read_as_copy(audience, is_paper=False) for audience in audiences)
+    if with_pages and (not audiences or needs_source):
         readings_to_show = {file.item: readings.open(file.item) for file in state.files}
     unseen: tuple[tuple[str, int], ...] = ()
     with units() as uow:

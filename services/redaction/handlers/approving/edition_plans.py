@@ -169,7 +169,8 @@ class FilePlans:
         )
         if not self._omissions.is_record(item):
             wordings = list_readable_wordings(item, audience, register, units, vault)
-            wanted = replace(wanted, wordings=wordings)
+            # They are the author's asides. Only a subject access requester has a right to them.
+            wanted = replace(wanted, wordings=wordings, has_comments=for_request)
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
         if self._regions:
             wanted = self._add_boxes(wanted)

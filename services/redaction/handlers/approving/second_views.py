@@ -10,8 +10,8 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 
-from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.carried_decisions import MarkIndex
+from services.redaction.domain.copy_confirmations import is_read_as_copy
 from services.redaction.domain.pagination import Pagination, ShownPage
 from services.redaction.domain.passages import Passage
 from services.redaction.domain.reading import Reading
@@ -30,6 +30,7 @@ from services.redaction.handlers.documents.authorship import writers_of
 from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from services.redaction.handlers.documents.reviews import document_authors
 from services.redaction.handlers.documents.withdrawals import LIVE
+from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -95,7 +96,7 @@ def list_unseen(
     """The files and pages of a document that are new to its second readers, in order.
 
     A file has none while a copy of it is approved with today's decisions, by whatever route. That
-    is not so for a relative's chosen passages: their second reader need not have seen the rest.
+    is not so for a relative's or the public's: its second reader need not have seen the rest.
     """
     copies: dict[tuple[str, int], list[PageCopy]] = {}
     for copy in uow.find(PageCopy, document=review.id, same=True):
@@ -104,8 +105,6 @@ def list_unseen(
     found = uow.find(SecondView, item=tuple(files | {item.id for item in readings}))
     authors = document_authors(review, uow) | writers_of(review.id, uow) if found else set()
     views = {(one.item, one.page): one for one in found if one.seen_by not in authors}
-    selections = uow.tally(Selection, ("audience", "officers"), document=review.id)
-    chosen_for = {audience for audience, officers in selections if officers}
     unseen: list[tuple[str, int]] = []
     for item, reading in readings.items():
         decisions, new = _FileDecisions(item, uow), []
@@ -115,7 +114,11 @@ def list_unseen(
             if not (seen or any(_is_seen_there(one, now, views) for one in copies.get(key, ()))):
                 new.append(key)
         approved = uow.find(Edition, item=item.id, state=LIVE) if new else []
-        whole_copies = [edition for edition in approved if edition.audience not in chosen_for]
+        whole_copies = [
+            edition
+            for edition in approved
+            if not is_read_as_copy(Audience.parse(edition.audience), is_paper=False)
+        ]
         if not any(is_as_approved(edition, uow) for edition in whole_copies):
             unseen += new
     return tuple(unseen)

@@ -10,9 +10,9 @@ from services.redaction.domain.file_titles import is_attached
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything
 from services.redaction.domain.reading import Reading
-from services.redaction.domain.records import Edition, Review
+from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.engine import pipeline
-from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_title
+from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_file_title
 from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.reviews import current_items
@@ -34,15 +34,12 @@ def make_entry(
     check_heading: CheckTitle | None = None,
 ) -> tuple[str, bytes | None, ContentsEntry]:
     """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
-    own, title, typed = write_edition_title(reading, wanted, labeller), "", None
-    if not _is_mostly_withheld(reading, wanted):
-        lacks_picture = wanted.chosen_pictures is not None and bool(wanted.regions)
-        is_whole = not (wanted.withheld or lacks_picture)
-        # The check of typed text would refuse a day that the copy shows to a relative.
-        check_own = check_heading if wanted.register.dates_as_written else None
-        title, typed = choose_title(
-            edition, review, check, units, vault, own, check_own, is_whole=is_whole
-        )
+    own = write_edition_title(reading, wanted, labeller)
+    # The check of typed text would refuse a day that the copy shows to a relative.
+    check_own = check_heading if wanted.register.dates_as_written else None
+    title, typed = _choose(
+        edition.item, review, reading, wanted, own, check, check_own, units, vault
+    )
     order = own.order
     if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
         order = find_order(day, Dating(wanted.audience, wanted.register))
@@ -57,6 +54,44 @@ def make_entry(
     is_empty = is_for_relative and wanted.is_chosen and is_everything(wanted.withheld)
     is_typeset = not pipeline.is_paged(reading, wanted)
     return title, typed, ContentsEntry(order, shown, is_typeset, is_empty)
+
+
+def choose_draft_title(
+    item: Item,
+    reading: Reading,
+    wanted: pipeline.Wanted,
+    labeller: Labeller,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> tuple[str, bool]:
+    """The title before the last check, which can only make it plainer, and whether it was typed."""
+    with units() as uow:
+        review = uow.get(Review, item.document)
+    own = write_edition_title(reading, wanted, labeller)
+    title, typed = _choose(
+        item.id, review, reading, wanted, own, lambda *_: True, None, units, vault
+    )
+    return title, typed is not None
+
+
+def _choose(
+    item: str,
+    review: Review,
+    reading: Reading,
+    wanted: pipeline.Wanted,
+    own: OwnTitle,
+    check: CheckTitle,
+    check_own: CheckTitle | None,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> tuple[str, bytes | None]:
+    if _is_mostly_withheld(reading, wanted):
+        return "", None
+    lacks_picture = wanted.chosen_pictures is not None and bool(wanted.regions)
+    is_whole = not (wanted.withheld or lacks_picture)
+    return choose_file_title(
+        item, str(wanted.audience), review, check, units, vault, own, check_own, is_whole=is_whole
+    )
 
 
 def write_edition_title(reading: Reading, wanted: pipeline.Wanted, labeller: Labeller) -> OwnTitle:

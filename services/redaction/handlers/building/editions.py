@@ -494,17 +494,50 @@ def preview_file(
     ``pages`` names some, only those are made. Raises what ``pipeline.build`` raises.
     """
     reading = open_reading(item, vault, actor)
+    wanted = plan_draft(item, reading, audience, publisher, units, vault, actor)
+    labeller = reserved_labels(item.case, reading, wanted, units, vault)
+    built = build_draft(
+        item, reading, wanted, labeller, vault=vault, sandbox=sandbox, actor=actor, pages=pages
+    )
+    return built, pipeline.edition_type(reading, wanted)
+
+
+def plan_draft(
+    item: Item,
+    reading: Reading,
+    audience: Audience,
+    publisher: Publisher,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    actor: Actor,
+) -> pipeline.Wanted:
+    """Return the plan of an edition that is not approved yet. What is undecided is hidden."""
     wanted = wanted_for(item, reading, audience, units, vault, actor, open_too=True)
     wanted = add_paper(wanted, item, reading, publisher, units=units, vault=vault)
-    labeller = reserved_labels(item.case, reading, wanted, units, vault)
-
-    is_paged = pipeline.is_paged(reading, wanted)
     undecided_spots = []
-    if is_paged:
-        with units() as uow:
+    with units() as uow:
+        is_figure = is_picture_of_paper(item, uow)
+        if pipeline.is_paged(reading, wanted):
             undecided_spots = uow.find(Spot, item=item.id, state=SpotState.OPEN)
-    wanted = replace(wanted, regions=[*wanted.regions, *map(cover_spot, undecided_spots)])
+    regions = [*wanted.regions, *map(cover_spot, undecided_spots)]
+    return replace(wanted, regions=regions, is_figure=is_figure)
 
+
+def build_draft(
+    item: Item,
+    reading: Reading,
+    wanted: pipeline.Wanted,
+    labeller: Labeller,
+    *,
+    vault: Vault,
+    sandbox: Sandbox,
+    actor: Actor,
+    pages: Sequence[int] = (),
+    pictures: ProvedPictures | None = None,
+) -> bytes:
+    """Build the edition of ``plan_draft``: only these ``pages``, if it keeps the source's."""
+    is_paged = pipeline.is_paged(reading, wanted)
+    dpi = choose_dpi(reading, pipeline.DPI)
     if pages and is_paged:
         chosen = tuple(page for page in reading.pages if page.number in pages)
         if not chosen:
@@ -513,11 +546,9 @@ def preview_file(
         wanted = replace(wanted, regions=[box for box in wanted.regions if box.page in pages])
         pages = [page.number for page in chosen]
 
-    dpi = choose_dpi(reading, pipeline.DPI)
     render = _make_renderer(item, vault, sandbox, actor, dpi, pages)
     grounds = _draw_grounds(item, reading, vault, sandbox, actor, dpi) if is_paged else None
-    built = pipeline.build(reading, wanted, labeller, render, grounds=grounds)
-    return built, pipeline.edition_type(reading, wanted)
+    return pipeline.build(reading, wanted, labeller, render, pictures=pictures, grounds=grounds)
 
 
 def reserved_labels(

@@ -8,7 +8,7 @@ from functools import partial
 
 from services.redaction.domain.file_titles import FileTitle, is_attached, make_standard_titles
 from services.redaction.domain.passages import Passage, concerns
-from services.redaction.domain.records import Edition, Item, Review
+from services.redaction.domain.records import Item, Review
 from services.redaction.handlers.deciding.own_titles import OwnTitle
 from services.redaction.handlers.deciding.proposals import open_review
 from services.redaction.handlers.documents.reviews import current_items, find_typed_titles
@@ -69,8 +69,9 @@ def save_titles(
             uow.add(FileTitle(item, document, review.case, version, sealed, person))
 
 
-def choose_title(
-    edition: Edition,
+def choose_file_title(
+    item: str,
+    audience: str,
     review: Review,
     check: CheckTitle,
     units: UnitOfWorkFactory,
@@ -80,7 +81,7 @@ def choose_title(
     *,
     is_whole: bool = True,
 ) -> tuple[str, bytes | None]:
-    """What an edition's recipients see it called and, if that was typed, the sealed words.
+    """What an audience sees its copy of a file called and, if that was typed, the sealed words.
 
     A typed title that fails the ``check`` gives way to the file's ``own``, and that to the standard
     one, which is empty until the document's reference is known. So does the typed title of a file
@@ -92,23 +93,23 @@ def choose_title(
         name = titles_of([review.id], uow)[review.id]
         items = current_items(review, uow)
         reader, passages = (
-            Audience.parse(edition.audience),
-            uow.find(Passage, document=review.id, item=edition.item),
+            Audience.parse(audience),
+            uow.find(Passage, document=review.id, item=item),
         )
         typed = (
             []
             if not is_whole or any(concerns(one, reader) for one in passages)
-            else uow.find(FileTitle, id=edition.item)
+            else uow.find(FileTitle, id=item)
         )
-    passes = partial(check, edition.case, edition.audience)
+    passes = partial(check, review.case, audience)
     for one in typed:
         title = vault.open_value(one.case, PURPOSE, one.sealed).decode()
         if passes(title):
             return add_reference(title, name.reference, name.purpose), one.sealed
     if not name.reference:
         return "", None
-    own_passes = partial(check_own or check, edition.case, edition.audience)
-    return propose_title(edition.item, items, name, own or OwnTitle(), own_passes), None
+    own_passes = partial(check_own or check, review.case, audience)
+    return propose_title(item, items, name, own or OwnTitle(), own_passes), None
 
 
 def propose_title(

@@ -19,6 +19,7 @@ from services.redaction.web.pages import (
     queue,
     read,
     read_again,
+    read_copies,
     register,
     release,
     review,
@@ -42,6 +43,7 @@ def blueprint(
     words.add(pages, desk)
     review.add(pages, desk)
     release.add(pages, desk)
+    read_copies.add(pages, desk)
     read.add(pages, desk)
     papers.add(pages, desk)
     _wording.add(pages, desk)

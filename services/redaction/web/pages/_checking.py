@@ -1,21 +1,21 @@
-"""The second reader's page for a relative's copy of a record: each page beside its source."""
+"""The second reader's page for a relative's copy of a record: the copy beside its source."""
 
 from __future__ import annotations
 
 import textwrap
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
+from services.redaction.domain._selections import Choice
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
-from services.redaction.domain.records import Item
+from services.redaction.domain.reading import Page
 from services.redaction.domain.residual import DOUBTS, Answer, Risk, RiskKind, residual_risks
-from services.redaction.editions.apply import edited_blocks
 from services.redaction.engine._hints import Hint
 from services.redaction.handlers.approving import _checking as checking
 from services.redaction.handlers.approving import _choosing as choosing
@@ -31,9 +31,16 @@ from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.rules.case_rules import load_kept_marks
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import _record_pages as record_pages
+from services.redaction.web.pages import copy_pages
+from services.redaction.web.pages._choosing import tell_where_readable
 from services.redaction.web.pages.approval import lead_on
+from services.redaction.web.pages.checking_screens import (
+    CheckingScreen,
+    find_screen,
+    list_screens,
+    list_unconfirmed,
+)
 from services.redaction.web.pages.named import documents_named
-from services.redaction.web.pages.preview import is_paged
 from services.redaction.web.pages.release import RISKS
 from services.redaction.web.pages.withhold import name_file
 from shared.domain.errors import Conflict, Invalid
@@ -51,15 +58,18 @@ _NOT_REPEATED = frozenset(
 )
 """The officer's hints that the page shows in other ways."""
 _LONGEST_QUOTE = 60  # characters
+_IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
+_SHOWN_AGAIN = {
+    "you": "You left this passage out, and an officer has shown it again",
+    "another": "Another second reader left this passage out, and an officer has shown it again",
+}
 
 
 @dataclass(frozen=True, slots=True)
 class _Row:
-    """A passage, with the cells of each line of the relative's copy. ``key`` leaves it out."""
+    """A passage of the source, with what is said beside it. ``key`` leaves it out."""
 
     source: record_pages.ShownPassage
-    lines: Sequence[tuple[str, Sequence[str]]]
-    pictures: Sequence[str]
     notes: Sequence[str]
     is_in_copy: bool
     key: str
@@ -104,21 +114,26 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     action, _, position_id = request.form.get("do", "").partition(":")
     if action == "confirm":
         return _confirm(desk, record)
+    left_out: list[Choice] = []
     with desk.units() as uow:
         changes = choosing.Changes(record, identity().actor, uow)
         if action == "leave-out":
             position = record.find_position(position_id)
             reason = LEFT_OUT if position.is_heading else request.form.get("reason", "")
-            changes.leave_out_more(
-                choosing.leave_out(position, choosing.check_reason(record, reason))
-            )
+            left_out = choosing.leave_out(position, choosing.check_reason(record, reason))
+            changes.leave_out_more(left_out)
+            checking.note_left_out(changes, position)
         elif action == "undo":
+            gone = {position.id for position in record.positions if position.state not in _IN_COPY}
             changes.undo(as_officer=False)
+            back = [position for position in record.positions if position.id in gone]
+            checking.forget_left_out(record, back, identity().actor, uow)
         elif action == "send-back":
             checking.send_back(changes, request.form.get("note", "").strip().replace("\r\n", "\n"))
         else:
             raise Invalid("action-unknown", "Press one of the buttons")
         uow.commit()
+    tell_where_readable(record, left_out)
     if action == "send-back":
         happened = f"is back with the officer, to change the passages for {record.audience.label}."
         return lead_on(desk, record.review.id, happened)
@@ -130,18 +145,14 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     document, relative = record.review.id, record.audience
     looked = desk.look(document, [relative])
     check = desk.check_passages(record, looked)
-    hashes = check.hash_page(_find_page(record, request.form.get("at", "")))
-    if not set(hashes) <= set(request.form.get("shown", "").split()):
-        raise Conflict(
-            "passages-changed", "This page has changed since you opened it. Read it again"
-        )
-    with desk.units() as uow:
-        checking.confirm(record, hashes, uow)
-        uow.commit()
+    copies = desk.list_copies(document, [relative])
+    screens = list_screens(check, copies)
+    if screens:
+        _confirm_screen(desk, check, find_screen(screens, request.form.get("at", "")))
+    unconfirmed = list_unconfirmed(screens, check)
 
     # She has seen the copy of each printed page, which is what a page with handwriting asks for.
     seen_pages = request.form.getlist("page-question")
-    unconfirmed = check.list_unconfirmed()
     still_open = [question.risk for question in looked.risks if question.open_for]
     settled = [risk for risk in still_open if risk.page and risk.id in seen_pages]
     if not unconfirmed:
@@ -152,7 +163,7 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
         desk.answer_risks(document, [relative], answers)
 
     if unconfirmed:
-        return redirect(_link(record, check.list_pages()[unconfirmed[0] - 1][0].id), 303)
+        return redirect(_link(record, unconfirmed[0].id), 303)
     if not record.for_request and not choosing.has_anything_shown(record):
         raise Conflict(
             "nothing-chosen",
@@ -166,12 +177,26 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     return lead_on(desk, document, f"was approved for {relative.label}.")
 
 
-def _find_page(record: RelativesRecord, position_id: str) -> list[Position]:
-    """Return the passages of the page on which this one begins."""
-    if not record.positions:
-        return []
-    page_id = record.find_position(position_id).page_id
-    return [position for position in record.positions if position.page_id == page_id]
+def _confirm_screen(desk: Desk, check: checking.Checking, screen: CheckingScreen | None) -> None:
+    """Raises Conflict ``passages-changed`` unless the form was shown with all that is on it."""
+    record = check.record
+    changed = Conflict(
+        "passages-changed", "This page has changed since you opened it. Read it again"
+    )
+    if screen is None:
+        raise changed
+    hashes = check.hash_page(screen.positions)
+    if not set(hashes) <= set(request.form.get("shown", "").split()):
+        raise changed
+    if copy := screen.copy:
+        receipts = {copy.make_receipt(number, record.audience) for number in screen.numbers}
+        if not receipts <= set(request.form.getlist(copy_pages.FIELD)):
+            raise changed
+        desk.confirm_pages(record.review.id, [copy], receipts)
+    with desk.units() as uow:
+        checking.confirm(record, hashes, uow)
+        checking.forget_left_out(record, screen.positions, identity().actor, uow)
+        uow.commit()
 
 
 # --- showing --------------------------------------------------------------------------------------
@@ -200,46 +225,56 @@ def _render(desk: Desk, record: RelativesRecord, problem: str = "") -> str:
 
 
 def _describe_page(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
-    check = desk.check_passages(record)
-    pages, unconfirmed = check.list_pages(), check.list_unconfirmed()
-    if at := request.values.get("at"):
-        page = _find_page(record, at)
-    else:
-        page = pages[unconfirmed[0] - 1 if unconfirmed else 0] if pages else []
-    if not page:
-        return {"rows": []}
+    try:
+        return _describe_screen(desk, record)
+    except Invalid as error:
+        # She must still be able to send the passages back.
+        return {"refusal": error.message}
 
-    file = page[0].file
-    page_ids = [positions[0].page_id for positions in pages]
-    order = [positions[0].page_id for positions in record.list_pages()]
-    earlier = [p for p in pages if order.index(p[0].page_id) < order.index(page[0].page_id)]
-    later = [p for p in pages[len(earlier) :] if p[0].page_id != page[0].page_id]
-    rows = list(_list_rows(check, page, _list_remarks(desk, record, file)))
-    printed = record_pages.list_printed_pages([row.source for row in rows])
-    if not is_paged(desk, file.item, file.reading, record.audience):
-        printed = []  # Her copy is typeset, so its words are all that there is to check.
-    numbers = {printed_page.number for printed_page in printed}
+
+def _describe_screen(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
+    check = desk.check_passages(record)
+    screens = list_screens(check, desk.list_copies(record.review.id, [record.audience]))
+    if not screens:
+        return {}
+    unconfirmed = list_unconfirmed(screens, check)
+    # The page that she was on is gone if she has left everything on it out.
+    screen = find_screen(screens, request.values.get("at", "")) or (unconfirmed or screens)[0]
+    index = screens.index(screen)
+
+    copy, positions = screen.copy, screen.positions
+    item = copy.item if copy else positions[0].file.item
+    remarks = _list_remarks(desk, record, positions[0].file) if positions else []
     page_questions = [
         question.risk
         for question in check.questions
-        if question.open_for
-        and question.risk.item == file.item.id
-        and question.risk.page in numbers
+        if question.open_for and question.risk.item == item.id
+        if copy and copy.draft.is_paged and question.risk.page in screen.numbers
     ]
     return {
-        "rows": rows,
-        "at": page[0].id,
-        "item": file.item,
-        "file_name": name_file(file.item) if len(record.files) > 1 else "",
-        "printed": printed,
+        "at": screen.id,
+        "rows": list(_list_rows(check, positions, remarks)),
+        "part": copy and copy_pages.describe_part(copy, screen.numbers, with_file_name=False),
+        "item": item,
+        "file_name": name_file(item) if len(record.omissions.items) > 1 else "",
+        "printed": _list_printed_pages(screen),
         "page_questions": [(risk.id, RISKS[risk.kind]) for risk in page_questions],
-        "hashes": check.hash_page(page),
-        "number": len(earlier) + 1,
-        "page_count": len(earlier) + 1 + len(later),
-        "is_last": all(page_ids[number - 1] == page[0].page_id for number in unconfirmed),
-        "previous_page": earlier[-1][0].id if earlier else "",
-        "following_page": later[0][0].id if later else "",
+        "hashes": check.hash_page(positions),
+        "number": index + 1,
+        "page_count": len(screens),
+        "is_last": all(other is screen for other in unconfirmed),
+        "previous_page": screens[index - 1].id if index else "",
+        "following_page": screens[index + 1].id if index + 1 < len(screens) else "",
     }
+
+
+def _list_printed_pages(screen: CheckingScreen) -> dict[int, Page]:
+    """Return, by number, the pages of the source that a screen's pages of the copy are made of."""
+    if screen.copy is None:
+        return {}
+    draft = screen.copy.draft
+    printed = draft.reading.pages[: draft.printed_count]
+    return {page.number: page for page in printed if page.number in screen.numbers}
 
 
 def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list[Risk]:
@@ -269,9 +304,11 @@ def _list_rows(
     record, keys = check.record, iter(_KEYS)
     said: set[str] = set()
     for position in page:
-        is_in_copy = position.state in {PassageState.SHOWN, PassageState.PART}
+        is_in_copy = position.state in _IN_COPY
         shown = Covered(position.file.list_shown(position.number))
         notes = []
+        if is_in_copy and (who := check.find_who_left_out(position, identity().actor)):
+            notes.append(_SHOWN_AGAIN[who])
         for risk in (*check.list_risks(position), *remarks):
             places = [place for place in risk.places if shown.touches(*place)]
             # A child whom an informant's passage names is on every line. Once a page is enough.
@@ -281,11 +318,8 @@ def _list_rows(
         if position.state is PassageState.PART:
             notes.append("Only a part is shown. Check that it still means the same")
         hints = record.list_hints(position, position) - _NOT_REPEATED if is_in_copy else frozenset()
-        pictures = record_pages.list_picture_files(record, position, shown)
         yield _Row(
             source=record_pages.describe_passage(record, position, hints),
-            lines=list(_read_lines(check, position)) if is_in_copy else [],
-            pictures=[_link_copy(record, picture) for picture in pictures],
             notes=list(dict.fromkeys(notes)),
             is_in_copy=is_in_copy,
             key=next(keys, "") if is_in_copy else "",
@@ -297,25 +331,6 @@ def _write_note(risk: Risk, words: str) -> str:
     quoted = textwrap.shorten(words, _LONGEST_QUOTE, placeholder="…")
     source = f" ({risk.source})" if risk.source else ""
     return f"{RISKS[risk.kind]}: \u201c{quoted}\u201d{source}"
-
-
-def _link_copy(record: RelativesRecord, picture: Item) -> str:
-    """Return the address of a picture as the relative will get it, with its covers."""
-    return url_for(
-        "redaction.preview_picture",
-        document=picture.document,
-        item=picture.id,
-        page=1,
-        audience=str(record.audience),
-    )
-
-
-def _read_lines(check: checking.Checking, position: Position) -> Iterator[tuple[str, list[str]]]:
-    """Yield the kind and the cells of each block of a passage, as her copy is typeset."""
-    passage = replace(position.file.reading, blocks=position.passage.blocks)
-    for block in edited_blocks(passage, check.get_copy(position)):
-        if not block.empty:
-            yield str(block.kind), ["".join(piece.text for piece in cell) for cell in block.cells]
 
 
 def _name_reasons(record: RelativesRecord, position: Position) -> str:

@@ -49,6 +49,7 @@ from shared.web.forms import Form
 from shared.web.guard import guarded, identity, may
 
 _LOOK_FIRST = frozenset({"risks-unanswered", "near-copy-differs"})
+_COPY_UNREAD = "copy-unread"
 _IN_PLACE = "X-In-Place"
 
 Answer = Redirect | tuple[str, int]
@@ -143,6 +144,8 @@ def _answer(desk: Desk, document: str, audiences: list[Audience], *, then_approv
             return _page(desk, document, dict(answered.errors), 422)
         made = desk.approve(document, audiences) if then_approve else None
     except Conflict as error:
+        if error.code == _COPY_UNREAD:
+            return _lead_to_copies(desk, document, audiences, told)
         if not told:
             return _page(desk, document, {"": error.message}, 409)
         flash(f"{told} The document is not approved yet. {error.message}", "warning")
@@ -150,7 +153,7 @@ def _answer(desk: Desk, document: str, audiences: list[Audience], *, then_approv
     if made is None:
         flash(told or "Your answers are on the record.", "success")
         return _page(desk, document, saved=True)
-    return lead_on(desk, document, f"was approved. {_being_made(made)} {told}".strip())
+    return lead_on(desk, document, f"was approved. {describe_made(made)} {told}".strip())
 
 
 def _approve_only(desk: Desk, document: str, audiences: list[Audience]) -> Answer:
@@ -158,16 +161,35 @@ def _approve_only(desk: Desk, document: str, audiences: list[Audience]) -> Answe
     try:
         made = desk.approve(document, audiences)
     except Conflict as error:
+        if error.code == _COPY_UNREAD:
+            return _lead_to_copies(desk, document, audiences)
         if error.code not in _LOOK_FIRST:
             return _page(desk, document, {"": error.message}, 409)
         flash(error.message, "warning")
         chosen = [str(one) for one in audiences]
         return redirect(url_for("redaction.release_page", document=document, audience=chosen), 303)
-    flash(f"Approved. {_being_made(made)}" if made else _being_made(made), "success")
+    flash(f"Approved. {describe_made(made)}" if made else describe_made(made), "success")
     return redirect(url_for("redaction.document_page", document=document), 303)
 
 
-def _being_made(made: list[str]) -> str:
+def _lead_to_copies(
+    desk: Desk, document: str, audiences: list[Audience], told: str = ""
+) -> Redirect:
+    """To the page on which she reads the copies themselves, and approves them."""
+    if told:
+        flash(told, "success")
+    chosen = [str(audience) for audience in audiences]
+    with desk.units() as uow:
+        is_own_paper = is_paper(uow.get(Review, document), uow)
+    if is_own_paper:
+        address = url_for("paper_check.show", document=document, ticks=1, audience=chosen)
+    else:
+        address = url_for("redaction.read_copies", document=document, audience=chosen)
+    return redirect(address, 204 if _IN_PLACE in request.headers else 303)
+
+
+def describe_made(made: list[str]) -> str:
+    """Return what to tell a second reader whose approval ordered these editions."""
     if not made:
         return "These recipients were approved before. Nothing new is being built and checked."
     return f"{len(made)} {'copy is' if len(made) == 1 else 'copies are'} being built and checked."

@@ -10,10 +10,10 @@ from flask import Blueprint, Response, render_template, request, url_for
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Region, Review
+from services.redaction.editions.closing_pages import list_comment_blocks
 from services.redaction.editions.paper_edition import list_left_out
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.edition_plans import wanted_for
-from services.redaction.handlers.building import editions
 from services.redaction.handlers.building.papers import add_paper
 from services.redaction.handlers.building.reader import open_source_screen
 from services.redaction.web.desk import Desk, Sight
@@ -28,7 +28,7 @@ from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
-from shared.reader.released import released_picture, released_screen
+from shared.reader.released import released_screen
 from shared.reader.screens import PAGES_AT_ONCE, Screen, number_in, screen_of
 from shared.web.guard import guarded, identity
 
@@ -68,12 +68,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @pages.get("/documents/<document>/preview/<item>/pages/<int:page>.png")
     @guarded(Action.REDACTION_SEE, desk.find_item_target)
     def preview_picture(document: str, item: str, page: int) -> Response:
-        found, audience = desk.file(document, item), _audience()
-        paged = is_paged(desk, found, desk.reading(found), audience)
-        source, file_type = _built(desk, found, audience, (page,))
-        if file_type != "pdf":
-            raise Invalid("page-missing", "There is no such page.")
-        drawn = released_picture(desk.sandbox, source, 1 if paged else page)
+        drawn = desk.draft_copy(desk.file(document, item), _audience()).draw_page(page)
         return Response(drawn, mimetype="image/png")
 
 
@@ -103,14 +98,15 @@ def _plan_paper(desk: Desk, item: Item, reading: Reading, audience: Audience) ->
 
 
 def list_dropped(desk: Desk, item: Item, audience: Audience) -> list[str]:
-    """What the publication layout drops of this file: the copy has no notice that says so."""
+    """What the copy of a paper drops of this file: the copy has no notice that says so."""
     with desk.units() as uow:
         if uow.get(Review, item.document).agency != PARTNERSHIP:
             return []
     reading = desk.reading(item)
     wanted = _plan_paper(desk, item, reading, audience)
     if wanted.paper is None:
-        return []
+        lacks_comments = pipeline.is_paged(reading, wanted) and not wanted.has_comments
+        return ["comments"] if lacks_comments and list_comment_blocks(reading) else []
     left_out = list_left_out(reading, wanted.withheld, wanted.paper)
     if desk.publisher.name and not wanted.paper.publisher.name:
         left_out.append("the partnership's name and logo, because words in the name are redacted")
@@ -125,22 +121,12 @@ def _actor() -> Actor:
     return Actor(identity().actor, "review")
 
 
-def _built(
-    desk: Desk, item: Item, audience: Audience, pages: tuple[int, ...] = ()
-) -> tuple[BytesSource, str]:
-    made, file_type = editions.preview_file(
-        item, audience, units=desk.units, vault=desk.vault, sandbox=desk.sandbox, actor=_actor(),
-        pages=pages, publisher=desk.publisher,
-    )  # fmt: skip
-    return BytesSource(made), file_type
-
-
 def _screen(desk: Desk, item: Item, audience: Audience, asked: int) -> Screen:
-    """Of a copy made of pages, only those of this screen are built."""
-    if not is_paged(desk, item, desk.reading(item), audience):
-        return released_screen(desk.sandbox, *_built(desk, item, audience), asked)
-    number, count, places = screen_of(asked, item.pages, PAGES_AT_ONCE)
-    pages = tuple(place + 1 for place in places)
-    screen = released_screen(desk.sandbox, *_built(desk, item, audience, pages), 1)
-    sections = tuple(replace(one, page=pages[one.page - 1]) for one in screen.sections)
-    return replace(screen, number=number, count=count, sections=sections)
+    """Of a copy made of the source's pages, only those of this screen are built."""
+    draft = desk.draft_copy(item, audience)
+    if not draft.is_paged:
+        source = BytesSource(draft.build_typeset())
+        return released_screen(desk.sandbox, source, draft.file_type, asked)
+    number, count, places = screen_of(asked, draft.page_count, PAGES_AT_ONCE)
+    sections = tuple(draft.read_page(place + 1).section for place in places)
+    return Screen(number, count, sections, redacted=True)

@@ -66,8 +66,9 @@ def test_an_approver_answers_what_remains_visible_and_then_approves(site: Site):
     site.see_pages("doc-1")
     done = approver.post(there, f"{PATH}/approve", audience=["FAMILY:Mother", "PANEL"])
     assert "2 copies are being built" in done
-    assert "Answers of the second reader" in done
-    assert "Nothing was asked" in done
+    record = approver.get(PATH)
+    assert "Answers of the second reader" in record
+    assert "Nothing was asked" in record
     assert "Said by Becky" in approver.get(f"{PATH}/release?audience=FAMILY:Mother")
 
 
