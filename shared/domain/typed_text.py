@@ -191,7 +191,7 @@ _INPUTS = {
     FILE_TITLE: """
         redaction/titles title-""",
     WORDING: """
-        redaction/paper_check wording-""",
+        redaction/paper_check wording- wording-selected""",
     FOR_STAFF: """
         intake/AdvocateSchema email mobile
         intake/ExtendSchema reason
@@ -227,7 +227,7 @@ _INPUTS = {
         redaction/_questions note-
         redaction/approval note
         redaction/checking note
-        redaction/paper_check note
+        redaction/paper_check note selected-words
         redaction/document words
         redaction/entry addresses emails handles identifiers names phones
         redaction/import register

@@ -36,7 +36,9 @@ def agree(approver: Visitor, recipient: str) -> None:
     """Approve it for this recipient, and for those that its page has ticked."""
     approver.page.locator(f"[name=audience][value='{recipient}']").check()
     approver.press("Update this page for these recipients")
-    for box in approver.page.locator("#rare-facts, [value=needed-for-learning]").all():
+    for box in approver.page.locator(
+        "#rare-facts, #secrets-read, [value=needed-for-learning]"
+    ).all():
         box.check()
     approver.look("a paper to agree to")
     approver.press("Agree and approve")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from datetime import datetime
 
 from shared.ports.records import Record
 
@@ -32,4 +33,20 @@ def name_rewording(item: str, start: int, end: int) -> str:
     return f"{item}:{start}-{end}"
 
 
-PAPER_RECORDS = (Record(Rewording, "rewording", indexed=(("document",),)),)
+@dataclass(frozen=True, slots=True)
+class SecretsReading:
+    """The ids of the withheld passages that one draft was read for, and who last said so."""
+
+    id: str
+    case: str
+    document: str
+    secrets: tuple[str, ...]
+    read_by: str
+    read_at: datetime
+    revision: int = 0
+
+
+PAPER_RECORDS = (
+    Record(Rewording, "rewording", indexed=(("document",),)),
+    Record(SecretsReading, "secrets_reading", indexed=(("case",),)),
+)

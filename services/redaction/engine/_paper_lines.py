@@ -6,6 +6,7 @@ Its author has anonymised it already, so her words are the copy. A mark that nee
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
@@ -22,10 +23,12 @@ from services.redaction.domain._paper_days import (
 )
 from services.redaction.domain.birth_dates import QUESTIONS
 from services.redaction.domain.decisions import Covered, in_doubt, matches_register
+from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.kinship import select_kin
 from services.redaction.domain.labels import normal
-from services.redaction.domain.overlap import DETAILS
+from services.redaction.domain.overlap import DETAILS, PEOPLE
+from services.redaction.domain.paper_selections import is_selection
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Category
@@ -34,6 +37,20 @@ from shared.text.date_names import MONTHS
 
 DATES = frozenset({Category.DATE, Category.DATE_OF_BIRTH})
 _RELATIVES = select_kin("label")
+_POSSESSIVE = re.compile(r"['\u2019]s\b", re.IGNORECASE)
+_IN_MANY_NAMES = GENERIC | {
+    "academy",
+    "centre",
+    "community",
+    "high",
+    "infant",
+    "junior",
+    "medical",
+    "primary",
+    "saint",
+    "secondary",
+    "st",
+}
 
 
 class LineKind(StrEnum):
@@ -43,6 +60,7 @@ class LineKind(StrEnum):
     IN_RECORDS = "in-records"
     OTHER_NAME = "other-name"
     EXACT_DAY = "exact-day"
+    SELECTED = "selected"
 
 
 class Need(NamedTuple):
@@ -51,6 +69,13 @@ class Need(NamedTuple):
     kind: LineKind
     why: str = ""
     may_pass: bool = True
+
+
+class HiddenName(NamedTuple):
+    """A name that the case hides from a paper's reader. Two people can pass a professional's."""
+
+    words: str
+    may_be_professionals: bool
 
 
 @dataclass(frozen=True)
@@ -66,11 +91,14 @@ class PaperFile:
     """Those among them that may be a professional's, which two people can pass."""
     in_records: Collection[str]
     """The fingerprints of its marks that the case's records hold too."""
+    hidden_names: Collection[HiddenName] = ()
 
     def find_need(self, mark: Proposal) -> Need | None:  # noqa: PLR0911 - one flat list
         """Return why a mark needs a person, or None if it does not."""
         if need := self._find_must_change(mark):
             return need
+        if is_selection(mark):
+            return Need(LineKind.SELECTED)
         if mark.detector == BY_HAND:
             return Need(LineKind.OTHER_NAME, "An officer chose to redact it")
         words = self.text[mark.start : mark.end]
@@ -82,11 +110,41 @@ class PaperFile:
             return None
         if mark.category in NAMED and self._is_registered_without_spaces(words):
             return Need(LineKind.MUST_CHANGE, "It may be a name on the register, spelt as one word")
-        if mark.fingerprint in self.in_records:
-            return Need(LineKind.IN_RECORDS)
+        return self._judge_name(mark, words)
+
+    def _judge_name(self, mark: Proposal, words: str) -> Need | None:
+        """Return the need of a name, an address or a number that is not itself hidden."""
+        is_in_records = mark.fingerprint in self.in_records
         if mark.category in NAMED and (self._is_report_name(words) or _is_ordinary(words)):
+            return Need(LineKind.IN_RECORDS) if is_in_records else None
+        # A researcher who is cited may share a name with somebody in the records.
+        may_be_namesake = is_in_records and mark.category in PEOPLE
+        if not may_be_namesake and (need := self._find_part_of_hidden(words)):
+            return need
+        return Need(LineKind.IN_RECORDS if is_in_records else LineKind.OTHER_NAME)
+
+    def _find_part_of_hidden(self, words: str) -> Need | None:
+        """Return the need of "St Oswin's" where the case hides "St Oswin's Primary School"."""
+        telling = _split_name(words) - _IN_MANY_NAMES
+        wholes = [name for name, parts in self._hidden_parts.items() if telling <= parts]
+        if not telling or not wholes:
             return None
-        return Need(LineKind.OTHER_NAME)
+        if all(name.may_be_professionals for name in wholes):
+            return Need(
+                LineKind.MUST_CHANGE,
+                "It is part of a name that is hidden in this case. It may be a professional's",
+            )
+        if len(words.split()) == 1 and all(map(is_everyday, telling)):
+            return Need(
+                LineKind.MUST_CHANGE, "It may be part of a name that is hidden in this case"
+            )
+        return Need(
+            LineKind.MUST_CHANGE, "It is part of a name that is hidden in this case", may_pass=False
+        )
+
+    @cached_property
+    def _hidden_parts(self) -> dict[HiddenName, set[str]]:
+        return {name: _split_name(name.words) for name in self.hidden_names}
 
     def _find_must_change(self, mark: Proposal) -> Need | None:
         words = self.text[mark.start : mark.end]
@@ -138,6 +196,10 @@ class PaperFile:
     @cached_property
     def _registered(self) -> set[str]:
         return select_registered(self.text, self.marks, self.register)
+
+
+def _split_name(name: str) -> set[str]:
+    return set(normal(_POSSESSIVE.sub("", name)).split())
 
 
 def _is_word_for_a_relative(words: str) -> bool:

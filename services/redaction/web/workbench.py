@@ -62,7 +62,7 @@ from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
 from services.redaction.handlers.rules.found_names import list_found_by_rules
-from services.redaction.handlers.rules.likenesses import Alike, compare_files
+from services.redaction.handlers.rules.likenesses import Alike, compare_files, drop_own_paper
 from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web._undo_api import report_notes
 from services.redaction.web.case_table import READERS
@@ -124,6 +124,7 @@ class _Rows:
         views = views_of(review, uow)
         items = tuple(item.id for item, _ in views)
         passages = passages_of(review, uow)
+        alike = drop_own_paper(case_places.list_open_likenesses(review.case, uow), document, uow)
         return cls(
             review,
             uow.get(CaseRegister, review.case),
@@ -139,11 +140,7 @@ class _Rows:
             describe_copies(review, uow),
             find_reopening(review, uow),
             faults.list_stopped(review, uow) if review.state is ReviewState.PROPOSED else (),
-            [
-                one
-                for one in case_places.list_open_likenesses(review.case, uow)
-                if one.item in items
-            ],
+            [likeness for likeness in alike if likeness.item in items],
             load_record_recipients(review, uow),
         )
 
@@ -307,6 +304,7 @@ class Workbench:
                 if secrets
                 else rows.alike
             )
+            alike = drop_own_paper(alike, document, uow)
         places = {(hit.item, one) for hit in hits for one in hit.places}
         places = places if secrets else case_places.list_doubts(rows.hits, rows.passages)
         case, ports = rows.review.case, (desk.units, desk.vault, actor)

@@ -234,6 +234,8 @@ class PaperCheck:
         return self
 
     def approve(self, *recipients, **fields):
-        """Tick these recipients, read the page for them, confirm any rare facts, and agree."""
+        """Tick these recipients, read the page for them, confirm what it asks, and agree."""
         self.press("show", audience=[AUDIENCES[whom] for whom in recipients])
+        for box in self.page.xpath("//input[@name='secrets-read']"):
+            box.checked = True
         assert self.press("approve", **{"rare-facts": "read"} | fields).status == 303, self.text

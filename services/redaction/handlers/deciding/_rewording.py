@@ -10,17 +10,24 @@ from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain._paper_records import REWORDING, Rewording, name_rewording
 from services.redaction.domain._paper_wording import find_start
-from services.redaction.domain.decisions import Covered, proposed
+from services.redaction.domain.decisions import Covered, by_hand, proposed, relabelled
+from services.redaction.domain.paper_selections import SELECTION_LABEL, Range, widen_selection
 from services.redaction.domain.records import Item, Proposal, Review
-from services.redaction.domain.spans import Detect
-from services.redaction.engine._paper_lines import DATES, LineKind, PaperFile
-from services.redaction.handlers.deciding.proposals import open_review
+from services.redaction.domain.spans import BY_SENDER, Category, Detect
+from services.redaction.engine._paper_lines import LineKind, PaperFile
+from services.redaction.handlers.deciding.proposals import add_accepted, open_review
+from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.stored_register import open_salt
-from services.redaction.handlers.rules._paper_marks import list_in_records, list_possible_readers
+from services.redaction.handlers.rules._paper_marks import (
+    list_hidden_names,
+    list_in_records,
+    list_possible_readers,
+)
 from services.redaction.handlers.rules._typed_wordings import explain_refusal, open_typed
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Invalid
+from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import find_sentence
@@ -66,9 +73,7 @@ class WordingChecker:
             raise Invalid(
                 "wording", "Use other words. These include a name or detail from the case"
             )
-        is_key_day = mark.category in DATES and name_key_day(
-            text[mark.start : mark.end], self.rules.register
-        )
+        is_key_day = name_key_day(text[mark.start : mark.end], self.rules.register)
         if is_key_day and LineKind.EXACT_DAY in kinds:
             raise Invalid("wording", "Use words that do not give an exact date")
         return Typed(words, has_detail=bool(kinds))
@@ -85,7 +90,8 @@ class WordingChecker:
         with self.units() as uow:
             marks = proposed(item, sentence, spans, open_salt(item.case, uow, self.vault))
             in_records = list_in_records(self.review, sentence, marks, uow, self.vault)
-        file = PaperFile(sentence, marks, register, Covered(()), Covered(()), in_records)
+            names = list_hidden_names(self.rules, list_possible_readers(self.review, uow))
+        file = PaperFile(sentence, marks, register, Covered(()), Covered(()), in_records, names)
         return {need.kind for found in marks if (need := file.find_need(found))}
 
 
@@ -102,7 +108,8 @@ def store_wordings(
     review = open_review(document, uow)
     stored = _load_stored([*typed, *dropped], uow, vault)
     for mark in dropped:
-        if (key := name_rewording(mark.item, mark.start, mark.end)) in stored:
+        key = name_rewording(mark.item, mark.start, mark.end)
+        if stored.pop(key, None):
             uow.remove(Rewording, key)
     for mark, (words, has_detail) in typed.items():
         key = name_rewording(mark.item, mark.start, mark.end)
@@ -125,6 +132,55 @@ def store_wordings(
         else:
             uow.add(wording)
     reconcile_case(review.case, [document], uow, vault, announce=False)
+
+
+def mark_selection(item: Item, text: str, place: Range, uow: UnitOfWork, vault: Vault) -> Proposal:
+    """Return the mark for words that an officer selected. It is not stored."""
+    marks = [mark for mark in find_proposals(item, uow) if mark.detector != BY_SENDER]
+    place = widen_selection(text, *place, marks)
+    for mark in marks:
+        if (mark.start, mark.end) == place:
+            return mark
+    salt = open_salt(item.case, uow, vault)
+    return by_hand(item, text, [place], Category.OTHER, SELECTION_LABEL, salt)[0]
+
+
+def store_selection(
+    selected: Proposal,
+    typed: Typed | None,
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+    clock: Clock,
+) -> None:
+    """Have every copy of an open paper print ``typed`` for the selected words, or else [Withheld].
+
+    That holds in this one place. Raises Conflict ``review-not-open``.
+    """
+    open_review(selected.document, uow)
+    inside = [
+        mark
+        for mark in find_proposals(uow.get(Item, selected.item), uow)
+        if selected.start <= mark.start and mark.end <= selected.end
+        if mark.detector != BY_SENDER
+    ]
+    same_place = [
+        mark for mark in inside if (mark.start, mark.end) == (selected.start, selected.end)
+    ]
+    # Another mark of the same length could outrank hers, and some recipients read its words.
+    for mark in same_place:
+        chosen = relabelled(mark, SELECTION_LABEL, person, clock.now())
+        if mark.category == Category.DATE_OF_BIRTH:  # which has its own label, whatever is chosen
+            chosen = replace(chosen, category=str(Category.DATE))
+        uow.save(chosen)
+    if not same_place:
+        add_accepted(selected, person, uow, clock)
+
+    # A wording for some of the selected words would be printed in the middle of hers.
+    dropped = [mark for mark in inside if not typed or mark not in same_place]
+    wordings = {selected: typed} if typed else {}
+    store_wordings(selected.document, wordings, dropped, person=person, uow=uow, vault=vault)
 
 
 def _load_stored(

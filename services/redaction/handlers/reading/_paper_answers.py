@@ -10,6 +10,7 @@ from dataclasses import replace
 from services.redaction.domain._paper_records import Rewording, name_rewording
 from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
 from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.paper_selections import is_selection, list_whole_places
 from services.redaction.domain.records import Item, Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.term_records import FOR_CASE
@@ -74,12 +75,21 @@ def carry_answers(
     for setting, mark, wording in _list_answers(earlier_items if papers else (), uow, vault):
         answers[setting].append((mark, wording))
 
+    seen_before = _list_selected_words(earlier_items if papers else (), uow, vault)
+
     carried = []
     for mark in marks:
         if mark.item not in papers or mark.detector == BY_SENDER:
             carried.append(mark)
             continue
-        same = answers[_find_setting(texts[mark.item], mark)]
+        text = texts[mark.item]
+        setting = _find_setting(text, mark.start, mark.end)
+        if is_selection(mark) and setting not in answers:
+            # Selected words are asked about in a new sentence, and not where she left them before.
+            whole_places = list_whole_places(text, text[mark.start : mark.end])
+            if setting in seen_before or (mark.start, mark.end) not in whole_places:
+                continue
+        same = answers.get(setting, [])
         # Equal sentences cannot be told apart, so they must have been answered alike.
         if len({earlier.state for earlier, _ in same}) != 1 or not _is_same_thing(mark, same[0][0]):
             carried.append(replace(mark, state=ProposalState.OPEN, decided_by="", decided_at=None))
@@ -117,14 +127,28 @@ def _list_answers(
             text = open_text(item, vault)
             for mark in marks:
                 wording = typed.get(name_rewording(item.id, mark.start, mark.end))
-                yield _find_setting(text, mark), mark, wording
+                yield _find_setting(text, mark.start, mark.end), mark, wording
 
 
-def _find_setting(text: str, mark: Proposal) -> _Setting:
+def _list_selected_words(items: Sequence[Item], uow: UnitOfWork, vault: Vault) -> set[_Setting]:
+    """Return every setting of the words that were selected in one place of these files."""
+    settings = set()
+    for item in items:
+        selections = list(filter(is_selection, find_proposals(item, uow)))
+        if not selections:
+            continue
+        with pass_over(item):
+            text = open_text(item, vault)
+            for words in {text[mark.start : mark.end] for mark in selections}:
+                settings |= {_find_setting(text, *place) for place in places_of(text, words)}
+    return settings
+
+
+def _find_setting(text: str, mark_start: int, mark_end: int) -> _Setting:
     """A paragraph's number is left aside, since one new paragraph changes all that follow."""
-    line_start = text.rfind("\n", 0, mark.start) + 1
-    line = text[line_start : mark.end] + text[mark.end :].partition("\n")[0]
-    start, end = mark.start - line_start, mark.end - line_start
+    line_start = text.rfind("\n", 0, mark_start) + 1
+    line = text[line_start:mark_end] + text[mark_end:].partition("\n")[0]
+    start, end = mark_start - line_start, mark_end - line_start
     first, last = find_sentence(line, start, end, _REACH, layout=Layout.PARAGRAPH)
     before = _PARAGRAPH_NUMBER.sub("", line[first:start])
     return " ".join(before.split()), line[start:end], " ".join(line[end:last].split())

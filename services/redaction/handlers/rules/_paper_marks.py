@@ -12,10 +12,11 @@ from dataclasses import dataclass, replace
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.papers import Opening, Paper
-from services.redaction.domain.policy import Treatment, treatment
+from services.redaction.domain.policy import Treatment, may_stay, treatment
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.records import (
     CaseRegister,
@@ -27,10 +28,10 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import BY_SENDER
+from services.redaction.domain.spans import BY_SENDER, Category
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.editions.paper_outline import make_outline
-from services.redaction.engine._paper_lines import DATES, PaperFile
+from services.redaction.engine._paper_lines import DATES, HiddenName, PaperFile
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import SEARCHER
@@ -40,7 +41,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._record_names import select_named_in_records
-from services.redaction.handlers.rules.case_rules import OF_WORK
+from services.redaction.handlers.rules.case_rules import OF_WORK, CaseRules
 from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
@@ -75,6 +76,7 @@ def load_paper_file(
         if secrets.rules and any(secrets.rules.is_hidden(taken, reader) for reader in readers):
             hidden += places
             of_professionals += places if taken.like.category in OF_WORK else []
+    rules = secrets.rules or CaseRules(review.case, join_transaction(uow), vault, register)
     return PaperFile(
         text=text,
         marks=marks,
@@ -82,7 +84,23 @@ def load_paper_file(
         hidden=Covered(hidden),
         of_professionals=Covered(of_professionals),
         in_records=list_in_records(review, text, marks, uow, vault),
+        hidden_names=list_hidden_names(rules, readers),
     )
+
+
+def list_hidden_names(rules: CaseRules, readers: Sequence[Audience]) -> set[HiddenName]:
+    """Return the names that the whole case hides from one of these readers."""
+    names = set()
+    for taken in rules.words.binding:
+        is_hidden = any(rules.is_hidden(taken, reader) for reader in readers)
+        if taken.like.category in NAMED and is_hidden:
+            names.add(HiddenName(taken.words, taken.like.category in OF_WORK))
+    for entry in rules.register.entries:
+        may_be_read = all(may_stay(entry, Category.PERSON, reader) for reader in readers)
+        # The register's own search finds each part of a person's name.
+        if entry.kind != "person" and not may_be_read:
+            names.update(HiddenName(name, may_be_professionals=False) for name in entry.names)
+    return names
 
 
 def list_in_records(

@@ -227,11 +227,12 @@ class CaseRules:
         folded = FoldedText(text)
         found = []
         for secret, matcher in self._matchers:
-            if self._is_withheld_from(secret, audience):
+            if self.is_withheld_from(secret, audience):
                 found += [(secret, place) for place in matcher.find_places(folded)]
         return found
 
-    def _is_withheld_from(self, secret: Secret, audience: Audience) -> bool:
+    def is_withheld_from(self, secret: Secret, audience: Audience) -> bool:
+        """Return whether a passage of the case, or of a linked one, is kept from an audience."""
         if concerns(secret, audience, self.register):
             return True
         is_of_linked_case = secret.case != self.case

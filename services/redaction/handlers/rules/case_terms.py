@@ -19,6 +19,7 @@ from services.redaction.domain.case_table import Decisions, Row, RowState, list_
 from services.redaction.domain.decisions import fingerprint, span_of
 from services.redaction.domain.hidden_words import HiddenWords
 from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.paper_selections import is_selection
 from services.redaction.domain.pictures import MARK_STATES, PICTURE
 from services.redaction.domain.records import (
     CaseRegister,
@@ -302,6 +303,8 @@ def _load_files(
 
 
 def _is_line(marks: Marks) -> bool:
+    if is_selection(marks.key):
+        return False  # It holds in one place. With a row, its words would be sought in every file.
     return marks.state is not ProposalState.REJECTED or bool(marks.decided_by)
 
 

@@ -25,6 +25,7 @@ from services.redaction.domain.senders_words import blank_notes
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine.retellings import Ranking, Sentence, Stemmed, stem_sentences
 from services.redaction.handlers.documents.case_files import SEARCHER, list_files, open_noted_text
+from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.reviews import open_reading, source_context
 from services.redaction.handlers.rules.case_secrets import open_wordings
 from services.redaction.handlers.rules.name_search import pass_over
@@ -90,6 +91,17 @@ def list_likenesses(
         likeliest = sentences[:SHOWN]
         found += [Alike(sentence.item, sentence.start, sentence.end) for sentence in likeliest]
     return list(dict.fromkeys(found))
+
+
+def drop_own_paper(found: Sequence[Alike], document: str, uow: UnitOfWork) -> list[Alike]:
+    """Return the likenesses that a document's workbench lists.
+
+    Those in a paper itself are not among them: its checking page has them under their secrets.
+    """
+    if not found:
+        return []
+    own = {item.id for item in uow.find(Item, document=document) if is_paper_file(item, uow)}
+    return [alike for alike in found if alike.item not in own]
 
 
 def _read_sentences(row: Likeness) -> list[Sentence]:

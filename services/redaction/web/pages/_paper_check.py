@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -28,12 +28,17 @@ from services.redaction.domain.residual import KEPT, Answer, RiskKind
 from services.redaction.domain.spans import Detect
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine._paper_lines import LineKind
-from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving import approvals, paper_secrets, second_reading
 from services.redaction.handlers.approving._author_lists import find_author_list, send_to_author
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk, Clearance
 from services.redaction.handlers.approving.recipients import list_chosen, list_written_for
 from services.redaction.handlers.deciding import faults
-from services.redaction.handlers.deciding._rewording import Typed, WordingChecker, store_wordings
+from services.redaction.handlers.deciding._rewording import (
+    Typed,
+    WordingChecker,
+    store_selection,
+    store_wordings,
+)
 from services.redaction.handlers.documents.own_papers import is_paper, is_paper_file
 from services.redaction.handlers.documents.reviews import find_rewordings
 from services.redaction.handlers.rules.case_rules import CaseRules
@@ -44,6 +49,9 @@ from services.redaction.web.pages._paper_lines import OFFER, OWN, PASS, CheckedF
 from services.redaction.web.pages.approval import lead_on
 from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named, recipients_of
 from services.redaction.web.pages.preview import is_paged, list_dropped
+from services.redaction.web.pages.secrets_beside import describe_secrets
+from services.redaction.web.pages.selected_words import Selected, read_selection
+from services.redaction.web.paper_secrets import list_my_secrets
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -57,6 +65,7 @@ _HEADINGS = {
     LineKind.IN_RECORDS: "Found in the records",
     LineKind.OTHER_NAME: "Other names",
     LineKind.EXACT_DAY: "Exact dates",
+    LineKind.SELECTED: "Words that the officer selected",
 }
 _AGREED_AS_LINES = KEPT | {RARE_FACTS, RiskKind.MUST_CHANGE}
 """The kinds of question that the page shows in its own way, and that need no reason."""
@@ -131,6 +140,16 @@ class _Paper:
     @cached_property
     def lines(self) -> list[tuple[CheckedFile, Line]]:
         return [(file, line) for file in self.files for line in file.list_lines()]
+
+    @cached_property
+    def secrets(self) -> list[paper_secrets.PaperSecret]:
+        with self.desk.units() as uow:
+            return list_my_secrets(self.review, self.readers, uow, self.desk.vault)
+
+    def list_unread_secrets(self) -> set[str]:
+        """Return the ids of the secrets that no second reader has read this draft for."""
+        with self.desk.units() as uow:
+            return paper_secrets.list_unread(self.review, self.secrets, identity().actor, uow)
 
     @property
     def is_deciding(self) -> bool:
@@ -215,6 +234,8 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
     desk, document = paper.desk, paper.review.id
     action = request.form.get("do", "")
     answers = _read_answers(paper, detect, takes_offers=action == "offers")
+    make_checker = partial(_make_checker, paper, detect)
+    selected = read_selection(desk, paper.files, make_checker, answers.errors)
     if answers.errors:
         raise _WrongFields(answers.errors)
 
@@ -234,6 +255,8 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
             desk.apply_change(
                 document, "decide", marks=seen, state=state, everywhere=False, scope="here"
             )
+    if selected:
+        _store_selected(desk, selected)
 
     now = _open(desk, document)
     waiting = [line for _, line in now.lines if line.list_open()]
@@ -241,6 +264,10 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
         return _submit(now, waiting)
     if action == "author":
         return _send_list(now)
+    if selected and action != "offers":
+        # She reads on from there. A banner would take her to the top of the page.
+        paragraph = selected.file.name_paragraph(selected.mark.start, selected.mark.end)
+        return redirect(url_for("paper_check.show", document=document, _anchor=paragraph), 303)
     told = (
         f"Warnings that still need an answer: {len(waiting)}."
         if waiting
@@ -250,17 +277,34 @@ def _decide(paper: _Paper, detect: Detect) -> ResponseReturnValue:
     return redirect(url_for("paper_check.show", document=document), 303)
 
 
+def _make_checker(paper: _Paper, detect: Detect, file: CheckedFile) -> WordingChecker:
+    desk = paper.desk
+    rules = CaseRules(paper.review.case, desk.units, desk.vault, file.register)
+    return WordingChecker(paper.review, rules, detect, desk.units, desk.vault)
+
+
+def _store_selected(desk: Desk, selected: Selected) -> None:
+    with desk.units() as uow:
+        store_selection(
+            selected.mark,
+            selected.typed,
+            person=identity().actor,
+            uow=uow,
+            vault=desk.vault,
+            clock=desk.clock,
+        )
+        uow.commit()
+
+
 def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answers:
-    desk, answers = paper.desk, _Answers()
+    answers = _Answers()
     for file, line in paper.lines:
         name = f"line-{line.id}"
         answer = request.form.get(name, "")
         if not answer and any(request.form.get(box.name, "").strip() for box in line.fields):
             answer = OWN  # She typed, and made no choice.
         if answer == OWN:
-            rules = CaseRules(paper.review.case, desk.units, desk.vault, file.register)
-            checker = WordingChecker(paper.review, rules, detect, desk.units, desk.vault)
-            _read_wordings(file, line, checker, answers)
+            _read_wordings(file, line, _make_checker(paper, detect, file), answers)
         elif answer == PASS and not line.need.may_pass and line.answer != PASS:
             answers.errors[name] = f"Reword \u201c{line.words}\u201d. It cannot be kept as written"
         elif answer in {OFFER, PASS}:
@@ -355,9 +399,16 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
         raise _WrongFields({"note": "A date must still be reworded. Send the document back"})
     if _list_open(looked, RARE_FACTS) and not request.form.get("rare-facts"):
         raise _WrongFields({"rare-facts": "Confirm that you have read the unusual facts"})
+    unread_secrets = _require_secrets_confirmed(paper)
     with desk.units() as uow:
         seen = second_reading.digest_of(second_reading.decisions_of(paper.review, uow))
     desk.see_pages(document, seen, [(item.id, page) for item, page in paper.list_pages()])
+    if unread_secrets:
+        with desk.units() as uow:
+            paper_secrets.note_reading(
+                paper.review, unread_secrets, person=identity().actor, uow=uow, clock=desk.clock
+            )
+            uow.commit()
 
     answered, told = release.apply_answers(desk, document, ticked)
     if not answered.ok:
@@ -368,6 +419,19 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
     desk.answer_risks(document, ticked, answers)
     desk.approve(document, ticked)
     return lead_on(desk, document, f"was approved. {told}".strip())
+
+
+def _require_secrets_confirmed(paper: _Paper) -> set[str]:
+    """Return the ids of the secrets that she now says she has read the paper for."""
+    unread = paper.list_unread_secrets()
+    confirmed = set(request.form.get("secrets-read", "").split())
+    if unread and not confirmed:
+        message = "Confirm that you have read the document for the withheld passages"
+        raise _WrongFields({"secrets-read": message})
+    if not unread <= confirmed:
+        message = "More was withheld after you opened this page. Read the document for that too"
+        raise _WrongFields({"secrets-read": message})
+    return unread
 
 
 def _list_open(looked: Clearance, *kinds: RiskKind) -> list[AskedRisk]:
@@ -441,6 +505,8 @@ def _render(paper: _Paper, form: Form) -> str:
         must_go_back=bool(_list_open(looked, RiskKind.MUST_CHANGE)) and is_sent_on,
         rare_facts=_list_rare_facts(paper, own) if is_sent_on else [],
         must_confirm_facts=bool(_list_open(looked, RARE_FACTS)),
+        secrets=describe_secrets(desk, paper.secrets, paper.files),
+        unread_secrets=" ".join(sorted(paper.list_unread_secrets())),
         looked=replace(looked, two_ways=()),
         findings=KINDS_OF_FINDING,
         **_describe_whole(paper),

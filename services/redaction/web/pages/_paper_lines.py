@@ -15,6 +15,8 @@ from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, in_doubt, span_of
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.paper_selections import is_selection
+from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, BlockKind
 from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
 from services.redaction.domain.spans import BY_SENDER, Replacement
@@ -46,6 +48,23 @@ class Sentence(NamedTuple):
     before: str
     words: str
     after: str
+
+
+class Piece(NamedTuple):
+    """Some of the author's words. ``instead`` is what replaces them, if all copies agree on it."""
+
+    words: str
+    is_changed: bool = False
+    instead: str = ""
+
+
+class AuthorsParagraph(NamedTuple):
+    """A block exactly as the author wrote it, in pieces that say whether any copy changes them."""
+
+    id: str
+    item: str
+    block: Block
+    pieces: Sequence[Piece]
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,6 +116,11 @@ class Line:
     def has_pass(self) -> bool:
         """Whether any of its mentions is passed, perhaps in an earlier draft."""
         return any(mark.state is ProposalState.REJECTED for mark in self.marks)
+
+    @property
+    def is_selection(self) -> bool:
+        """Whether the officer selected its words. All that is on offer is then to remove them."""
+        return is_selection(self.marks[0])
 
     def list_open(self) -> list[Proposal]:
         """Return the mentions that nobody has answered."""
@@ -166,14 +190,23 @@ class CheckedFile:
         return needs
 
     def list_withheld(self) -> list[Proposal]:
-        """Return the open marks that lie in passages which every one of these readers lacks."""
+        """Return the open marks in words that all these readers lack: withheld, or selected."""
         return [
             mark
             for mark in self._needs
             if mark.state is ProposalState.OPEN and self._is_withheld_from_all(mark)
         ]
 
+    @cached_property
+    def _selections(self) -> list[Proposal]:
+        accepted = (mark for mark in self._file.marks if mark.state is ProposalState.ACCEPTED)
+        return [mark for mark in accepted if is_selection(mark)]
+
     def _is_withheld_from_all(self, mark: Proposal) -> bool:
+        for selection in self._selections:
+            is_inside = selection.start <= mark.start and mark.end <= selection.end
+            if is_inside and (selection.start, selection.end) != (mark.start, mark.end):
+                return True
         return all(
             Covered((gap.start, gap.end) for gap in plan.withheld).holds(mark.start, mark.end)
             for plan in self._plans.values()
@@ -221,6 +254,8 @@ class CheckedFile:
 
     def _identify(self, mark: Proposal, label: str) -> object:
         """Return what is the same for all mentions of one person, place, number or day."""
+        if is_selection(mark):
+            return mark.start, mark.end
         if mark.entry or mark.candidates:
             # "Hope" may be the child in one sentence, and a word in the next.
             return mark.start if in_doubt(mark) else (mark.entry, mark.category)
@@ -313,6 +348,45 @@ class CheckedFile:
         """Return the sentence around a place, as a reader will read it."""
         first, last = self._find_sentence(start, end)
         return self._part(self.copies[reader], first, start, end, last)
+
+    @cached_property
+    def _printed_blocks(self) -> list[Block]:
+        return [
+            block
+            for block in self.reading.blocks
+            if block.kind is not BlockKind.PART and self._printed.touches(block.start, block.end)
+            if self.text[block.start : block.end].strip()
+        ]
+
+    def name_paragraph(self, start: int, end: int) -> str:
+        """Return the page's id for the first paragraph of a place; nothing if it is not printed."""
+        for block in self._printed_blocks:
+            if block.start < end and start < block.end:
+                return self._name_block(block)
+        return ""
+
+    def _name_block(self, block: Block) -> str:
+        return f"text-{self.item.path.replace('.', '-')}-{block.start}"
+
+    def list_authors_paragraphs(self) -> Iterator[AuthorsParagraph]:
+        """Yield the author's own text, as far as a copy prints it."""
+        places = [(place.start, place.end) for copy in self.copies.values() for place in copy]
+        changed = list(merge_ranges(places))
+        for block in self._printed_blocks:
+            pieces, reached = [], block.start
+            for start, end in changed:
+                first, last = max(start, block.start), min(end, block.end)
+                if first < last:
+                    instead = self._find_common_wording(start, end) if last == end else ""
+                    pieces.append(Piece(self.text[reached:first]))
+                    pieces.append(Piece(self.text[first:last], is_changed=True, instead=instead))
+                    reached = last
+            pieces.append(Piece(self.text[reached : block.end]))
+            yield AuthorsParagraph(self._name_block(block), self.item.id, block, pieces)
+
+    def _find_common_wording(self, start: int, end: int) -> str:
+        wordings = {apply_within(self.text, copy, start, end) for copy in self.copies.values()}
+        return wordings.pop() if len(wordings) == 1 else ""
 
     def list_paragraphs(self, reader: Audience) -> Iterator[tuple[Block, list[tuple[str, bool]]]]:
         """Yield each block that is printed, in pieces that say whether they were changed."""

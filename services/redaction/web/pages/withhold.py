@@ -26,7 +26,7 @@ from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.closing import Closings
-from services.redaction.handlers.rules.likenesses import compare_files
+from services.redaction.handlers.rules.likenesses import compare_files, drop_own_paper
 from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
 from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web import views
@@ -256,6 +256,7 @@ def _show_likenesses(desk: Desk, review: Review) -> list[dict[str, Any]]:
         items = {one.id for one in current_items(review, uow)}
         found = list_open_likenesses(review.case, uow, secrets)
         found += [one for one in list_open_likenesses(review.case, uow) if one.item in items]
+        found = drop_own_paper(found, review.id, uow)
     actor = Actor(identity().actor, "review")
     return show_likenesses(review.case, list(dict.fromkeys(found)), desk.units, desk.vault, actor)
 
