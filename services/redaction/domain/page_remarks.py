@@ -31,11 +31,15 @@ def list_comment_places(text: str, notes: Sequence[Range] | None = None) -> list
 
 
 def mark_comment_places(
-    text: str, replacements: Sequence[Replacement], notes: Sequence[Range] | None = None
+    text: str,
+    replacements: Sequence[Replacement],
+    notes: Sequence[Range] | None = None,
+    *,
+    has_comments: bool = True,
 ) -> list[Replacement]:
-    """The replacements, and one at each comment's place, for an edition that prints them last."""
+    """The replacements, and one at each comment's place, which says so if comments follow."""
     added = [
-        Replacement(start, end, "[comment at the end]")
+        Replacement(start, end, "[comment at the end]" if has_comments else "")
         for start, end in list_comment_places(text, notes)
         if not any(one.start < end and start < one.end for one in replacements)
     ]

@@ -95,8 +95,9 @@ def build_page_edition(
     """
     check_replacements(len(reading.text), replacements)
     _check_regions(reading, regions)
-    if has_comments:
-        replacements = mark_comment_places(reading.text, replacements, list_notes(reading))
+    replacements = mark_comment_places(
+        reading.text, replacements, list_notes(reading), has_comments=has_comments
+    )
     segmenter = Segmenter(reading, replacements, regions)
     for page in reading.pages:
         _check_page(reading, page, replacements, segmenter, reviewed)

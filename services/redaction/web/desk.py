@@ -56,6 +56,7 @@ from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.rules.case_secrets import get_version
 from services.redaction.handlers.rules.reconciling import catch_up
 from services.redaction.readers.host.client import RenderedPage, render_pages
+from services.redaction.web.paper_secrets import require_read_for_secrets
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -503,6 +504,7 @@ class Desk:
         In a browser, raises Conflict ``copy-unread`` unless she has read the copies themselves.
         """
         looked = self.look(document, audiences)
+        require_read_for_secrets(document, audiences, self.units, self.vault)
         for relative, selection in looked.selections.items():
             require_submitted(relative, selection)
             if selection.officers and identity().by_cookie:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import re
+from collections import defaultdict
 from dataclasses import dataclass, field
 
+import lxml.html
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask.testing import FlaskClient
 
@@ -117,10 +119,19 @@ class Browser:
             return answer.text
         following = answer.location.removeprefix("/redaction")
         text = self.get(following)
-        if '<form id="copies"' not in text:
-            return text
-        pages = re.findall(r'name="copy-page" value="(\w+)"', text)
-        return self.post(following, following, **{"copy-page": pages})
+        for shown in lxml.html.fromstring(text).xpath("//form[@id='copies' or @id='paper']"):
+            if "ticks" in following or shown.get("id") == "copies":
+                return self._confirm(following, shown)
+        return text
+
+    def _confirm(self, page: str, form: lxml.html.FormElement) -> str:
+        for box in form.xpath(".//input[@name='secrets-read' or @name='rare-facts']"):
+            box.checked = True
+        sent = defaultdict(list, do=["approve"])
+        for name, value in form.form_values():
+            sent[name].append(value)
+        del sent["csrf_token"]
+        return self.post(page, form.action.removeprefix("/redaction"), **sent)
 
 
 def make_site(make_database, clock: FakeClock, *, really_prove: bool = False) -> Site:

@@ -190,6 +190,11 @@ class PaperCheck:
         return _read(self.page.get_element_by_id("main-content"))
 
     @property
+    def copy(self):
+        """The words of the copies that the second reader is shown."""
+        return " ".join(map(_read, self.page.xpath("//*[@data-copy-words]")))
+
+    @property
     def lines(self):
         """By the words of each line, the heading that it stands under."""
         return {
@@ -235,7 +240,10 @@ class PaperCheck:
 
     def approve(self, *recipients, **fields):
         """Tick these recipients, read the page for them, confirm what it asks, and agree."""
-        self.press("show", audience=[AUDIENCES[whom] for whom in recipients])
+        self.press("show", audience=[AUDIENCES[whom] for whom in recipients]).agree(**fields)
+
+    def agree(self, **fields):
+        """Confirm what the page asks, and agree for those who are ticked."""
         for box in self.page.xpath("//input[@name='secrets-read']"):
             box.checked = True
         assert self.press("approve", **{"rare-facts": "read"} | fields).status == 303, self.text

@@ -181,8 +181,9 @@ def test_no_other_page_approves_an_unread_paper_but_a_program_can(told):
     page = f"/documents/{told.make_id(NAME)}"
     approver = told.make_id("approver")
     answer = told.exchange.send_form(approver, f"{page}/check", f"{page}/approve", audience=FATHER)
-    assert answer.status_code == 409
-    assert "beside the passages that are withheld" in answer.text
+    assert answer.status_code == 303
+    assert f"{page}/check?" in answer.location
+    assert told.ask_about(NAME, "officer", "GET")["state"] == "submitted"
 
     told.approve(NAME, "father")
     assert "several services" in told.read(NAME)

@@ -7,8 +7,10 @@ import zipfile
 
 from reportlab.pdfgen.canvas import Canvas
 
+from services.redaction.engine import pipeline
 from tests.builders import files, marked_files
 from tests.security.canary.pictures import draw_bars, save_picture
+from tests.security.sequences import exchange as services
 from tests.security.sequences import papers
 from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import case, exchange
@@ -45,10 +47,13 @@ def visit(case, name, end, person="approver"):
     return case.exchange.visit("redaction", case.make_id(person), address)
 
 
-def test_a_sticky_note_stays_out_of_a_report_and_the_officer_is_told(case):
+def test_a_sticky_note_stays_out_of_a_report_and_the_officer_is_told(case, monkeypatch):
     """Its place is not marked either."""
+    monkeypatch.setattr(services, "FakeProof", lambda: pipeline.prove)
     case.upload(REPORT, add_sticky_note(write_pages(KETTLE), ASIDE), kind="pdf")
-    assert "leaves out: comments" in PaperCheck(case, REPORT).text
+    officer = PaperCheck(case, REPORT)
+    assert "leaves out: comments" in officer.text
+    assert "chip shop" not in officer.text
     decide_for_professionals(case, REPORT)
     PaperCheck(case, REPORT, "approver").approve("father", "public")
 
@@ -101,7 +106,9 @@ def test_a_passage_that_she_left_out_is_shown_to_her_again_and_she_is_told(case)
 
 def test_leaving_more_out_needs_no_new_look_although_the_words_move_to_other_pages(case):
     """She reads a long copy, and an officer then takes most of its first page back."""
-    paragraphs = [f"Entry {number} says that the {'old ' * 300}kettle boiled." for number in range(12)]
+    paragraphs = [
+        f"Entry {number} says that the {'old ' * 300}kettle boiled." for number in range(12)
+    ]
     hand_in(case, "record", "\n\n".join(paragraphs), "txt")
     Choosing(case, "record").show(*(f"Entry {number} says" for number in range(12))).submit()
     assert Checking(case, "record").confirm_all() > 2
@@ -117,7 +124,9 @@ def test_leaving_more_out_needs_no_new_look_although_the_words_move_to_other_pag
 
 def test_a_record_is_not_approved_for_the_public_until_she_has_read_its_copy(case):
     """Twelve pages take two screens, and the first alone approves nothing."""
-    hand_in(case, "record", write_pages(*(f"The {noun} was dusted." for noun in papers._NOUNS[:12])))
+    hand_in(
+        case, "record", write_pages(*(f"The {noun} was dusted." for noun in papers._NOUNS[:12]))
+    )
     reader = ReadingCopies(case, "record")
     reader.confirm()
     assert case.ask_about("record", "approver", "GET")["editions"] == []
@@ -150,7 +159,9 @@ def test_whoever_worked_on_a_record_confirms_none_of_its_pages(case):
     hand_in(case, "record", KETTLE, "txt")
     address = f"/documents/{case.make_id('record')}"
     answer = case.exchange.send_form(
-        case.make_id("officer"), f"{address}/approval?view=sides", f"{address}/copies?audience=PUBLIC"
+        case.make_id("officer"),
+        f"{address}/approval?view=sides",
+        f"{address}/copies?audience=PUBLIC",
     )
     assert answer.status_code in {403, 404}
 

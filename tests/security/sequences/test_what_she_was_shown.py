@@ -149,11 +149,10 @@ def _play_paper(case, shape, seed):
     readers = ("father", "public")
     for whom in readers:
         _answer_questions(case, name, whom)
-    shown, reader = set(), PaperCheck(case, name, "approver")
+    reader = PaperCheck(case, name, "approver")
     reader.press("show", audience=[AUDIENCES[whom] for whom in readers])
-    while reader.page.xpath("//form[@id='paper']"):
-        shown |= _look_at_copy(reader)
-        reader.press_on()
+    shown = _look_at_copy(reader)
+    reader.agree()
     return shown, set().union(*(_list_released(case, name, whom) for whom in readers))
 
 

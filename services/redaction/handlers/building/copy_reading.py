@@ -181,7 +181,9 @@ class CopyToRead:
         return described
 
     def _hash_replacements(self, replacements: Iterable[Replacement]) -> set[str]:
-        return {self._hash("replacement", place.start, place.end, place.text) for place in replacements}
+        return {
+            self._hash("replacement", place.start, place.end, place.text) for place in replacements
+        }
 
     def _hash(self, *facts: object) -> str:
         said = b"copy\0" + ascii((self.item.id, facts)).encode()

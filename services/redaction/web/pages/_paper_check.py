@@ -44,9 +44,9 @@ from services.redaction.handlers.documents.reviews import find_rewordings
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import release
+from services.redaction.web.pages import copy_pages, release
 from services.redaction.web.pages._paper_lines import OFFER, OWN, PASS, CheckedFile, Line, Sentence
-from services.redaction.web.pages.approval import lead_on
+from services.redaction.web.pages.approval import describe_made, lead_on
 from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named, recipients_of
 from services.redaction.web.pages.preview import is_paged, list_dropped
 from services.redaction.web.pages.secrets_beside import describe_secrets
@@ -400,6 +400,8 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
     if _list_open(looked, RARE_FACTS) and not request.form.get("rare-facts"):
         raise _WrongFields({"rare-facts": "Confirm that you have read the unusual facts"})
     unread_secrets = _require_secrets_confirmed(paper)
+    if copy_pages.confirm_shown(desk, document, ticked):
+        raise _WrongFields({"whole": "A copy changed after you opened this page. Read it again"})
     with desk.units() as uow:
         seen = second_reading.digest_of(second_reading.decisions_of(paper.review, uow))
     desk.see_pages(document, seen, [(item.id, page) for item, page in paper.list_pages()])
@@ -417,8 +419,8 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
     agreed = _list_open(desk.look(document, ticked), *(KEPT | {RARE_FACTS}))
     answers = [Answered(q.risk.id, Answer.NOBODY, audiences=q.open_for) for q in agreed]
     desk.answer_risks(document, ticked, answers)
-    desk.approve(document, ticked)
-    return lead_on(desk, document, f"was approved. {told}".strip())
+    made = desk.approve(document, ticked)
+    return lead_on(desk, document, f"was approved. {describe_made(made)} {told}".strip())
 
 
 def _require_secrets_confirmed(paper: _Paper) -> set[str]:
@@ -525,7 +527,7 @@ def _list_rare_facts(paper: _Paper, questions: Sequence[AskedRisk]) -> list[Sent
 
 
 def _describe_whole(paper: _Paper) -> dict[str, Any]:
-    """The whole paper for the reader who is spared most, and what only the workbench can decide."""
+    """The copies or, for the officer, their pictures, and what only the workbench can decide."""
     desk, sight = paper.desk, paper.desk.sight(paper.review.id)
     reader = max(paper.readers, key=lambda reader: (reader == _PUBLIC, bool(reader.label)))
     pictured = [
@@ -534,11 +536,12 @@ def _describe_whole(paper: _Paper) -> dict[str, Any]:
         if is_paged(desk, file.item, file.reading, reader)
         for page in file.reading.pages
     ]
-    as_text = [file for file in paper.files if all(item != file.item for item, _ in pictured)]
     checked = {(check.item, check.page) for check in sight.checks}
     return {
         "whole_reader": reader,
-        "paragraphs": [shown for file in as_text for shown in file.list_paragraphs(reader)],
+        "to_read": copy_pages.describe_all_pages(desk, paper.review.id, paper.readers)
+        if paper.is_approving
+        else None,
         "pictured": pictured,
         "dropped": list_dropped(desk, paper.items[0], reader) if paper.items else [],
         "open_pictures": sum(spot.state is SpotState.OPEN for spot in sight.spots)

@@ -49,7 +49,7 @@ from shared.web.forms import Form
 from shared.web.guard import guarded, identity, may
 
 _LOOK_FIRST = frozenset({"risks-unanswered", "near-copy-differs"})
-_COPY_UNREAD = "copy-unread"
+_READ_FIRST = frozenset({"copy-unread", "secrets-unread"})
 _IN_PLACE = "X-In-Place"
 
 Answer = Redirect | tuple[str, int]
@@ -144,7 +144,7 @@ def _answer(desk: Desk, document: str, audiences: list[Audience], *, then_approv
             return _page(desk, document, dict(answered.errors), 422)
         made = desk.approve(document, audiences) if then_approve else None
     except Conflict as error:
-        if error.code == _COPY_UNREAD:
+        if error.code in _READ_FIRST:
             return _lead_to_copies(desk, document, audiences, told)
         if not told:
             return _page(desk, document, {"": error.message}, 409)
@@ -161,7 +161,7 @@ def _approve_only(desk: Desk, document: str, audiences: list[Audience]) -> Answe
     try:
         made = desk.approve(document, audiences)
     except Conflict as error:
-        if error.code == _COPY_UNREAD:
+        if error.code in _READ_FIRST:
             return _lead_to_copies(desk, document, audiences)
         if error.code not in _LOOK_FIRST:
             return _page(desk, document, {"": error.message}, 409)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from typing import Any
 
 from flask import request, url_for
 
@@ -84,7 +85,11 @@ def name_recipients(audiences: Sequence[Audience]) -> str:
 def describe_part(copy: CopyToRead, numbers: Sequence[int], *, with_file_name: bool) -> CopyPart:
     """Return what a screen needs to show these pages."""
     item, draft = copy.item, copy.draft
-    here = {"document": item.document, "item": item.id, "audience": str(draft.audience)}
+    here: dict[str, Any] = {
+        "document": item.document,
+        "item": item.id,
+        "audience": str(draft.audience),
+    }
     pages = []
     for number in numbers:
         page, picture = draft.read_page(number), ""
@@ -133,6 +138,23 @@ def _describe_next_pages(desk: Desk, copies: Sequence[CopyToRead]) -> PagesToRea
         if numbers:
             parts.append(describe_part(copy, numbers, with_file_name=has_several_files))
     return PagesToRead(parts, pages_left, is_second_look)
+
+
+def describe_all_pages(desk: Desk, document: str, audiences: Sequence[Audience]) -> PagesToRead:
+    """Return every page of these audiences' copies, whether or not she has confirmed it.
+
+    A paper is read from end to end for the case's secrets, and those may be newer than her look.
+    """
+    try:
+        copies = desk.list_copies(document, audiences)
+        has_several_files = len({copy.item.id for copy in copies}) > 1
+        parts = [
+            describe_part(copy, list(copy.describe_pages()), with_file_name=has_several_files)
+            for copy in copies
+        ]
+    except Invalid as error:
+        return PagesToRead(refusal=error.message)
+    return PagesToRead(parts)
 
 
 def confirm_shown(desk: Desk, document: str, audiences: Sequence[Audience]) -> int:
