@@ -9,11 +9,12 @@ from itertools import groupby
 
 from PIL import Image
 
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.page_changes import PageChanges, Written
 from services.redaction.domain.page_remarks import list_comment_places
 from services.redaction.domain.pagination import A4
 from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading import Block, BlockKind, EditionKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, edited_blocks
 from services.redaction.editions.chips import Chip, ChipKey, Chips
@@ -74,6 +75,17 @@ def list_comment_blocks(reading: Reading) -> list[Block]:
         elif part in _PARTS:
             blocks.append(block)
     return blocks
+
+
+def list_beyond_pages(reading: Reading) -> list[tuple[int, int]]:
+    """The text of a PDF that its own pages do not print: comments, bookmarks and links' addresses.
+
+    It is empty for any file whose copies are typeset afresh.
+    """
+    if reading.file_type != "pdf" or reading.edition is EditionKind.TEXT:
+        return []
+    printed = Covered((page.start, page.end) for page in reading.pages)
+    return printed.list_gaps(0, len(reading.text))
 
 
 def _list_covered_words(reading: Reading, regions: Sequence[Region]) -> set[str]:

@@ -183,7 +183,7 @@ def test_no_other_page_approves_an_unread_paper_but_a_program_can(told):
     answer = told.exchange.send_form(approver, f"{page}/check", f"{page}/approve", audience=FATHER)
     assert answer.status_code == 303
     assert f"{page}/check?" in answer.location
-    assert told.ask_about(NAME, "officer", "GET")["state"] == "submitted"
+    assert told.ask_about(NAME, "officer", "GET")["editions"] == []
 
     told.approve(NAME, "father")
     assert "several services" in told.read(NAME)

@@ -5,9 +5,17 @@ from __future__ import annotations
 import io
 import zipfile
 
+import docx
+import pikepdf
+import pytest
+from docx.shared import Inches
+from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 
+from services.redaction.domain.records import Edition, EditionState
 from services.redaction.engine import pipeline
+from services.redaction.handlers.documents.reviews import edition_context
+from shared.ports.vault import Actor
 from tests.builders import files, marked_files
 from tests.security.canary.pictures import draw_bars, save_picture
 from tests.security.sequences import exchange as services
@@ -104,6 +112,18 @@ def test_a_passage_that_she_left_out_is_shown_to_her_again_and_she_is_told(case)
     assert FENCE in case.read("record")
 
 
+def test_she_is_told_of_a_passage_that_she_left_out_of_an_earlier_version(case):
+    """The agency has since corrected the record, and the passage has moved."""
+    hand_in(case, "record", f"{KETTLE}\n\n{GATE}", "txt")
+    Choosing(case, "record").show("kettle", "gate").submit()
+    Checking(case, "record").leave_out("gate").confirm_all()
+
+    case.upload("corrected", f"{KETTLE}\n\n{FENCE}\n\n{GATE}", replaces="record")
+    decide_for_professionals(case, "corrected")
+    Choosing(case, "corrected").show("fence", "gate").submit()
+    assert Checking(case, "corrected").text.count("You left this passage out") == 1
+
+
 def test_leaving_more_out_needs_no_new_look_although_the_words_move_to_other_pages(case):
     """She reads a long copy, and an officer then takes most of its first page back."""
     paragraphs = [
@@ -151,6 +171,7 @@ def test_a_page_that_changed_after_she_opened_it_is_not_confirmed(case):
     case.submit("record")
     reader.confirm()
     assert GATE in reader.text
+    assert "A copy changed after you opened the page" in reader.text
     assert case.ask_about("record", "approver", "GET")["editions"] == []
 
 
@@ -183,6 +204,61 @@ def test_she_is_shown_the_description_of_a_papers_picture(case):
     hand_in(case, REPORT, describe_picture(file, "The flat above the chip shop"), "docx")
     reader = PaperCheck(case, REPORT, "approver").press("show", audience=AUDIENCES["public"])
     assert "describes a picture as: The flat above the chip shop" in reader.copy
+
+
+def _write_with_picture(where):
+    """A Word file whose one picture is in a comment, the running header or a sentence."""
+    file = docx.Document()
+    paragraph = file.add_paragraph(KETTLE)
+    if where == "comment":
+        paragraph = file.add_comment(paragraph.runs, text="Look", author="A").paragraphs[0]
+    elif where == "header":
+        paragraph = file.sections[0].header.paragraphs[0]
+    picture = io.BytesIO()
+    Image.linear_gradient("L").resize((900, 500)).save(picture, "PNG")
+    paragraph.add_run().add_picture(picture, width=Inches(5))
+    file.save(saved := io.BytesIO())
+    return saved.getvalue()
+
+
+@pytest.mark.parametrize(("where", "files"), [("sentence", 1), ("header", 2)])
+def test_a_picture_that_leaves_only_as_a_file_of_its_own_is_shown_to_her(case, where, files):
+    """The copy has no running header. A picture that stands on its pages is seen there."""
+    hand_in(case, REPORT, _write_with_picture(where), "docx")
+    reader = PaperCheck(case, REPORT, "approver").press("show", audience=AUDIENCES["father"])
+    assert len(reader.page.xpath("//*[@data-copy]")) == files
+
+
+def test_a_picture_in_a_papers_comment_stays_out_with_the_comment(case):
+    """It would otherwise leave as a file of its own."""
+    hand_in(case, REPORT, _write_with_picture("comment"), "docx")
+    PaperCheck(case, REPORT, "approver").approve("reviewer")
+    with case.exchange.units() as uow:
+        editions = uow.find(Edition, document=case.make_id(REPORT), state=EditionState.PROVED)
+    assert editions
+    for edition in editions:
+        file = case.exchange.vault.read(
+            edition.object, edition_context(edition), Actor("test", "read")
+        )
+        with pikepdf.open(io.BytesIO(file)) as pdf:
+            assert not any(page.get_images() for page in pdf.pages)
+
+
+def test_words_with_a_picture_among_them_cannot_be_removed_as_if_it_went_too(case):
+    """A selection changes words, and the picture is a file of its own."""
+    case.upload(REPORT, _write_with_picture("sentence"), kind="docx")
+    officer = PaperCheck(case, REPORT)
+    words = officer.page.xpath("//*[@id='authors-text']/p")[0].text_content()
+    assert officer.press("remove", **{"selected-words": words}).status == 422
+    assert "withhold it in the workbench" in officer.text
+
+
+def test_nobody_is_asked_about_a_sticky_note_that_stays_out(case):
+    """Speech in a paper for a relative is a question only where he can read it."""
+    note = "Tilly Doyle told the neighbour on 14 August 2025 that the lodger hit her"
+    hand_in(case, REPORT, add_sticky_note(write_pages(KETTLE), note))
+    reader = PaperCheck(case, REPORT, "approver").press("show", audience=AUDIENCES["father"])
+    assert "lodger" not in reader.text
 
 
 def describe_picture(word_file, description):

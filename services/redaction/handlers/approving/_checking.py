@@ -31,6 +31,7 @@ from services.redaction.handlers.approving.waiting_work import (
 )
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.documents._selections import store_selection
+from services.redaction.handlers.documents._versions import list_versions
 from services.redaction.handlers.documents.authorship import writers_of
 from services.redaction.handlers.documents.reviews import document_authors
 from services.redaction.handlers.documents.stored_register import open_salt
@@ -54,6 +55,7 @@ class Checking:
         self._copies: dict[str, Sequence[Replacement]] = {}
         with record.units() as uow:
             self._salt = open_salt(record.review.case, uow, record.vault)
+            self._in_earlier_versions = _load_earlier_confirmed(record, uow)
 
     def list_pages(self) -> list[list[Position]]:
         """Return the pages that she reads. For a requester, what is left out needs checking too."""
@@ -103,11 +105,16 @@ class Checking:
 
     def find_who_left_out(self, position: Position, person: str) -> str:
         """Return who left out a passage that is shown again: "you", "another", or nothing."""
-        confirmed = self.record.selection.confirmed
-        if _hash_fact(position, _LEFT_OUT, self._salt) not in confirmed:
+
+        def is_noted(fact: object) -> bool:
+            return (
+                _hash_fact(position, fact, self._salt) in self.record.selection.confirmed
+                or _hash_by_words(position, fact, self._salt) in self._in_earlier_versions
+            )
+
+        if not is_noted(_LEFT_OUT):
             return ""
-        is_hers = _hash_fact(position, (_LEFT_OUT, person), self._salt) in confirmed
-        return "you" if is_hers else "another"
+        return "you" if is_noted((_LEFT_OUT, person)) else "another"
 
     def _needs_check(self, position: Position) -> bool:
         return self.record.for_request or position.state in _IN_COPY
@@ -116,6 +123,19 @@ class Checking:
 def _hash_fact(position: Position, fact: object, salt: bytes) -> str:
     said = ascii((position.file.item.id, position.passage.ranges, fact))
     return hmac.digest(salt, b"confirmed\0" + said.encode(), "sha256").hex()[:16]
+
+
+def _hash_by_words(position: Position, fact: object, salt: bytes) -> str:
+    """A corrected version is another file, in which a passage is known only by its words."""
+    text = position.file.reading.text
+    said = ascii(([text[start:end].split() for start, end in position.passage.ranges], fact))
+    return hmac.digest(salt, b"words\0" + said.encode(), "sha256").hex()[:16]
+
+
+def _load_earlier_confirmed(record: RelativesRecord, uow: UnitOfWork) -> set[str]:
+    earlier = list_versions(record.review, uow)[1:]
+    selections = uow.find(Selection, document=earlier, audience=str(record.audience))
+    return {fact for selection in selections for fact in selection.confirmed}
 
 
 def note_left_out(changes: Changes, position: Position) -> None:
@@ -127,7 +147,7 @@ def note_left_out(changes: Changes, position: Position) -> None:
     salt = open_salt(record.review.case, uow, record.vault)
     confirmed = set(record.selection.confirmed) - {_hash_fact(position, _CONFIRMED, salt)}
     for fact in (_LEFT_OUT, (_LEFT_OUT, changes.person)):
-        confirmed.add(_hash_fact(position, fact, salt))
+        confirmed |= {_hash_fact(position, fact, salt), _hash_by_words(position, fact, salt)}
     _store_confirmed(record, confirmed, uow)
 
 
@@ -137,10 +157,11 @@ def forget_left_out(
     """Drop that note for those of these passages that she has undone or confirmed."""
     salt = open_salt(record.review.case, uow, record.vault)
     notes = {
-        _hash_fact(position, fact, salt)
+        make_hash(position, fact, salt)
         for position in positions
         if position.state in _IN_COPY
         for fact in (_LEFT_OUT, (_LEFT_OUT, person))
+        for make_hash in (_hash_fact, _hash_by_words)
     }
     _store_confirmed(record, set(record.selection.confirmed) - notes, uow)
 

@@ -210,9 +210,10 @@ def list_copies(document: str, audiences: Sequence[Audience], drafter: Drafter) 
             draft = DraftCopy(item, audience, drafter)
             if draft.is_withheld_whole:
                 continue
-            # Only a picture's first page stands in the text.
-            figures = draft.figures.values()
-            in_place |= {figure.item.id for figure in figures if figure.printed_count == 1}
+            if draft.figures and draft.prints_all_figures():
+                # Each picture also leaves as a file, of which the text has only the first page.
+                figures = draft.figures.values()
+                in_place |= {figure.item.id for figure in figures if figure.printed_count == 1}
             copy = CopyToRead(draft, drafter)
             if known := copies.get((draft.fingerprint, copy.title)):
                 known.audiences.append(audience)

@@ -106,6 +106,16 @@ class DraftCopy:
                 figures[part] = draft
         return figures
 
+    def prints_all_figures(self) -> bool:
+        """Return whether its pages, as they are built, have every one of its ``figures``.
+
+        One may stand in a part that the copy leaves out, such as a paper's running header.
+        """
+        paper = self.wanted.paper
+        logos = 1 if paper and paper.publisher.logo else 0
+        printed = {digest for page in self.typeset_pages for digest in page.pictures}
+        return len(printed) >= len(self.figures) + logos
+
     @cached_property
     def fingerprint(self) -> str:
         """What is the same for two drafts, also of two recipients, only if they are one copy."""

@@ -26,6 +26,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.terms import derive_id
+from services.redaction.editions.closing_pages import list_comment_blocks
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.parsed_readings import compute_once
@@ -190,6 +191,8 @@ class DocumentOmissions:
         withheld = self.list_withheld(item, audience, register, for_request=for_request)
         selections = _list_deciding(self.selections, audience, for_request=for_request)
         is_relative = audience.kind is AudienceKind.FAMILY
+        if not self.is_record(item) and not for_request and self._is_in_comment(item):
+            return Omissions(add_unchosen("", withheld, [EVERYTHING]))
         if not self.is_record(item) or not (is_relative or selections):
             return Omissions(withheld)
 
@@ -227,6 +230,14 @@ class DocumentOmissions:
                 notes = dict(list_pictures(self.open_reading(holder)))
                 return (holder, notes[int(part)]) if int(part) in notes else None
         return None
+
+    def _is_in_comment(self, item: Item) -> bool:
+        """Return whether a file is a picture in a comment. A paper's comments stay out."""
+        if not (holder := self.find_holder(item)):
+            return False
+        holding_file, note = holder
+        comments = list_comment_blocks(self.open_reading(holding_file))
+        return Covered((block.start, block.end) for block in comments).touches(*note)
 
     def _open_text(self, item_id: str) -> str:
         item = self.items[item_id]

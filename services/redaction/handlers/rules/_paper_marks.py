@@ -30,7 +30,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_SENDER, Category
 from services.redaction.domain.term_records import FOR_CASE
-from services.redaction.editions.closing_pages import list_comment_blocks
+from services.redaction.editions.closing_pages import list_beyond_pages
 from services.redaction.editions.paper_outline import make_outline
 from services.redaction.engine._paper_lines import DATES, HiddenName, PaperFile
 from services.redaction.handlers.documents.authorship import addressee_of
@@ -126,8 +126,7 @@ def list_in_records(
 def find_printed(reading: Reading) -> Covered:
     """Return what a publication prints of a file: no comments, hidden text or running headers."""
     if reading.edition is not EditionKind.TEXT or reading.file_type not in {"docx", "pdf", "txt"}:
-        comments = list_comment_blocks(reading) if reading.file_type == "pdf" else []
-        return Covered(Covered((b.start, b.end) for b in comments).list_gaps(0, len(reading.text)))
+        return Covered(Covered(list_beyond_pages(reading)).list_gaps(0, len(reading.text)))
     blocks = make_outline(reading, Paper(Opening.LETTER, ""), ()).blocks
     return Covered((block.start, block.end) for block, _ in blocks)
 

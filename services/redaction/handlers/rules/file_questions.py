@@ -27,6 +27,7 @@ from services.redaction.domain.residual import (
     residual_risks,
 )
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.closing_pages import list_beyond_pages
 from services.redaction.engine import pipeline
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.passage_keys import FilePassages
@@ -112,6 +113,9 @@ def _ask(
         ]
         return (*about_secrets, *hidden_elsewhere)
 
+    if not file.is_record and not recipient.is_requester:
+        # No answer about these could change a paper's copy.
+        withheld = sorted([*withheld, *list_beyond_pages(reading)])
     # One question for a sentence: the one that says what is at stake.
     covered = {one.places for one in recipient.about_secrets}
     agreed = {(one.start, one.end) for one in proposals if one.id in file.agreed}

@@ -157,6 +157,17 @@ def describe_all_pages(desk: Desk, document: str, audiences: Sequence[Audience])
     return PagesToRead(parts)
 
 
+def has_changed(desk: Desk, document: str, audiences: Sequence[Audience]) -> bool:
+    """Return whether the form was shown with a page that is no longer in these copies."""
+    receipts = {
+        copy.make_receipt(number, audience)
+        for copy in desk.list_copies(document, audiences)
+        for number in copy.describe_pages()
+        for audience in copy.audiences
+    }
+    return not receipts.issuperset(request.form.getlist(FIELD))
+
+
 def confirm_shown(desk: Desk, document: str, audiences: Sequence[Audience]) -> int:
     """Confirm the pages that the form was shown with. Return how many pages are still unread."""
     copies = desk.list_copies(document, audiences)

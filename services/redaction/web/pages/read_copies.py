@@ -50,6 +50,8 @@ def add(pages: Blueprint, desk: Desk) -> None:
         chosen = [str(audience) for audience in audiences]
         try:
             if not audiences or copy_pages.confirm_shown(desk, document, audiences):
+                if copy_pages.has_changed(desk, document, audiences):
+                    flash("A copy changed after you opened the page. Read it again.", "warning")
                 address = url_for("redaction.read_copies", document=document, audience=chosen)
                 return redirect(address, 303)
             made = desk.approve(document, audiences)

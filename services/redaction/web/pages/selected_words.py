@@ -8,7 +8,9 @@ from typing import NamedTuple
 from flask import request
 
 from services.redaction.domain._paper_wording import find_start
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.paper_selections import Range, find_at, list_whole_places
+from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.records import Proposal
 from services.redaction.handlers.deciding._rewording import Typed, WordingChecker, mark_selection
 from services.redaction.web.desk import Desk
@@ -46,6 +48,7 @@ def read_selection(
         return None
     try:
         file, place = _find_place(files)
+        _require_no_picture(file, place)
     except Invalid as error:
         errors[_WORDS] = error.message
         return None
@@ -62,6 +65,15 @@ def read_selection(
         errors[_WORDING] = error.message
         return None
     return Selected(file, mark, typed)
+
+
+def _require_no_picture(file: CheckedFile, place: Range) -> None:
+    """A picture leaves as a file of its own, whatever becomes of the words around it."""
+    if Covered(note for _, note in list_pictures(file.reading)).touches(*place):
+        raise Invalid(
+            "selection-picture",
+            "Select words only. To take a picture out, withhold it in the workbench",
+        )
 
 
 def _find_place(files: Sequence[CheckedFile]) -> tuple[CheckedFile, Range]:
