@@ -97,7 +97,23 @@ def answer_and_approve(page: Page, *, keyboard: bool = False) -> int:
         page.locator("#approve").click()
     page.wait_for_url(lambda url: url != here)
     settle(page)
+    _confirm_copies(page, keyboard=keyboard)
     return asked
+
+
+def _confirm_copies(page: Page, *, keyboard: bool) -> None:
+    """If approving led to the copies themselves, confirm them until they are approved."""
+    while "/copies?" in page.url or "/check?ticks" in page.url:
+        for box in page.locator("#secrets-read, #rare-facts").all():
+            box.press("Space")
+        button = page.locator("#copies button, #paper [value=approve]")
+        with page.expect_navigation():
+            if keyboard:
+                tab_to(page, button)
+                page.keyboard.press("Enter")
+            else:
+                button.click()
+        settle(page)
 
 
 def _fill_form(page: Page) -> int:

@@ -109,16 +109,16 @@ def page_on(approver: Visitor) -> None:
     approver.reads("Document 1 was approved")
     assert page.url.endswith("/doc-2/approval")
     assert page.title().startswith("Second reading of Document 2")
-    expect(page.locator("h1")).to_be_focused()
     approval_steps.tick(page, [FATHER])
     press("n")
     with page.expect_response(lambda one: "risk" in (one.request.post_data or "")):
         press("2")
-    page.go_back()
-    expect(page.locator("h1")).to_have_text("Document 1")
-    page.go_forward()
-    expect(page.locator("h1")).to_have_text("Document 2")
     page.get_by_role("link", name="Next document").click()
+    expect(page.locator("h1")).to_have_text("Document 3")
+    expect(page.locator("h1")).to_be_focused()
+    page.go_back()
+    expect(page.locator("h1")).to_have_text("Document 2")
+    page.go_forward()
     expect(page.locator("h1")).to_have_text("Document 3")
     approval_steps.tick(page, [FATHER])
     page.get_by_text("1 question answered for the same words elsewhere").click()
@@ -154,7 +154,11 @@ def test_a_case_is_read_by_keys_without_a_page_load(served):
     [item] = site.items("doc-3")
     with site.units() as uow:
         assert any(item.id in one for one in uow.get(Reopening, "doc-3").reasons)
-    assert loads == []
+    # Only the paper's copy is read on a page of its own, which then leads back.
+    assert [url.partition("/documents/")[2].partition("?")[0] for url in loads] == [
+        "doc-1/check",
+        "doc-2/approval",
+    ]
     assert served.faults == []
 
 
