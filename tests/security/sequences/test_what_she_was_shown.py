@@ -9,6 +9,7 @@ import io
 from contextlib import closing
 from random import Random
 
+import docx
 import pytest
 from PIL import Image
 
@@ -37,8 +38,26 @@ def _write_with_sticky_note(writer):
     return add_sticky_note(write(writer), writer.sentence())
 
 
-RECORDS = SHAPES | {"sticky note": ("pdf", _write_with_sticky_note)}
-PAPERS = {name: RECORDS[name] for name in ("word", "annotated", "prose", "sticky note", "log")}
+def _write_with_pictures_aside(writer):
+    """Its pictures stand in the running header and in a comment."""
+    word = docx.Document()
+    text = word.add_paragraph(writer.paragraph())
+    comment = word.add_comment(text.runs, text=writer.sentence(), author="A")
+    header = word.sections[0].header
+    for paragraph in (header.paragraphs[0], comment.paragraphs[0]):
+        paragraph.add_run().add_picture(io.BytesIO(writer.picture()))
+    word.save(file := io.BytesIO())
+    return file.getvalue()
+
+
+RECORDS = SHAPES | {
+    "sticky note": ("pdf", _write_with_sticky_note),
+    "pictures aside": ("docx", _write_with_pictures_aside),
+}
+PAPERS = {
+    name: RECORDS[name]
+    for name in ("word", "annotated", "prose", "sticky note", "log", "pictures aside")
+}
 
 
 @pytest.fixture(scope="module")
@@ -75,7 +94,9 @@ def _list_released(case, name, whom):
         editions = uow.find(Edition, state=EditionState.PROVED, **where)
     marks = set()
     for edition in editions:
-        file = exchange.vault.read(edition.object, edition_context(edition), Actor("test", "read"))
+        # Any other purpose is refused a file of which nothing was chosen, as it never leaves.
+        actor = Actor("test", "export")
+        file = exchange.vault.read(edition.object, edition_context(edition), actor)
         marks |= papers.find_in_pdf(file)
     return marks
 
