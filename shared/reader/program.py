@@ -189,7 +189,7 @@ def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]
     tags = _Tags(marked)
     tree = pdfium.FPDF_StructTree_GetForPage(page)
     tops = _list_tops(tree)
-    found = [one for top in tops for one in tags.passages(top) if any(one.cells)]
+    found = [passage for top in tops for passage in tags.passages(top) if any(passage.cells)]
     has_figure = any(map(_holds_figure, tops))
     pdfium.FPDF_StructTree_Close(tree)
     return Section(number, tuple(found), has_figure or (bool(edges) and not typeset))

@@ -176,6 +176,6 @@ def _is_second_of_month(text: str, earlier: tuple[int, int], place: tuple[int, i
     first, second = read_dates(text[slice(*earlier)]), read_dates(text[slice(*place)])
     if not (first and second):
         return False
-    one, other = first[-1].read, second[0].read
-    is_same_month = one.month == other.month and one.year in {0, other.year}
-    return is_same_month and one.day not in {0, other.day}
+    before, after = first[-1].read, second[0].read
+    is_same_month = before.month == after.month and before.year in {0, after.year}
+    return is_same_month and before.day not in {0, after.day}

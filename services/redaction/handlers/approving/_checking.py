@@ -132,6 +132,14 @@ def _hash_by_words(position: Position, fact: object, salt: bytes) -> str:
     return hmac.digest(salt, b"words\0" + said.encode(), "sha256").hex()[:16]
 
 
+def _hash_left_out(position: Position, person: str, salt: bytes) -> set[str]:
+    """Return the notes that a passage was left out, and by whom, for this and later versions."""
+    notes = set()
+    for fact in (_LEFT_OUT, (_LEFT_OUT, person)):
+        notes |= {_hash_fact(position, fact, salt), _hash_by_words(position, fact, salt)}
+    return notes
+
+
 def _load_earlier_confirmed(record: RelativesRecord, uow: UnitOfWork) -> set[str]:
     earlier = list_versions(record.review, uow)[1:]
     selections = uow.find(Selection, document=earlier, audience=str(record.audience))
@@ -146,8 +154,7 @@ def note_left_out(changes: Changes, position: Position) -> None:
     record, uow = changes.record, changes.uow
     salt = open_salt(record.review.case, uow, record.vault)
     confirmed = set(record.selection.confirmed) - {_hash_fact(position, _CONFIRMED, salt)}
-    for fact in (_LEFT_OUT, (_LEFT_OUT, changes.person)):
-        confirmed |= {_hash_fact(position, fact, salt), _hash_by_words(position, fact, salt)}
+    confirmed |= _hash_left_out(position, changes.person, salt)
     _store_confirmed(record, confirmed, uow)
 
 
@@ -156,13 +163,10 @@ def forget_left_out(
 ) -> None:
     """Drop that note for those of these passages that she has undone or confirmed."""
     salt = open_salt(record.review.case, uow, record.vault)
-    notes = {
-        make_hash(position, fact, salt)
-        for position in positions
-        if position.state in _IN_COPY
-        for fact in (_LEFT_OUT, (_LEFT_OUT, person))
-        for make_hash in (_hash_fact, _hash_by_words)
-    }
+    notes: set[str] = set()
+    for position in positions:
+        if position.state in _IN_COPY:
+            notes |= _hash_left_out(position, person, salt)
     _store_confirmed(record, set(record.selection.confirmed) - notes, uow)
 
 

@@ -159,12 +159,11 @@ def store_selection(
     That holds in this one place. Raises Conflict ``review-not-open``.
     """
     open_review(selected.document, uow)
-    inside = [
-        mark
-        for mark in find_proposals(uow.get(Item, selected.item), uow)
-        if selected.start <= mark.start and mark.end <= selected.end
-        if mark.detector != BY_SENDER
-    ]
+    inside = []
+    for mark in find_proposals(uow.get(Item, selected.item), uow):
+        is_inside = selected.start <= mark.start and mark.end <= selected.end
+        if is_inside and mark.detector != BY_SENDER:
+            inside.append(mark)
     same_place = [
         mark for mark in inside if (mark.start, mark.end) == (selected.start, selected.end)
     ]

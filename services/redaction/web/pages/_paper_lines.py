@@ -351,12 +351,13 @@ class CheckedFile:
 
     @cached_property
     def _printed_blocks(self) -> list[Block]:
-        return [
-            block
-            for block in self.reading.blocks
-            if block.kind is not BlockKind.PART and self._printed.touches(block.start, block.end)
-            if self.text[block.start : block.end].strip()
-        ]
+        blocks = []
+        for block in self.reading.blocks:
+            is_printed = self._printed.touches(block.start, block.end)
+            has_words = bool(self.text[block.start : block.end].strip())
+            if block.kind is not BlockKind.PART and is_printed and has_words:
+                blocks.append(block)
+        return blocks
 
     def name_paragraph(self, start: int, end: int) -> str:
         """Return the page's id for the first paragraph of a place; nothing if it is not printed."""
