@@ -40,7 +40,7 @@ from shared.ports.unit_of_work import UnitOfWork
 
 WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
 """Returns what the relative's copy of a file has in place of what."""
-_IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
+IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
 _CONFIRMED, _LEFT_OUT = "confirmed", "left out"
 
 
@@ -117,7 +117,7 @@ class Checking:
         return "you" if is_noted((_LEFT_OUT, person)) else "another"
 
     def _needs_check(self, position: Position) -> bool:
-        return self.record.for_request or position.state in _IN_COPY
+        return self.record.for_request or position.state in IN_COPY
 
 
 def _hash_fact(position: Position, fact: object, salt: bytes) -> str:
@@ -165,7 +165,7 @@ def forget_left_out(
     salt = open_salt(record.review.case, uow, record.vault)
     notes: set[str] = set()
     for position in positions:
-        if position.state in _IN_COPY:
+        if position.state in IN_COPY:
             notes |= _hash_left_out(position, person, salt)
     _store_confirmed(record, set(record.selection.confirmed) - notes, uow)
 

@@ -58,7 +58,6 @@ _NOT_REPEATED = frozenset(
 )
 """The officer's hints that the page shows in other ways."""
 _LONGEST_QUOTE = 60  # characters
-_IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
 _SHOWN_AGAIN = {
     "you": "You left this passage out, and an officer has shown it again",
     "another": "Another second reader left this passage out, and an officer has shown it again",
@@ -124,7 +123,11 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
             changes.leave_out_more(left_out)
             checking.note_left_out(changes, position)
         elif action == "undo":
-            gone = {position.id for position in record.positions if position.state not in _IN_COPY}
+            gone = {
+                position.id
+                for position in record.positions
+                if position.state not in checking.IN_COPY
+            }
             changes.undo(as_officer=False)
             back = [position for position in record.positions if position.id in gone]
             checking.forget_left_out(record, back, identity().actor, uow)
@@ -304,7 +307,7 @@ def _list_rows(
     record, keys = check.record, iter(_KEYS)
     said: set[str] = set()
     for position in page:
-        is_in_copy = position.state in _IN_COPY
+        is_in_copy = position.state in checking.IN_COPY
         shown = Covered(position.file.list_shown(position.number))
         notes = []
         if is_in_copy and (who := check.find_who_left_out(position, identity().actor)):

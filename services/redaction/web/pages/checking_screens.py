@@ -10,12 +10,10 @@ from dataclasses import dataclass
 
 from services.redaction.domain._outlines import list_outlines
 from services.redaction.domain.decisions import Covered
-from services.redaction.handlers.approving._checking import Checking
-from services.redaction.handlers.approving._relatives_record import PassageState, Position
+from services.redaction.handlers.approving._checking import IN_COPY, Checking
+from services.redaction.handlers.approving._relatives_record import Position
 from services.redaction.handlers.building.copy_reading import CopyToRead
 from services.redaction.web.pages.copy_pages import group_pages, list_with_contents
-
-_IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -73,7 +71,7 @@ def _divide_copy(
     pages_of = _place_passages(copy, positions)
     needing_a_look = list_with_contents(copy)
     for position, numbers in zip(positions, pages_of, strict=True):
-        if for_request or position.state in _IN_COPY:
+        if for_request or position.state in IN_COPY:
             needing_a_look.update(numbers)
 
     for run in group_pages(copy, needing_a_look):
@@ -84,7 +82,7 @@ def _divide_copy(
         ]
         if not for_request:
             # Of all that is left out, she needs only what stood around the chosen passages.
-            near = {position.page_id for position in here if position.state in _IN_COPY}
+            near = {position.page_id for position in here if position.state in IN_COPY}
             here = [position for position in here if position.page_id in near]
         yield CheckingScreen(f"{copy.item.path}-page-{run[0]}", copy, run, here)
 

@@ -64,13 +64,15 @@ def describe_secrets(
 ) -> SecretList:
     """Return the list for the page. Each file that is opened for it is logged."""
     read = cache(partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review")))
+    cases = {listed.secret.case for listed in secrets if listed.passage}
+    with desk.units() as uow:
+        titles = {case: name_documents(case, uow) for case in cases}
     cards: dict[object, SecretCard] = {}
     others = SecretCard()
     for listed in secrets:
         card = others
         if listed.passage:
-            with desk.units() as uow:
-                title = name_documents(listed.secret.case, uow)[listed.passage.origin.document]
+            title = titles[listed.secret.case][listed.passage.origin.document]
             sameness, new_card = _start_card(listed.passage, title, read)
             card = cards.setdefault(sameness, new_card)
             card.reasons.add(REASONS[listed.secret.reason])
