@@ -75,7 +75,8 @@ MODULES = {
         "by_document parsed_readings reviews"
     ),
     ("services.redaction.handlers.approving", "services.redaction.handlers.documents"): (
-        "authorship requesters relatives withdrawals outdated decision_hashes kept_values"
+        "authorship requesters relatives withdrawals outdated decision_hashes kept_values "
+        "recipients deadlines"
     ),
     ("services.redaction.handlers.deciding", "services.redaction.handlers.documents"): (
         "labels reopenings"
@@ -397,6 +398,10 @@ _IMPORTED_NAMES = {
         "services.redaction.handlers.documents.withdrawals:announce_wanted",
         "services.redaction.handlers.documents.withdrawals:withdraw_edition",
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
+    ),
+    "services.redaction.handlers.documents.withdrawals": (
+        "services.redaction.domain.policy:date_style",
+        "services.redaction.domain.register:DateStyle",
     ),
     "services.redaction.handlers.reading.outdated_copies": (
         "services.redaction.domain.passages:concerns",

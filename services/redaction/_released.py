@@ -35,7 +35,6 @@ from services.redaction.domain.workbench_records import CaseDecision
 from services.redaction.editions.content import bracketed
 from services.redaction.engine.page_cache import PageCache, _in_use
 from services.redaction.handlers.approving.clearance import Clearance
-from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.approving.work_queue import Progress, measure_progress
 from services.redaction.handlers.deciding.case_decisions import _take_out
 from services.redaction.handlers.deciding.file_titles import CheckTitle, choose_file_title
@@ -49,6 +48,7 @@ from services.redaction.handlers.deciding.proposals import (
     select_reached,
 )
 from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.recipients import list_written_for
 from services.redaction.handlers.documents.withdrawals import (
     LIVE,
     SHOWS_LESS,

@@ -23,19 +23,19 @@ from services.redaction.engine.signing import SignPdf
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import (
     answer_texts,
-    deadlines,
     decision_texts,
     role_lists,
     waiting_work,
 )
 from services.redaction.handlers.approving._unasked_copies import announce_older_cases
-from services.redaction.handlers.approving.recipients import on_report_finished
 from services.redaction.handlers.approving.text_checker import Prove
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.building import case_reading, editions
 from services.redaction.handlers.chronology import chronology_copies, chronology_files
-from services.redaction.handlers.documents import authorship, requesters
+from services.redaction.handlers.documents import authorship, deadlines, requesters
+from services.redaction.handlers.documents.asked_agencies import on_agencies_listed
 from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.recipients import on_report_finished
 from services.redaction.handlers.reading import (
     _stored_passages,
     destroyed_files,
@@ -274,6 +274,8 @@ def _consumers(
         "work.asked": waiting_work.on_work_asked,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "case.linked": partial(registers.on_case_linked, vault=vault),
+        "exact-dates.chosen": partial(registers.on_exact_dates_chosen, vault=vault),
+        "agencies.listed": partial(on_agencies_listed, vault=vault),
         "case.details-entered": partial(
             registers.on_details_entered, vault=vault, clock=workshop.clock
         ),

@@ -103,6 +103,11 @@ _FACTS = ("redaction.facts", "storage.facts", "notification.facts")
 # --- intake -----------------------------------------------------------------------------------
 # A case and its key exist.
 _event("case.opened", "intake", _FACTS, reference=_id())
+# In this new case, the Panel and the partners read dates and ages as written. Without this event
+# they read days from the incident.
+_event("exact-dates.chosen", "intake", ("redaction.facts",))
+# The sealed object has the name and kind of each agency that the case has asked, for its papers.
+_event("agencies.listed", "intake", ("redaction.facts",), object=_id())
 # The cases that a national review is about. Their registers apply to it; until this is heard,
 # nothing of it is read or proved.
 _event("case.linked", "intake", ("redaction.facts",), cases=_ids())

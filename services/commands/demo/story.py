@@ -143,7 +143,11 @@ class Story:
             return fresh[0] if fresh else None
 
         yesterday = datetime.now(UTC) - timedelta(days=1)
-        body = {"aware_at": yesterday.isoformat(), "reason": "Recorded the day after."}
+        body = {
+            "aware_at": yesterday.isoformat(),
+            "reason": "Recorded the day after.",
+            "exact_dates": True,
+        }
         made = ensure("case", opened, lambda: manager.api("POST", "/api/v1/cases", json=body))
         self.case, self.reference = made["id"], made["reference"]
         self.told(f"Case {self.reference} is open; the clock for the notification runs")

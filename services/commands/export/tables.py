@@ -62,6 +62,7 @@ SEALED_TEXT = {
 """The purpose that each column is sealed for. Purposes are a stored format and never change."""
 SEALED_JSON = {
     "agency_contact.sealed_details": "agency-contact",
+    "asked_agencies.sealed": "redaction-asked-agencies",
     "case_record.sealed": "case-record",
     "case_register.sealed_labels": "redaction-labels",
     "decision_draft.sealed": "decision-draft",

@@ -51,6 +51,13 @@ class OpenCaseSchema(Input):
     guidance = fields.Enum(Guidance, by_value=True, load_default=Guidance.WT2026)
     aware_at = fields.AwareDateTime(load_default=None)
     reason = text(load_default="")
+    exact_dates = fields.Boolean(
+        load_default=False,
+        metadata={
+            "description": "Whether the Panel and the partners read dates and ages as written. "
+            "If not, they read days from the incident."
+        },
+    )
 
 
 class FactSchema(Input):

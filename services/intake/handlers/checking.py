@@ -20,6 +20,7 @@ from services.intake.domain.documents import (
     Document,
     DocumentProgress,
     DocumentState,
+    OwnDocument,
     Receipt,
     WorkStage,
 )
@@ -36,6 +37,7 @@ from services.intake.domain.uploads import (
 from services.intake.handlers._moves import is_moved_away, prepare_move, record_move
 from services.intake.handlers._twins import settle_twins
 from services.intake.handlers.agency_forms import form_context, is_form
+from services.intake.handlers.asked_agencies import announce_asked_agencies
 from services.intake.handlers.desk import SERVICE, Desk, service_actor
 from services.intake.handlers.naming import name_document
 from services.intake.handlers.receipts import ReceiptFacts, make_receipt
@@ -454,6 +456,8 @@ def _accept(
     if replaced and _is_move(upload):
         record_move(replaced, upload, uow, desk)
     name_document(document, uow, desk.vault)
+    if uow.count(OwnDocument, id=document.id):
+        announce_asked_agencies(document.case, uow, desk.vault)
     _announce(document, uow)
     settle_request(document.request, uow=uow, desk=desk)
     # It may be another agency's twin, or have been closed while it was being checked.

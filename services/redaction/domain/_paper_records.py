@@ -46,7 +46,17 @@ class SecretsReading:
     revision: int = 0
 
 
+@dataclass(frozen=True, slots=True)
+class AskedAgencies:
+    """The sealed names and kinds of the agencies that the case ``id`` has asked."""
+
+    id: str
+    sealed: bytes
+    sequence: int
+
+
 PAPER_RECORDS = (
+    Record(AskedAgencies, "asked_agencies"),
     Record(Rewording, "rewording", indexed=(("document",),)),
     Record(SecretsReading, "secrets_reading", indexed=(("case",),)),
 )

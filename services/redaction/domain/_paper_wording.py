@@ -8,13 +8,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.domain._paper_days import gives_day
+from services.redaction.domain.agency_wording import Agency, word_agency_names
 from services.redaction.domain.date_labels import DateLabels
 from services.redaction.domain.day_wording import follows_preposition, write_days
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.policy import date_style
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
 from services.redaction.domain.register import DateStyle, Register
@@ -34,6 +38,7 @@ _GO_WITH_A_DAY = frozenset({"on", "next", "last", "this"})
 """These go when their day goes: "next Friday, 8 January" is not "next winter"."""
 _ARTICLE = re.compile(r"(?i)the (?=\d+ )")
 _OPEN_A_RANGE = frozenset({"between", "from"})
+_LEAD_TO_A_PLACE = frozenset({"at", "to", "from", "near", "outside"})
 _PARAGRAPH_NUMBER = re.compile(r"[\d.\s(\"'\u2018\u201c]*")
 _REACH = 400  # characters of a sentence that are looked at
 
@@ -52,11 +57,19 @@ def reword(
     typed: Mapping[Range, str],
     audience: Audience,
     register: Register,
+    agencies: Sequence[Agency] = (),
 ) -> Reworded:
-    """Return a paper's ``labels`` with what was ``typed`` for their places, or else the offer."""
+    """Return a paper's ``labels`` with what was ``typed`` for their places, or else the offer.
+
+    ``agencies`` are those that the case has asked.
+    """
     offers = _Offers(reading, spans, audience, register)
     reworded = Reworded([], set())
+    for_agencies = offers.word_agencies(labels, typed, agencies)
+    in_names = Covered((wording.start, wording.end) for wording in for_agencies)
     for label in labels:
+        if in_names.touches(label.start, label.end):
+            continue
         for start, end in _split_at_typed(reading.text, label, typed):
             first, words = offers.choose(
                 Replacement(start, end, label.text), typed.get((start, end))
@@ -68,6 +81,9 @@ def reword(
             reworded.written.append(
                 Replacement(first, end, f"[{words}]" if words else offers.write_label(label))
             )
+    reworded.written.extend(for_agencies)
+    reworded.written.sort()
+    reworded.plain.update(wording.text for wording in for_agencies)
     return reworded
 
 
@@ -117,9 +133,42 @@ class _Offers:
         if span.category in NAMED:
             return label.start, self._find_report_name(span, label)
         is_readable = span.detector != BY_HAND and not overlaps(self._guesses, span.start, span.end)
-        if span.category in _DATES and is_readable and self._audience.kind in _READ_MONTHS:
+        return self._write_value(span, label) if is_readable else (label.start, "")
+
+    def _write_value(self, span: Span, label: Replacement) -> tuple[int, str]:
+        """Return the same for a date or an address that was read for certain."""
+        if span.category in _DATES and self._audience.kind in _READ_MONTHS:
             return self._write_date(span, label)
+        if (
+            span.category in _DATES
+            and date_style(self._audience, self._register) is DateStyle.EXACT
+        ):
+            return self._write_month(span, label)
+        if span.category is Category.ADDRESS:
+            return label.start, self._write_address(label)
         return label.start, ""
+
+    def word_agencies(
+        self, labels: Sequence[Replacement], typed: Mapping[Range, str], asked: Sequence[Agency]
+    ) -> list[Replacement]:
+        """Return the plain words for the names of agencies, in brackets as labels are."""
+        typed_places = Covered(typed)
+        fixed = {
+            label
+            for label in labels
+            if typed_places.touches(label.start, label.end) or not self._may_be_agency(label)
+        }
+        return [
+            replace(wording, text=f"[{self._fit_case(wording.text, wording.start)}]")
+            for wording in word_agency_names(self._text, labels, fixed, asked)
+        ]
+
+    def _may_be_agency(self, label: Replacement) -> bool:
+        """Return False for a label that a person chose, and for one of a date or a number."""
+        span = self._spans.get(label.start)
+        if span is None or span.detector in {BY_HAND, BY_SENDER}:
+            return False
+        return span.category in NAMED and not self._find_report_name(span, label)
 
     @staticmethod
     def write_label(label: Replacement) -> str:
@@ -146,7 +195,24 @@ class _Offers:
         asks_for_seasons = dict(self._register.dates).get(self._audience.kind) is DateStyle.SEASON
         if span.category is Category.DATE and gives_day(written) and not asks_for_seasons:
             return self._write_days(span, label)
-        return self._write_period(span, label, written)
+        return self._write_period(span, label, written, self._name_period(span, written))
+
+    def _write_month(self, span: Span, label: Replacement) -> tuple[int, str]:
+        """Return the words for a birth, among dates that stay as written: "born in May 1999"."""
+        _, _, month = label.text.removesuffix("]").partition(": ")
+        if span.end != label.end or not month:
+            return label.start, ""
+        if span.category is Category.DATE:
+            return self._write_days(span, label)
+        return self._write_period(span, label, self._text[span.start : span.end], month)
+
+    def _write_address(self, label: Replacement) -> str:
+        """Return "an address" where a sentence leads to one. In a list or a field it is a label."""
+        before = _WORD_BEFORE.search(self._text, max(0, label.start - _REACH), label.start)
+        is_in_sentence = before is not None and before[1].lower() in _LEAD_TO_A_PLACE
+        return (
+            f"an {label.text[1:-1]}" if is_in_sentence and label.text.startswith("[address") else ""
+        )
 
     def _write_days(self, span: Span, label: Replacement) -> tuple[int, str]:
         place = (span.start, span.end)
@@ -160,9 +226,10 @@ class _Offers:
             return start, words
         return start, self._fit_case(words, start)
 
-    def _write_period(self, span: Span, label: Replacement, written: str) -> tuple[int, str]:
+    def _write_period(
+        self, span: Span, label: Replacement, written: str, period: str
+    ) -> tuple[int, str]:
         """Return the words for a birth, or for a day of which only the season may be told."""
-        period = self._name_period(span, written)
         if not period:
             return label.start, ""
         before = _WORD_BEFORE.search(self._text, max(0, span.start - _REACH), span.start)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from datetime import date, timedelta
 from functools import cache, cached_property
@@ -73,6 +73,15 @@ class DateLabels:
             for written in self._read_certain(place)
         ]
         return months if all(months) else []
+
+    def may_be_one_of(self, place: Range, days: Collection[date]) -> bool:
+        """Return whether a date at a place is one of these days, or would be with a year."""
+        for written in self._add_year(self._read_certain(place), place) if days else ():
+            read = written.read
+            for day in days:
+                if (read.month, read.day) == (day.month, day.day) and read.year in {0, day.year}:
+                    return True
+        return False
 
     def _has_birth(self, days: Iterable[date | None]) -> bool:
         return any(day == one.dob for day in days if day for one in self._register.entries)

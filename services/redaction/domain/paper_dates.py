@@ -2,14 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date, datetime
 
 from services.redaction.domain._paper_days import gives_day
-from services.redaction.domain.decisions import BY_RULES, Covered
+from services.redaction.domain.decisions import BY_RULES, Covered, span_of
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import replacements
 from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.term_records import FOR_CASE
+from shared.domain.audience import Audience
 
 
 def is_unchosen(mark: Proposal) -> bool:
@@ -21,6 +26,35 @@ def is_unchosen(mark: Proposal) -> bool:
 def is_kept_by_rule(mark: Proposal) -> bool:
     """Whether it is a paper's month, age or ordinary word, about which nobody is asked."""
     return mark.state is ProposalState.REJECTED and not mark.decided_by and bool(mark.decided_at)
+
+
+def is_ordinary_date(mark: Proposal) -> bool:
+    """Return whether a mark is a date that a detector found, and that no person has hidden."""
+    is_detected = mark.detector not in {BY_HAND, BY_SENDER} and not mark.from_all
+    return mark.category == Category.DATE and is_detected and not mark.entry
+
+
+def is_unasked_date(mark: Proposal) -> bool:
+    """Return whether nobody was asked about a paper's date, as its recipients read it as written.
+
+    It counts as taken out, so that a recipient who is added later could never read it by mistake.
+    """
+    is_out_by_rule = mark.state is ProposalState.ACCEPTED and mark.decided_by == FOR_CASE
+    return is_out_by_rule and is_ordinary_date(mark)
+
+
+def select_as_written(
+    text: str, marks: Sequence[Proposal], readers: Iterable[Audience], register: Register
+) -> set[str]:
+    """Return the ids of the ordinary dates that all these readers get as written, even if out."""
+    dates = [mark for mark in marks if is_ordinary_date(mark)]
+    spans = sorted(map(span_of, dates))
+    changed = Covered(
+        (change.start, change.end)
+        for reader in readers
+        for change in replacements(text, spans, reader, register, Labeller())
+    )
+    return {mark.id for mark in dates if not changed.touches(mark.start, mark.end)}
 
 
 def start_paper_dates(

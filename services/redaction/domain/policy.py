@@ -10,6 +10,8 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
   a register may ask for coarser ones, never for finer ones;
 * in a new case a relative reads a record's dates and ages as written, unless the register asks
   for coarser dates;
+* in a case that was opened with exact dates, so do the Panel and the partners, unless the register
+  asks for coarser dates for either;
 * a subject access requester reads more than a relative: ``engine.subject_access`` says what;
 * the register never keeps for a relative another adult's address, numbers or contacts, or
   anything about another father. Only an officer and a second reader together can keep those.
@@ -103,6 +105,8 @@ DATE_STYLES: dict[AudienceKind, DateStyle] = {
 }
 """How dates are written for each kind of recipient, unless the register asks for less."""
 _COARSER = tuple(DateStyle)
+PACK_READERS = frozenset({_A.PANEL, _A.PARTNER})
+"""The partners open the Panel's pack, so the two have exact dates together or not at all."""
 
 _NUMBERED = frozenset(
     {_C.PERSON, _C.STAFF, _C.SCHOOL, _C.HEALTH_PROVIDER, _C.PLACEMENT, _C.PLACE, _C.ORGANISATION}
@@ -137,7 +141,7 @@ def treatment(span: Span, audience: Audience, register: Register) -> Treatment:
         exact = date_style(audience, register) is DateStyle.EXACT
         return Treatment.KEEP if exact else Treatment.GENERALISE
     if span.category is Category.AGE:
-        return Treatment.KEEP if _reads_as_written(audience, register) else listed
+        return Treatment.KEEP if reads_as_written(audience, register) else listed
     if span.entry and listed is Treatment.KEEP and span.category in _NUMBERED:
         return Treatment.LABEL
     return listed
@@ -147,18 +151,32 @@ def date_style(audience: Audience, register: Register) -> DateStyle:
     """How dates are written for this audience: the coarser of policy and register."""
     asked = dict(register.dates).get(audience.kind, DateStyle.EXACT)
     style = max(DATE_STYLES[audience.kind], asked, key=_COARSER.index)
-    if audience.kind is AudienceKind.OWN or _reads_as_written(audience, register):
+    if audience.kind is AudienceKind.OWN or reads_as_written(audience, register):
         return DateStyle.EXACT
     if style is DateStyle.DAY and register.incident is None:
         return DateStyle.MONTH
     return style
 
 
-def _reads_as_written(audience: Audience, register: Register) -> bool:
-    """Return whether the audience is a relative who reads dates and ages as they are written."""
-    if audience.kind is not AudienceKind.FAMILY or not register.dates_as_written:
-        return False
-    return dict(register.dates).get(audience.kind, DateStyle.EXACT) is DateStyle.EXACT
+def reads_as_written(audience: Audience, register: Register) -> bool:
+    """Return whether the case lets a relative, the Panel or the partners read dates and ages."""
+    given_less = {kind for kind, style in register.dates if style is not DateStyle.EXACT}
+    if audience.kind is AudienceKind.FAMILY:
+        return register.dates_as_written and audience.kind not in given_less
+    return audience.kind in register.exact_dates_for and given_less.isdisjoint(PACK_READERS)
+
+
+def switches_counting(before: Register, after: Register) -> bool:
+    """Return whether the Panel or the partners go from exact dates to counted days, or back."""
+    for kind in PACK_READERS:
+        reader = Audience(kind)
+        was_exact = reads_as_written(reader, before)
+        if was_exact == reads_as_written(reader, after):
+            continue
+        inexact = after if was_exact else before
+        if dict(inexact.dates).get(kind) not in {DateStyle.MONTH, DateStyle.SEASON}:
+            return True
+    return False
 
 
 def outdates_dates(before: Register, after: Register, audience: Audience) -> bool:
@@ -247,6 +265,13 @@ def replacements(
             # Its month would give the day of the birth away.
             made.append(Replacement(span.start, span.end, "[date]"))
             continue
+        is_in_pack = is_shown_date and audience.kind in PACK_READERS
+        if is_in_pack and dates.may_be_one_of(span[:2], hidden_births):
+            # The register's search does not find a birth that is written without its year.
+            made.append(
+                Replacement(span.start, span.end, f"[{dates.write(span[:2], DateStyle.MONTH)}]")
+            )
+            continue
         exact = span.category is Category.AGE and _WORKED_OUT.fullmatch(value)
         if exact and how is Treatment.KEEP and audience.kind is not AudienceKind.OWN:
             made.append(Replacement(span.start, span.end, f"[age {exact[1]}]"))
@@ -267,8 +292,8 @@ def replacements(
 
 
 def _list_hidden_births(audience: Audience, register: Register) -> set[date]:
-    """Return the registered births that are kept from a relative who reads dates as written."""
-    if not _reads_as_written(audience, register):
+    """Return the registered births that are kept from somebody who reads dates as written."""
+    if not reads_as_written(audience, register):
         return set()
     return {
         entry.dob

@@ -108,6 +108,8 @@ class CaseRegister:
     """None until staff were told what choosing passages asks of them in an older case."""
     sealed_linked_incidents: bytes | None = None
     """In a national review, its cases' incident days. None until they are first copied."""
+    exact_dates: bool | None = None
+    """Whether the case was opened to give the Panel and the partners dates and ages as written."""
 
 
 @dataclass(frozen=True, slots=True)

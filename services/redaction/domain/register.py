@@ -113,6 +113,11 @@ class Register:
     """
     linked_incidents: tuple[date, ...] = ()
     """In a national review, the days of its cases' incidents. They are no part of the JSON."""
+    exact_dates_for: frozenset[AudienceKind] = frozenset()
+    """Which of the Panel and the partners may read dates and ages as written where it is applied.
+
+    It follows from the case and the document, so it is no part of the JSON either.
+    """
 
     def entry(self, label: str) -> Entry | None:
         """The entry with this label, or None."""

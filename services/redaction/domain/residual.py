@@ -24,7 +24,7 @@ from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import DateStyle, Register
-from services.redaction.domain.spans import BY_SENDER, Category
+from services.redaction.domain.spans import BY_SENDER, Category, Span
 from shared.contracts.envelope import canonical
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
@@ -63,6 +63,7 @@ class RiskKind(StrEnum):
     SUBJECT_UNKNOWN = "subject-unknown"
     CHILD = "about-a-child"
     MUST_CHANGE = "must-change"
+    DATES_UNASKED = "dates-unasked"
 
 
 BY_PARAGRAPH = frozenset({
@@ -414,6 +415,13 @@ def _worded(
     for kind, places in ((RiskKind.SIBLINGS, siblings), (RiskKind.QUOTE, press)):
         if places:
             yield make_risk(item, kind, places)
+
+
+def has_fine_age(text: str, spans: Iterable[Span]) -> bool:
+    """Return whether a text has a birthday or an age finer than years, which a day would date."""
+    ages = (span for span in spans if span.category is _C.AGE)
+    is_fine = any(_FINE_AGE.search(text, age.start, age.end) for age in ages)
+    return is_fine or bool(_BIRTHDAY.search(text))
 
 
 def _birth_dates(

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.register import Register
+from services.redaction.domain.residual import has_fine_age
 from services.redaction.domain.spans import Span
 from shared.contracts.envelope import canonical
 from shared.contracts.marks import REGISTERED, Mark
@@ -58,6 +59,9 @@ def findings(
 ) -> list[Finding]:
     """The spans that the audience's copy of a document would not keep, but for labels."""
     labels = list(_labels(text, register))
+    if register.exact_dates_for and has_fine_age(text, spans := list(spans)):
+        # No second reader is asked whether a day gives a birth away, as she is in a document.
+        register = replace(register, exact_dates_for=frozenset())
     return [
         _finding(field, text, span)
         for span in spans

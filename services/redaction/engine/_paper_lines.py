@@ -151,9 +151,7 @@ class PaperFile:
         if mark.category in DATES and (day := name_key_day(words, self.register)):
             return Need(LineKind.MUST_CHANGE, f"It is the date of {day}", may_pass=False)
         if mark.id in self._registered and (gives_day(words) or mark.category not in DATES):
-            if matches_register(mark) and in_doubt(mark):
-                return Need(LineKind.MUST_CHANGE, "It may be a name or a detail on the register")
-            return Need(LineKind.MUST_CHANGE, "It is on the register", may_pass=False)
+            return self._judge_match(mark, words)
         if self.of_professionals.touches(mark.start, mark.end):
             return Need(
                 LineKind.MUST_CHANGE,
@@ -176,6 +174,22 @@ class PaperFile:
         if mark.label in QUESTIONS:
             return Need(LineKind.EXACT_DAY, "It may be a date of birth")
         return Need(LineKind.MUST_CHANGE, "It gives a date of birth", may_pass=False)
+
+    def _judge_match(self, mark: Proposal, words: str) -> Need:
+        """Return the need of words in which something of the register was found."""
+        if matches_register(mark) and in_doubt(mark):
+            return Need(LineKind.MUST_CHANGE, "It may be a name or a detail on the register")
+        why = "It includes, or is very like, a name or a detail on the register"
+        if self._is_registered_value(mark, words):
+            why = "It is on the register"
+        return Need(LineKind.MUST_CHANGE, why, may_pass=False)
+
+    def _is_registered_value(self, mark: Proposal, words: str) -> bool:
+        """Return False for a name that only shares a word with an entry, as a relative's may."""
+        if mark.category not in NAMED:
+            return matches_register(mark) and bool(mark.entry)
+        written = _split_name(words)
+        return any(written <= _split_name(" ".join(entry.names)) for entry in self.register.entries)
 
     def _is_registered_without_spaces(self, words: str) -> bool:
         return not self._joined_words.isdisjoint(normal(words).split())

@@ -14,6 +14,7 @@ from functools import partial
 from typing import Any
 
 from services.redaction.domain._paper_wording import Reworded, reword
+from services.redaction.domain.agency_wording import Agency
 from services.redaction.domain.guesses import HANDWRITING, PARTLY_HIDDEN, UNCLEAR, list_replacements
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.page_changes import PageChanges
@@ -118,6 +119,8 @@ class Wanted:
     """Given for a file of the partnership's own papers: what officers typed for some places."""
     has_comments: bool = True
     """Whether the original's comments follow its printed pages."""
+    agencies: Sequence[Agency] = ()
+    """With ``wordings``, the agencies that the case has asked."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -381,7 +384,9 @@ def _reword(reading: Reading, wanted: Wanted, labeller: Labeller) -> Reworded:
     if wanted.wordings is None:
         return Reworded(labels, set())
     typed = {(wording.start, wording.end): wording.text for wording in wanted.wordings}
-    return reword(reading, labels, wanted.spans, typed, wanted.audience, wanted.register)
+    return reword(
+        reading, labels, wanted.spans, typed, wanted.audience, wanted.register, wanted.agencies
+    )
 
 
 def _by_hand(wanted: Wanted) -> bool:

@@ -25,13 +25,13 @@ from services.redaction.handlers.approving._needless_marks import (
     RecordRecipients,
     list_record_recipients,
 )
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.deciding import table_changes
 from services.redaction.handlers.deciding.changes import Change
 from services.redaction.handlers.deciding.table_changes import SENTENCES
 from services.redaction.handlers.deciding.word_list import ListedWord, list_words
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms, widen_to_quotation

@@ -132,6 +132,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "answer.written": ("redaction.work",),
     "case.destroyed": ("intake.facts",),
     "case.details-entered": ("redaction.facts",),
+    "exact-dates.chosen": ("redaction.facts",),
+    "agencies.listed": ("redaction.facts",),
     "case.notice": ("notification.facts",),
     "case.linked": ("redaction.facts",),
     "case.opened": ("redaction.facts", "storage.facts", "notification.facts"),

@@ -8,6 +8,8 @@ from contextlib import closing
 import pypdfium2
 import pytest
 
+from services.redaction.domain.records import Edition, EditionState
+from services.redaction.handlers.documents.reviews import edition_context
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.case import AUDIENCES, Case, read_answer
@@ -41,13 +43,13 @@ class Notes(Case):
         assert not self.exchange.failures, self.exchange.failures
         self.exchange.clock.move(seconds=1)
 
-    def upload(self, name, content, replaces="", kind="txt"):
+    def upload(self, name, content, replaces="", kind="txt", own_purpose="review-report"):
         """Have a text, or the bytes of a file, accepted and read."""
         key, version, is_own = self.make_id(name), 1 + bool(replaces), name.startswith("paper-")
         data = content.encode() if isinstance(content, str) else content
         place = ObjectContext(self.id, key, version, "original")
         sealed = self.exchange.vault.seal(key, place, [data], Actor("intake", "upload"))
-        purpose, agency = ("review-report", "partnership") if is_own else ("health", "agency-1")
+        purpose, agency = (own_purpose, "partnership") if is_own else ("health", "agency-1")
         reference = f"H-{len(self.ask('officer', 'GET', f'/cases/{self.id}/documents')) + 1:02d}"
         self.announce(
             "document.named", document=key, reference=reference, purpose=purpose, audience=""
@@ -62,6 +64,29 @@ class Notes(Case):
             replaces=replaces and self.make_id(replaces),
         )  # fmt: skip
         self.settle()
+
+    def change_register(self, child=None, **changes):
+        """Save the register with these keys, and with more details of the child."""
+        path = f"/cases/{self.id}/register"
+        known = self.ask("officer", "GET", path)
+        register = known["register"] | changes
+        register["entries"][0] |= child or {}
+        sent = {"base_version": known["version"], "register": register}
+        self.ask("officer", "PUT", path, json=sent)
+        self.settle()
+
+    def read_copy(self, name, whom):
+        """The words of a recipient's proved copy, released or not; empty if there is none."""
+        where = {"document": self.make_id(name), "audience": AUDIENCES[whom]}
+        with self.exchange.units() as uow:
+            editions = uow.find(Edition, state=EditionState.PROVED, **where)
+        said = []
+        for edition in editions:
+            actor = Actor("redaction", "build-edition")
+            source = self.exchange.vault.open(edition.object, edition_context(edition), actor)
+            with pypdfium2.PdfDocument(b"".join(source.chunks())) as pdf:
+                said += [page.get_textpage().get_text_bounded() for page in pdf]
+        return " ".join(" ".join(said).split())
 
     def withdraw(self, name, reason="wrong-child"):
         """The agency takes a document back."""

@@ -8,15 +8,10 @@ from __future__ import annotations
 import io
 
 import docx
-import pypdfium2
 import pytest
 
-from services.redaction.domain.records import Edition, EditionState
 from services.redaction.engine import pipeline
-from services.redaction.handlers.documents.reviews import edition_context
-from shared.ports.vault import Actor
 from tests.security.sequences import exchange as services
-from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import PaperCheck
 
@@ -56,17 +51,7 @@ def known(case):
 
 
 def _read_copy(case, whom, name=NAME):
-    """The words of a recipient's proved copy; empty if there is none."""
-    where = {"document": case.make_id(name), "audience": AUDIENCES[whom]}
-    with case.exchange.units() as uow:
-        editions = uow.find(Edition, state=EditionState.PROVED, **where)
-    said = []
-    for edition in editions:
-        actor = Actor("redaction", "build-edition")
-        source = case.exchange.vault.open(edition.object, edition_context(edition), actor)
-        with pypdfium2.PdfDocument(b"".join(source.chunks())) as pdf:
-            said += [page.get_textpage().get_text_bounded() for page in pdf]
-    return " ".join(" ".join(said).split())
+    return case.read_copy(name, whom)
 
 
 def _publish(case, text, answers, name=NAME, whom=("public",)):
@@ -115,7 +100,7 @@ def test_each_recipient_reads_her_own_offer_and_the_verifier_agrees(known, monke
     assert "On a day in September 2024 the health visitor saw a bruise." in public
     assert "Her teacher at her school heard that he shook Poppy." in public
     assert "She was injured on a day in October 2024." in public
-    assert "rang from [address]. The audit must be finished by 30 June 2029." in public
+    assert "rang from an address. The audit must be finished by 30 June 2029." in public
     assert "On [Day 0 - 46] the health visitor" in panel
     assert "at her school" in panel
     assert "Crabtree" not in public + panel

@@ -18,7 +18,7 @@ from services.redaction.domain.case_table import Decisions, Row
 from services.redaction.domain.records import ProposalState
 from services.redaction.engine import passage_keys
 from services.redaction.handlers.approving import clearance
-from services.redaction.handlers.approving.recipients import CaseRecipients
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.rules import reconciling
 from tests.security.sequences import model
 from tests.security.sequences.drawing import ACTIONS

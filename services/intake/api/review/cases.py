@@ -79,6 +79,7 @@ def _cases(api: Blueprint, front: Front) -> None:
                 desk=front.desk,
                 aware_at=sent["aware_at"],
                 reason=sent["reason"],
+                exact_dates=sent["exact_dates"],
             )
             uow.commit()
         return case

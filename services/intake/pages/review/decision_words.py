@@ -25,7 +25,7 @@ STAGES = {
     PanelStage.GONE: "Withdrawn or replaced",
 }
 _LOOKS_LIKE = {
-    REGISTERED: "is in this case's register: write its label",
+    REGISTERED: "matches this case's register: write a label",
     WITHHELD: "is withheld in this case: leave it out",
     LIKE_WITHHELD: "may retell something that is withheld in this case",
     PROFESSIONAL: "is redacted in this case, and may be a professional's: write their role",

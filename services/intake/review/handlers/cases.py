@@ -55,15 +55,18 @@ def open_case(
     desk: Desk,
     aware_at: datetime | None = None,
     reason: str = "",
+    exact_dates: bool = False,
 ) -> Case:
     """Open a case under an opaque reference; the opener manages it.
 
     The same idempotency key again answers the same case. With ``aware_at`` the notification clock
-    starts at once. The case's key exists before the case does. Raises Invalid ``idempotency-key``,
-    Conflict ``idempotency-key-reused`` for the same one with other details, and what
-    ``record_fact`` raises.
+    starts at once. With ``exact_dates`` the Panel and the partners read dates and ages as written.
+    The case's key exists before the case does. Raises Invalid ``idempotency-key``, Conflict
+    ``idempotency-key-reused`` for the same one with other details, and what ``record_fact`` raises.
     """
-    case, fresh = found_or_opened(guidance, idempotency_key, by=by, uow=uow, desk=desk)
+    case, fresh = found_or_opened(
+        guidance, idempotency_key, by=by, uow=uow, desk=desk, exact_dates=exact_dates
+    )
     if not fresh:
         return _same(case, guidance, aware_at, uow)
     _start_managing(case.id, by, uow, desk)

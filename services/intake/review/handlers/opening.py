@@ -19,6 +19,7 @@ def found_or_opened(
     uow: UnitOfWork,
     desk: Desk,
     national: bool = False,
+    exact_dates: bool = False,
 ) -> tuple[Case, bool]:
     """The case of this person's key, and whether it is new. Nobody manages a new one yet.
 
@@ -54,6 +55,8 @@ def found_or_opened(
         )
     )
     uow.emit("case.opened", case=case_id, aggregate=case_id, body={"reference": case.reference})
+    if exact_dates:
+        uow.emit("exact-dates.chosen", case=case_id, aggregate=case_id, body={})
     return case, True
 
 

@@ -20,7 +20,7 @@ from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed,
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.function_words import MODALS
+from services.redaction.detectors.tables.function_words import MODALS, OPENERS
 from services.redaction.detectors.tables.nations import PEOPLES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.record_words import RECORD_WORDS
@@ -135,12 +135,7 @@ class BodyRules(Run):
         return 0
 
     def _leads(self, at: int) -> bool:
-        return (
-            at == 0
-            and self.opening
-            and self.tokens[at].low
-            in {"the", "at", "in", "on", "when", "a", "after", "and", "but", "to"}
-        )
+        return at == 0 and self.opening and self.tokens[at].low in OPENERS
 
     def _medical(self, at: int, stop: int) -> tuple[Category, float] | None:
         """A surgery that calls itself a centre: "Ferrier Medical Centre"."""

@@ -27,11 +27,11 @@ from services.redaction.handlers.approving._relatives_record import (
 )
 from services.redaction.handlers.approving._told_work import tell_intake
 from services.redaction.handlers.approving.allocation import choose_recipients
-from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.relatives_copies import gather_approved
 from services.redaction.handlers.approving.waiting_work import announce_newly_waiting
 from services.redaction.handlers.approving.work_queue import list_case_work, work_on
 from services.redaction.handlers.documents._selections import store_selection
+from services.redaction.handlers.documents.recipients import list_chosen
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._left_out import index_left_out
 from services.redaction.handlers.rules.reconciling import reconcile_case

@@ -11,10 +11,10 @@ from services.redaction.domain.decisions import BY_RULES, span_of
 from services.redaction.domain.policy import READ_AS_WRITTEN
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.own_papers import is_paper_for
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.stored_register import open_register
 from shared.domain.audience import Audience

@@ -6,12 +6,13 @@ from collections.abc import Sequence
 
 from services.redaction.domain.action_dates import find_days, find_due_dates, select_exact
 from services.redaction.domain.decisions import span_of
+from services.redaction.domain.policy import reads_as_written
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import UNDER_REVIEW, Proposal, Review
 from services.redaction.domain.register import DateStyle, Register
 from services.redaction.domain.spans import Category, Span
 from services.redaction.handlers.documents.reviews import current_items, open_reading
-from shared.domain.audience import AudienceKind
+from shared.domain.audience import Audience, AudienceKind
 from shared.domain.calendar import LONDON
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -36,6 +37,8 @@ def drop_action_dates(
     asked = dict(register.dates).get(AudienceKind.PANEL)
     if not due or asked in {DateStyle.MONTH, DateStyle.SEASON}:
         return list(spans)
+    if reads_as_written(Audience(AudienceKind.PANEL), register):
+        return list(spans)  # The policy keeps these dates, like any others.
     with units() as uow:
         others = [
             (item, uow.find(Proposal, item=item.id, category=str(Category.DATE)))

@@ -12,11 +12,6 @@ from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import Edition, Review, ReviewState
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.approving.recipients import (
-    PROFESSIONALS,
-    CaseRecipients,
-    sort_audiences,
-)
 from services.redaction.handlers.approving.waiting_work import (
     announce_newly_waiting,
     announce_waiting,
@@ -26,6 +21,11 @@ from services.redaction.handlers.approving.work_queue import (
     find_assignments,
     list_case_work,
     list_work,
+)
+from services.redaction.handlers.documents.recipients import (
+    PROFESSIONALS,
+    CaseRecipients,
+    sort_audiences,
 )
 from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
 from shared.domain.errors import Conflict, Invalid

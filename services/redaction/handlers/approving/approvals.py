@@ -32,7 +32,6 @@ from services.redaction.handlers.approving._needless_marks import take_out_needl
 from services.redaction.handlers.approving._told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
-from services.redaction.handlers.approving.recipients import note_approved
 from services.redaction.handlers.approving.second_reading import copies_of
 from services.redaction.handlers.approving.waiting_work import announce_sent_back
 from services.redaction.handlers.approving.work_queue import Stage, work_on
@@ -40,6 +39,7 @@ from services.redaction.handlers.deciding._passage_lifting import end_stopped_pa
 from services.redaction.handlers.documents._proved_documents import announce_if_proved
 from services.redaction.handlers.documents.authorship import require_approvable
 from services.redaction.handlers.documents.decision_hashes import item_decisions
+from services.redaction.handlers.documents.recipients import note_approved
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import (
     current_items,

@@ -11,11 +11,6 @@ from services.redaction.handlers.approving._needless_marks import (
     list_needless_marks,
     list_record_recipients,
 )
-from services.redaction.handlers.approving.recipients import (
-    PROFESSIONALS,
-    CaseRecipients,
-    sort_audiences,
-)
 from services.redaction.handlers.approving.work_queue import (
     STAGE_OF,
     Progress,
@@ -25,6 +20,11 @@ from services.redaction.handlers.approving.work_queue import (
     measure_progress,
 )
 from services.redaction.handlers.deciding.file_titles import PURPOSE
+from services.redaction.handlers.documents.recipients import (
+    PROFESSIONALS,
+    CaseRecipients,
+    sort_audiences,
+)
 from shared.domain.errors import Refused
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault

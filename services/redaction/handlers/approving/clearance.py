@@ -471,6 +471,12 @@ def _check_reason(risk: Risk, reason: Answer) -> Answer:
     """Return the reason to store. Raises Invalid ``risk-answer`` if it does not fit the risk."""
     if risk.kind is RiskKind.MUST_CHANGE:
         raise Invalid("risk-answer", "This date must be reworded. Send the document back.")
+    if risk.kind is RiskKind.DATES_UNASKED:
+        raise Invalid(
+            "risk-answer",
+            "The officer has not checked this document's dates for this recipient. Choose them as "
+            "a recipient, then send the document back.",
+        )
     if risk.page:
         if reason is not Answer.CONFIRMED:
             raise Invalid("risk-answer", _CONFIRM)

@@ -54,7 +54,14 @@ def on_decision_prepared(
         secrets = get_version(event.case, early)
         earlier = early.find(PassedWords, case=event.case)
     checker = open_checker(
-        event.case, _READER, _CHECKER, units=units, vault=vault, detect=detect, prove=prove
+        event.case,
+        _READER,
+        _CHECKER,
+        units=units,
+        vault=vault,
+        detect=detect,
+        prove=prove,
+        is_in_pack=True,
     )
     text = CheckedText(
         id=body["decision"],
@@ -108,7 +115,14 @@ def check_again(
     if not stale:
         return
     checker = open_checker(
-        event.case, _READER, _CHECKER, units=units, vault=vault, detect=detect, prove=prove
+        event.case,
+        _READER,
+        _CHECKER,
+        units=units,
+        vault=vault,
+        detect=detect,
+        prove=prove,
+        is_in_pack=True,
     )
     passed = _opened(earlier, vault)
     marks = {}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import fields, replace
 from functools import partial
 from operator import attrgetter
@@ -10,6 +11,7 @@ from typing import Any
 from services.redaction.domain._outlines import list_outlines
 from services.redaction.domain._record_passages import Picture
 from services.redaction.domain._selections import list_pieces
+from services.redaction.domain.agency_wording import Agency
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import Covered, accepted_spans, span_of
@@ -40,6 +42,7 @@ from services.redaction.handlers.documents._selections import (
     list_passages,
     open_to_compare,
 )
+from services.redaction.handlers.documents.asked_agencies import open_asked_agencies
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.decision_hashes import is_for_requester
@@ -112,8 +115,10 @@ class FilePlans:
         register = register or open_register(record, vault, actor).register
         with units() as uow:
             self._register = apply_to_file(register, item, uow)
+            self._agencies: Sequence[Agency] = ()
             if not self._omissions.is_record(item):
                 self._register = _without_real_names(self._register, uow, vault)
+                self._agencies = open_asked_agencies(item.case, uow, vault)
         self._accepted = accepted_spans(self._proposals)
         self._readings = {item.id: reading}
 
@@ -169,8 +174,9 @@ class FilePlans:
         )
         if not self._omissions.is_record(item):
             wordings = list_readable_wordings(item, audience, register, units, vault)
+            wanted = replace(wanted, wordings=wordings, agencies=self._agencies)
             # They are the author's asides. Only a subject access requester has a right to them.
-            wanted = replace(wanted, wordings=wordings, has_comments=for_request)
+            wanted = replace(wanted, has_comments=for_request)
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
         if self._regions:
             wanted = self._add_boxes(wanted)

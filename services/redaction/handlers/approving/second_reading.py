@@ -32,8 +32,8 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Holder, Look
 from services.redaction.handlers.approving._approved_selections import load_selections
-from services.redaction.handlers.approving.recipients import CaseRecipients, list_chosen
 from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.handlers.documents.recipients import CaseRecipients, list_chosen
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import (
     current_items,

@@ -12,7 +12,7 @@ from services.redaction.domain.signed_texts import Finding, findings, make_findi
 from services.redaction.domain.spans import Detect
 from services.redaction.editions.kept import KeptMention
 from services.redaction.engine import pipeline
-from services.redaction.handlers.documents._record_dates import apply_to_records
+from services.redaction.handlers.documents._record_dates import apply_to_pack, apply_to_records
 from services.redaction.handlers.documents.stored_register import linked_part, open_register
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.proof.report import Report
@@ -116,11 +116,13 @@ def open_checker(
     detect: Detect,
     prove: Prove,
     quotes_record: bool = False,
+    is_in_pack: bool = False,
 ) -> TextChecker:
     """The check as the case stands now. Raises Unavailable while the case is not heard of.
 
     An agency (``OWN``) may read the register's values, and no secret that is kept from anybody.
     With ``quotes_record`` the texts are quoted from a record, and may have the dates of its copy.
+    A text that ``is_in_pack`` may have the dates that the rest of the pack has.
     """
     with units() as uow:
         known = uow.find(CaseRegister, id=case)
@@ -131,6 +133,8 @@ def open_checker(
     register = open_register(known[0], vault, actor).register
     if quotes_record:
         register = apply_to_records(register, known[0])
+    elif is_in_pack:
+        register = apply_to_pack(register, known[0])
     linked = linked_part(known[0], register, audience)
     registers = [register, linked] if linked else [register]
     if audience.kind is AudienceKind.OWN:

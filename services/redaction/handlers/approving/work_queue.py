@@ -23,9 +23,9 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.second_reading import Holder, SendBack
 from services.redaction.domain.workbench_records import PageCopy, PageViews
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.documents.own_papers import is_paper_for
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.rules.found_names import find_shared_late_names
 from shared.domain.audience import AudienceKind

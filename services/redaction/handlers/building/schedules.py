@@ -22,13 +22,13 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.handlers.approving._choosing import REASONS_TO_LEAVE_OUT
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
 from services.redaction.handlers.documents._selections import find_selection
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.requesters import is_requester
 from services.redaction.handlers.documents.reviews import current_items, current_proposals
 from services.redaction.handlers.documents.withheld_passages import passages_of

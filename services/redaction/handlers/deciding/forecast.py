@@ -33,6 +33,7 @@ from services.redaction.handlers.reading._report_names import (
     check_report_names,
     differs_only_in_report_names,
 )
+from services.redaction.handlers.reading.counted_days import check_counting
 from services.redaction.handlers.reading.registers import checked_register
 from services.redaction.handlers.reading.relatives_labels import list_labels_passed_on
 from shared.domain.audience import Audience
@@ -58,6 +59,7 @@ def would_withdraw(
     after = checked_register(untrusted_text, record, before, base_version)
     with units() as uow:
         check_report_names(after, before, uow, vault)
+        check_counting(record, before, after, uow)
         if differs_only_in_report_names(before, after):
             return []
         files = shared_files(uow, case=case)

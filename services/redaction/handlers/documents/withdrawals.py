@@ -7,7 +7,14 @@ from functools import cache, partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.boxes import follow_entry
-from services.redaction.domain.policy import date_style, no_longer_kept, outdates_dates
+from services.redaction.domain.policy import (
+    PACK_READERS,
+    TABLE,
+    Treatment,
+    no_longer_kept,
+    outdates_dates,
+    reads_as_written,
+)
 from services.redaction.domain.records import (
     Edition,
     EditionState,
@@ -17,7 +24,7 @@ from services.redaction.domain.records import (
     Region,
     Review,
 )
-from services.redaction.domain.register import DateStyle, Register
+from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from shared.domain.audience import Audience, AudienceKind
@@ -116,15 +123,14 @@ def _list_too_exact(
 ) -> list[str]:
     """Return the categories, of dates and ages, that an edition must not write as it did before."""
     reader = Audience.parse(edition.audience)
-    is_relative = reader.kind is AudienceKind.FAMILY
-    if is_relative:
+    if reader.kind in {AudienceKind.FAMILY, *PACK_READERS}:
         item = uow.get(Item, edition.item)
         before = apply_to_file(before, item, uow)
         after = apply_to_file(after, item, uow)
     if not outdates_dates(before, after, reader):
         return []
-    if is_relative and date_style(reader, before) is DateStyle.EXACT:
-        # Her ages become bands together with her dates.
+    if reads_as_written(reader, before) and TABLE[Category.AGE, reader.kind] is not Treatment.KEEP:
+        # Their ages become bands together with their dates.
         return [str(Category.DATE), str(Category.AGE)]
     return [str(Category.DATE)]
 

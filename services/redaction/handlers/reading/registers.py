@@ -41,6 +41,7 @@ from services.redaction.handlers.reading._report_names import (
     check_report_names,
     differs_only_in_report_names,
 )
+from services.redaction.handlers.reading.counted_days import check_counting, has_pack_copies
 from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
 from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -75,6 +76,15 @@ def on_case_opened(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         return
     started = new_register(event.case, vault, event.occurred_at)
     uow.add(replace(started, reference=reference))
+
+
+def on_exact_dates_chosen(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
+    """Let the Panel and the partners of a new case read dates and ages as written."""
+    with ignore_destroyed_key():
+        record = _started(event.case, event.occurred_at, uow, vault)
+        # The event is late if it was replayed after an upgrade. Copies may count days by then.
+        if not has_pack_copies(event.case, uow):
+            uow.save(replace(record, exact_dates=True))
 
 
 def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
@@ -237,6 +247,7 @@ def save_register(
     before = open_register(record, vault, actor)
     register = checked_register(untrusted_text, record, before.register, base_version)
     check_report_names(register, before.register, uow, vault)
+    check_counting(record, before.register, register, uow)
     if differs_only_in_report_names(before.register, register):
         renamed = replace(record, changed_by=person, changed_at=clock.now())
         _save_report_names(renamed, before.salt, register, actor, uow, vault)

@@ -26,6 +26,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Why
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.decision_hashes import is_as_approved
 from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
@@ -152,7 +153,8 @@ class _Loader:
                 Audience.parse(edition.audience): records[edition.id].for_requester
                 for edition in own_editions
             }
-            copies = document.describe(self._uow.get(Item, item_id), readers)
+            item = self._uow.get(Item, item_id)
+            copies = document.describe(item, readers)
             for edition in own_editions:
                 audience = Audience.parse(edition.audience)
                 record = records[edition.id]
@@ -164,7 +166,7 @@ class _Loader:
                     questions=self._list_reliable_questions(review, today),
                     unchosen=today.unchosen,
                     undecided=today.undecided,
-                    registers=self._open_registers(record),
+                    registers=self._open_registers(record, item),
                     is_register_new=record.read_with != self._case_record.version,
                     is_read_again=edition.version != review.version,
                     needs_page_check=needs_page_check,
@@ -206,17 +208,19 @@ class _Loader:
             return False
         return not is_as_approved(edition, self._uow)
 
-    def _open_registers(self, record: ApprovedCopy) -> Registers | None:
+    def _open_registers(self, record: ApprovedCopy, item: Item) -> Registers | None:
+        """Return the two registers as they apply to the copy's file."""
         case = self._case
         if case is None:
             return None
         version = record.register_version
+        now = apply_to_file(case.register, item, self._uow)
         if version == case.register_version:
-            return Registers(case.register, case.register)
+            return Registers(now, now)
         if version not in self._earlier_registers:
             earlier = replace(self._case_record, version=version, object=record.register_object)
             self._earlier_registers[version] = open_stored(earlier, case.vault, SEARCHER).register
-        return Registers(self._earlier_registers[version], case.register)
+        return Registers(apply_to_file(self._earlier_registers[version], item, self._uow), now)
 
     def _renew(
         self, record: ApprovedCopy, review: Review, copy: LiveCopy, today: CopyToday, stamp: str

@@ -14,7 +14,11 @@ from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered, span_of
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.paper_dates import is_kept_by_rule
+from services.redaction.domain.paper_dates import (
+    is_kept_by_rule,
+    is_ordinary_date,
+    select_as_written,
+)
 from services.redaction.domain.papers import Opening, Paper
 from services.redaction.domain.policy import Treatment, may_stay, treatment
 from services.redaction.domain.reading import EditionKind, Reading
@@ -33,10 +37,12 @@ from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.editions.closing_pages import list_beyond_pages
 from services.redaction.editions.paper_outline import make_outline
 from services.redaction.engine._paper_lines import DATES, HiddenName, PaperFile
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.own_papers import is_paper_file
+from services.redaction.handlers.documents.recipients import PROFESSIONALS, CaseRecipients
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.transactions import join_transaction
@@ -62,6 +68,15 @@ def list_possible_readers(review: Review, uow: UnitOfWork) -> list[Audience]:
     if titles_of([review.id], uow)[review.id].purpose in {"", REPORT, IMPROVEMENTS}:
         kinds.append(AudienceKind.PUBLIC)
     return [Audience(kind) for kind in kinds]
+
+
+def _list_readers_of_dates(review: Review, uow: UnitOfWork) -> list[Audience]:
+    """Return those who are to get a paper, and the public if it could be published."""
+    recipients = CaseRecipients(review.case, uow, document=review.id)
+    readers = set(recipients.list_chosen(review) or PROFESSIONALS)
+    if recipients.is_offered(review.id, AudienceKind.PUBLIC):
+        readers.add(AudienceKind.PUBLIC)
+    return [Audience.parse(reader) for reader in sorted(readers)]
 
 
 def load_paper_file(
@@ -156,13 +171,20 @@ def _settle_file(
         # It may have been taken for a paper until intake said what it is.
         return [_reopen(mark) for mark in find_proposals(item, uow) if is_kept_by_rule(mark)]
     reading = open_reading(item, vault, SEARCHER)
+    register = apply_to_file(register, item, uow)
+    file = load_paper_file(review, item, reading.text, register, uow, vault)
+    as_written = None
+    if register.exact_dates_for:
+        readers = _list_readers_of_dates(review, uow)
+        as_written = select_as_written(reading.text, file.marks, readers, register)
     rules = _StartingStates(
         review=review,
-        file=load_paper_file(review, item, reading.text, register, uow, vault),
+        file=file,
         printed=find_printed(reading),
         readers=list_possible_readers(review, uow),
         was_approved=bool(uow.count(Edition, item=item.id)),
         has_copies=bool(uow.count(Edition, item=item.id, state=LIVE)),
+        as_written=as_written,
     )
     settled = [(mark, rules.settle(mark)) for mark in rules.file.marks]
     return [
@@ -184,6 +206,8 @@ class _StartingStates:
     readers: Sequence[Audience]
     was_approved: bool
     has_copies: bool
+    as_written: Collection[str] | None
+    """In a case with exact dates, the ids of the dates that change no recipient's copy."""
 
     def settle(self, mark: Proposal) -> Proposal:
         """Return a mark in the state that it should have."""
@@ -191,7 +215,9 @@ class _StartingStates:
         is_out = mark.state is ProposalState.ACCEPTED
         if is_decided:
             return _reopen(mark) if not is_out and self._is_key_day(mark) else mark
-        if mark.detector == BY_SENDER or (is_out and self.was_approved):
+        # A date that nobody was asked about is asked about for a recipient who was added since.
+        follows_recipients = self.as_written is not None and is_ordinary_date(mark)
+        if mark.detector == BY_SENDER or (is_out and self.was_approved and not follows_recipients):
             return mark
 
         # Dated as the paper is, so that any later decision for the case overrules it.
@@ -199,8 +225,8 @@ class _StartingStates:
         if self.file.find_need(mark) is None:
             return replace(mark, state=ProposalState.REJECTED, decided_by="", decided_at=since)
         # An open mark would not close a copy that shows words which the case has come to hide.
-        must_close = self.has_copies and self.file.hidden.touches(mark.start, mark.end)
-        if must_close or not self._changes_a_copy(mark):
+        is_hidden = not follows_recipients and self.file.hidden.touches(mark.start, mark.end)
+        if (self.has_copies and is_hidden) or not self._changes_a_copy(mark):
             return replace(
                 mark, state=ProposalState.ACCEPTED, decided_by=FOR_CASE, decided_at=since
             )
@@ -212,7 +238,11 @@ class _StartingStates:
 
     def _changes_a_copy(self, mark: Proposal) -> bool:
         """Return False for a relative's own name in her letter, or a name in a comment."""
+        if not self.printed.touches(mark.start, mark.end):
+            return False
+        if self.as_written is not None and is_ordinary_date(mark):
+            return mark.id not in self.as_written
         span, register = span_of(mark), self.file.register
-        return self.printed.touches(mark.start, mark.end) and any(
+        return any(
             treatment(span, reader, register) is not Treatment.KEEP for reader in self.readers
         )

@@ -14,6 +14,7 @@ from services.redaction.domain._paper_questions import ask_about_paper
 from services.redaction.domain.comparison import under_boxes
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.paper_dates import is_unasked_date, select_as_written
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, Region
 from services.redaction.domain.register import Register
@@ -24,6 +25,7 @@ from services.redaction.domain.residual import (
     Wordings,
     find_unhidden_risks,
     make_kept_risks,
+    make_risk,
     residual_risks,
 )
 from services.redaction.domain.spans import Replacement
@@ -32,6 +34,7 @@ from services.redaction.engine import pipeline
 from services.redaction.engine.kept_values import find_kept_values
 from services.redaction.engine.passage_keys import FilePassages
 from services.redaction.engine.reported_speech import Range, reported
+from services.redaction.handlers.rules._paper_marks import find_printed
 from services.redaction.handlers.rules.found_names import is_readable
 from shared.domain.audience import Audience, AudienceKind
 
@@ -140,7 +143,26 @@ def _ask(
     if not file.is_record:
         gone = Covered([*withheld, *recipient.own])
         others = ask_about_paper(item, text, proposals, others, audience, file.register, gone)
+        others += _ask_about_unasked_dates(reading, file, audience, gone)
     return (*recipient.about_secrets, *others, *hidden_elsewhere)
+
+
+def _ask_about_unasked_dates(
+    reading: Reading, file: FileState, audience: Audience, gone: Covered
+) -> list[Risk]:
+    """Return a question if a paper's copy would reword dates that no officer was asked about."""
+    if not file.register.exact_dates_for:
+        return []
+    as_written = select_as_written(reading.text, file.proposals, [audience], file.register)
+    places = [
+        (mark.start, mark.end)
+        for mark in file.proposals
+        if is_unasked_date(mark) and mark.id not in as_written
+    ]
+    if places:
+        printed = find_printed(reading)
+        places = [place for place in places if printed.touches(*place) and not gone.touches(*place)]
+    return [make_risk(file.item, RiskKind.DATES_UNASKED, places)] if places else []
 
 
 def write_copies(

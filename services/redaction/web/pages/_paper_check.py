@@ -30,8 +30,8 @@ from services.redaction.domain.terms import derive_id
 from services.redaction.engine._paper_lines import LineKind
 from services.redaction.handlers.approving import approvals, paper_secrets, second_reading
 from services.redaction.handlers.approving._author_lists import find_author_list, send_to_author
+from services.redaction.handlers.approving.allocation import choose_recipients
 from services.redaction.handlers.approving.clearance import Answered, AskedRisk, Clearance
-from services.redaction.handlers.approving.recipients import list_chosen, list_written_for
 from services.redaction.handlers.deciding import faults
 from services.redaction.handlers.deciding._rewording import (
     Typed,
@@ -40,6 +40,7 @@ from services.redaction.handlers.deciding._rewording import (
     store_wordings,
 )
 from services.redaction.handlers.documents.own_papers import is_paper, is_paper_file
+from services.redaction.handlers.documents.recipients import list_chosen, list_written_for
 from services.redaction.handlers.documents.reviews import find_rewordings
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -52,7 +53,7 @@ from services.redaction.web.pages.preview import is_paged, list_dropped
 from services.redaction.web.pages.secrets_beside import describe_secrets
 from services.redaction.web.pages.selected_words import Selected, read_selection
 from services.redaction.web.paper_secrets import list_my_secrets
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.audience import Audience, AudienceKind, name_audiences
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.web.forms import Form
@@ -67,7 +68,7 @@ _HEADINGS = {
     LineKind.EXACT_DAY: "Exact dates",
     LineKind.SELECTED: "Words that the officer selected",
 }
-_AGREED_AS_LINES = KEPT | {RARE_FACTS, RiskKind.MUST_CHANGE}
+_AGREED_AS_LINES = KEPT | {RARE_FACTS, RiskKind.MUST_CHANGE, RiskKind.DATES_UNASKED}
 """The kinds of question that the page shows in its own way, and that need no reason."""
 _PUBLIC = Audience(AudienceKind.PUBLIC)
 _CHANGED = (
@@ -395,8 +396,7 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
         )
 
     looked = desk.look(document, ticked)
-    if _list_open(looked, RiskKind.MUST_CHANGE):
-        raise _WrongFields({"note": "A date must still be reworded. Send the document back"})
+    _require_dates_answered(looked)
     if _list_open(looked, RARE_FACTS) and not request.form.get("rare-facts"):
         raise _WrongFields({"rare-facts": "Confirm that you have read the unusual facts"})
     unread_secrets = _require_secrets_confirmed(paper)
@@ -423,6 +423,14 @@ def _agree(paper: _Paper) -> ResponseReturnValue:
     return lead_on(desk, document, f"was approved. {describe_made(made)} {told}".strip())
 
 
+def _require_dates_answered(looked: Clearance) -> None:
+    if _list_open(looked, RiskKind.MUST_CHANGE):
+        raise _WrongFields({"note": "A date must still be reworded. Send the document back"})
+    if _list_open(looked, RiskKind.DATES_UNASKED):
+        message = "The officer must first check the dates. Send the document back"
+        raise _WrongFields({"note": message})
+
+
 def _require_secrets_confirmed(paper: _Paper) -> set[str]:
     """Return the ids of the secrets that she now says she has read the paper for."""
     unread = paper.list_unread_secrets()
@@ -441,6 +449,12 @@ def _list_open(looked: Clearance, *kinds: RiskKind) -> list[AskedRisk]:
     return [q for q in _list_own(looked) if q.open_for and q.risk.kind in kinds]
 
 
+def _list_unasked_for(looked: Clearance) -> list[str]:
+    """Return the recipients whose copies would reword dates that no officer was asked about."""
+    questions = _list_open(looked, RiskKind.DATES_UNASKED)
+    return sorted({audience for question in questions for audience in question.open_for})
+
+
 def _list_own(looked: Clearance) -> list[AskedRisk]:
     return [
         question
@@ -452,9 +466,22 @@ def _list_own(looked: Clearance) -> list[AskedRisk]:
 def _send_back(paper: _Paper) -> ResponseReturnValue:
     desk = paper.desk
     note = request.form.get("note", "").strip().replace("\r\n", "\n")
-    if not note:
+    unasked_for = _list_unasked_for(desk.look(paper.review.id, paper.ticked))
+    if not note and not unasked_for:
         raise _WrongFields({"note": "Say what the officer should change"})
+    note = note or f"Check the dates for: {name_audiences(unasked_for)}."
     with desk.units() as uow:
+        if unasked_for:
+            # The officer is asked only about the dates of those who are to get the paper.
+            choose_recipients(
+                paper.review.case,
+                [paper.review.id],
+                unasked_for,
+                give=True,
+                person=identity().actor,
+                uow=uow,
+                vault=desk.vault,
+            )
         approvals.send_back_with_note(
             paper.review.id,
             note,
@@ -505,6 +532,7 @@ def _render(paper: _Paper, form: Form) -> str:
         counts_days=register is not None
         and any(date_style(reader, register) is DateStyle.DAY for reader in paper.readers),
         must_go_back=bool(_list_open(looked, RiskKind.MUST_CHANGE)) and is_sent_on,
+        unasked_for=name_audiences(_list_unasked_for(looked)) if is_sent_on else "",
         rare_facts=_list_rare_facts(paper, own) if is_sent_on else [],
         must_confirm_facts=bool(_list_open(looked, RARE_FACTS)),
         secrets=describe_secrets(desk, paper.secrets, paper.files),

@@ -15,6 +15,7 @@ from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, in_doubt, span_of
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.paper_dates import is_unasked_date
 from services.redaction.domain.paper_selections import is_selection
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, BlockKind
@@ -26,6 +27,7 @@ from services.redaction.engine import pipeline
 from services.redaction.engine._paper_lines import DATES, LineKind, Need
 from services.redaction.handlers.approving.edition_plans import FilePlans
 from services.redaction.handlers.building.editions import reserved_labels
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels
 from services.redaction.handlers.rules._paper_marks import find_printed, load_paper_file
 from services.redaction.handlers.rules._typed_wordings import open_typed
@@ -136,8 +138,9 @@ class CheckedFile:
         self.text = self.reading.text
         with desk.units() as uow:
             record = uow.get(CaseRegister, review.case)
-        self.register = desk.open_register(record)
+        stored_register = desk.open_register(record)
         with desk.units() as uow:
+            self.register = apply_to_file(stored_register, item, uow)
             self._file = load_paper_file(review, item, self.text, self.register, uow, desk.vault)
             self._typed = {
                 (wording.start, wording.end): (wording, words)
@@ -293,6 +296,8 @@ class CheckedFile:
         )
 
     def _find_answer(self, mark: Proposal) -> str:
+        if self.register.exact_dates_for and is_unasked_date(mark):
+            return ""
         if mark.state is ProposalState.ACCEPTED:
             return OWN if (mark.start, mark.end) in self._typed else OFFER
         return PASS if mark.state is ProposalState.REJECTED else ""

@@ -10,8 +10,8 @@ from flask import Blueprint, url_for
 from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain.records import UNDER_REVIEW, Review, ReviewState
 from services.redaction.handlers.approving._approved_selections import load_selections
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.work_queue import work_on
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience
 from shared.domain.policy import Action, Target

@@ -23,11 +23,11 @@ from services.redaction.domain.second_reading import NamedPlace
 from services.redaction.handlers.approving import approvals, second_reading
 from services.redaction.handlers.approving._approved_selections import load_selections
 from services.redaction.handlers.approving.clearance import Clearance
-from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.approving.second_reading import Change, Copies
 from services.redaction.handlers.deciding.page_views import list_checked_elsewhere, unseen
 from services.redaction.handlers.documents._selections import list_answered_passages
 from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents.recipients import list_chosen
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages import question_cards, release, sides

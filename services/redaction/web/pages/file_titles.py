@@ -38,7 +38,7 @@ from shared.web.titles import titles_of
 _SHOWN_FOR = str(AudienceKind.REVIEWER)
 _QUOTED_PAGES = 200  # a longer file would keep the workbench waiting
 _REASONS = {
-    REGISTERED: "it is on the register. You can use a label, such as Child A",
+    REGISTERED: "it matches the register. You can use a label, such as Child A",
     WITHHELD: "it is redacted or withheld in this case",
     PROFESSIONAL: "it is redacted in this case",
     LIKE_WITHHELD: "it is similar to a withheld passage",

@@ -8,7 +8,7 @@ from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category
-from services.redaction.handlers.approving.deadlines import FOI, is_running
+from services.redaction.handlers.documents.deadlines import FOI, is_running
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience, AudienceKind

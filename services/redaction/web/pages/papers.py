@@ -9,8 +9,8 @@ from flask.typing import ResponseReturnValue
 
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, ProposalState, Review
-from services.redaction.handlers.approving.recipients import list_written_for
 from services.redaction.handlers.documents.own_papers import is_paper, list_altered_papers
+from services.redaction.handlers.documents.recipients import list_written_for
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named, recipients_of
 from shared.domain.audience import name_audiences

@@ -11,13 +11,6 @@ from functools import partial
 from flask import Blueprint, render_template
 
 from services.redaction.domain.records import CaseRegister, Review, ReviewState
-from services.redaction.handlers.approving.deadlines import (
-    FOI,
-    SUBJECT_ACCESS,
-    is_running,
-    next_deadline,
-)
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.approving.work_queue import (
     Stage,
     Work,
@@ -26,6 +19,13 @@ from services.redaction.handlers.approving.work_queue import (
     work_on,
 )
 from services.redaction.handlers.documents.authorship import writers_of
+from services.redaction.handlers.documents.deadlines import (
+    FOI,
+    SUBJECT_ACCESS,
+    is_running,
+    next_deadline,
+)
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import document_authors
 from services.redaction.web.desk import Desk
 from shared.domain.calendar import local_date

@@ -14,7 +14,7 @@ from werkzeug.wrappers import Response
 
 from services.redaction.domain import register_rows
 from services.redaction.domain.labels import Telling, telling_labels
-from services.redaction.domain.policy import DATE_STYLES, date_style
+from services.redaction.domain.policy import DATE_STYLES, PACK_READERS, date_style
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import (
     CHILDREN,
@@ -350,6 +350,8 @@ def _dates_form(record: CaseRegister, form: Form) -> str:
     usual = {kind: STYLE_NAMES[DATE_STYLES[kind]] for kind, _ in RECIPIENTS}
     if record.dates_as_written:
         usual[AudienceKind.FAMILY] = _AS_WRITTEN
+    if record.exact_dates:
+        usual |= dict.fromkeys(PACK_READERS, STYLE_NAMES[DateStyle.EXACT])
     return render_template(
         "redaction/dates.html",
         record=record,
@@ -434,6 +436,8 @@ def _save(
         withdrawing.save_register(desk, case, text, int(form.values["version"]), sent=sent)
     except (Conflict, Invalid) as error:
         wrong, said = (field, error.message) if field else entry_error(error)
+        if error.code == "dates-fixed" and field == "incident":
+            wrong = "panel"
         return Form({}, form.typed, {wrong: said})
     return form
 

@@ -73,6 +73,10 @@ RISKS = {
     RiskKind.GUARDED: "This may tell of parentage, a placement, the police or who reported",
     RiskKind.SUBJECT_UNKNOWN: "It is not clear who this is about",
     RiskKind.MUST_CHANGE: "The day of a birth, a death or the incident must be reworded",
+    RiskKind.DATES_UNASKED: (
+        "The officer must check the dates for this recipient. Choose them as a recipient, then "
+        "send the document back"
+    ),
     RiskKind.CHILD: "This may be more than a child's ordinary care",
 }
 _WHOLE_FILE = {

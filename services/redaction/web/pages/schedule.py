@@ -8,8 +8,8 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 
 from services.redaction.domain.passages import REASONS
 from services.redaction.domain.second_reading import Deadline
-from services.redaction.handlers.approving.deadlines import DUTIES, FOI, SUBJECT_ACCESS
 from services.redaction.handlers.building.schedules import list_rows, send_schedule
+from services.redaction.handlers.documents.deadlines import DUTIES, FOI, SUBJECT_ACCESS
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import documents_named
 from shared.domain.audience import Audience

@@ -1,13 +1,14 @@
 """A date is called a birth only if the register has it or the text announces it."""
 
 import json
+from dataclasses import replace
 from datetime import date
 
 import pytest
 
 from services.redaction.domain import birth_dates
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
+from services.redaction.domain.policy import PACK_READERS, replacements
 from services.redaction.domain.register import Register, load_register
 from services.redaction.domain.spans import Category
 from shared.domain.audience import Audience
@@ -19,8 +20,15 @@ LOG = "14/10/2025 18:21 Caller can hear a child.\n\n{}\n\n15/10/2025 09:00 Close
 
 
 def read_dates_as(whom, text, register=NOBODY):
-    """What a recipient reads in place of each date that is, or may be, a birth."""
+    """What a recipient reads in place of each date that is, or may be, a birth.
+
+    Under either rule for dates, the Panel and the partners must read what the reviewer does.
+    """
     births = [span for span in detect(text, register) if span.category is Category.DATE_OF_BIRTH]
+    for_reviewer = replacements(text, births, Audience.parse("REVIEWER"), register, Labeller())
+    for rule in (register, replace(register, exact_dates_for=PACK_READERS)):
+        for kind in PACK_READERS:
+            assert replacements(text, births, Audience(kind), rule, Labeller()) == for_reviewer
     made = replacements(text, births, Audience.parse(whom), register, Labeller())
     return [replacement.text for replacement in made]
 

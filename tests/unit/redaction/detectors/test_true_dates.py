@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import re
+from dataclasses import replace
 from datetime import date, timedelta
 from random import Random
 
@@ -11,7 +12,7 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
+from services.redaction.domain.policy import PACK_READERS, replacements
 from services.redaction.domain.register import load_register
 from shared.domain.audience import Audience
 
@@ -45,9 +46,21 @@ PAIRS = (
 
 
 def write_copy(text, whom):
-    """The text as a recipient reads it if all that is proposed is taken out."""
-    made = replacements(text, detect(text, REGISTER), Audience.parse(whom), REGISTER, Labeller())
-    for one in reversed(made):
+    """The text as a recipient reads it if all that is proposed is taken out.
+
+    With exact dates, the Panel and the partners must read each of these texts as the reviewer does.
+    """
+    spans = detect(text, REGISTER)
+    exact = replace(REGISTER, exact_dates_for=PACK_READERS)
+    if whom in PACK_READERS:
+        assert _write(text, spans, whom, exact) == _write(text, spans, "REVIEWER", REGISTER)
+    else:
+        assert _write(text, spans, whom, exact) == _write(text, spans, whom, REGISTER)
+    return _write(text, spans, whom, REGISTER)
+
+
+def _write(text, spans, whom, register):
+    for one in reversed(replacements(text, spans, Audience.parse(whom), register, Labeller())):
         text = text[: one.start] + one.text + text[one.end :]
     return text
 

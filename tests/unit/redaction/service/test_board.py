@@ -12,8 +12,8 @@ import sqlalchemy as sa
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import EditionState, Review, ReviewState
 from services.redaction.domain.register import load_register
-from services.redaction.handlers.approving.recipients import list_chosen
 from services.redaction.handlers.building.schedules import list_rows
+from services.redaction.handlers.documents.recipients import list_chosen
 from services.redaction.web.pages import board
 from shared.domain.audience import Audience
 from tests.builders.redaction.board import COLLEAGUE, MOTHER, join, name, write

@@ -19,8 +19,8 @@ import services
 from services.redaction.domain.recipients import RecipientChoice
 from services.redaction.domain.records import Review, ReviewState
 from services.redaction.domain.term_records import TermDecision
-from services.redaction.handlers.approving.recipients import CaseRecipients
 from services.redaction.handlers.documents.case_files import list_files
+from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.rules.word_rules import load_decisions
 from shared.adapters import uow_sql
 from tests.builders.redaction.case_names import open_site, upload

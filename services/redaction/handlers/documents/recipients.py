@@ -13,8 +13,8 @@ from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.recipients import RecipientChoice, walk_versions
 from services.redaction.domain.records import Edition, Review
 from services.redaction.domain.second_reading import Approval
-from services.redaction.handlers.approving.deadlines import FOI, is_running
 from services.redaction.handlers.documents._versions import load_corrections
+from services.redaction.handlers.documents.deadlines import FOI, is_running
 from services.redaction.handlers.documents.relatives import list_relatives
 from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.contracts.envelope import Event

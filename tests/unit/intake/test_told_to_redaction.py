@@ -1,0 +1,55 @@
+"""Intake tells redaction which cases have exact dates, and which agencies a case has asked."""
+
+from __future__ import annotations
+
+import json
+from contextlib import closing
+
+import pytest
+
+from services.intake.handlers import requests
+from shared.domain.policy import Role
+from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.rapid_review import Writing
+from tests.builders.intake.room import MANAGER
+
+
+@pytest.fixture
+def site(tmp_path):
+    """A site with one case, which a program opened."""
+    with closing(Writing(tmp_path)) as made:
+        yield made
+
+
+def _list_exact(site):
+    return [event.case for event in site.events("exact-dates.chosen")]
+
+
+def test_a_program_gets_exact_dates_only_if_it_asks(site):
+    """Sending the same request again asks once."""
+    manager = site.browser(MANAGER, Role.MANAGER)
+    manager.api("POST", "/cases", json={})
+    sent = {"json": {"exact_dates": True}, "headers": {"Idempotency-Key": "the-same-key"}}
+    manager.api("POST", "/cases", **sent)
+    asked = manager.api("POST", "/cases", **sent).json["id"]
+
+    assert _list_exact(site) == [asked]
+
+
+def test_a_paper_brings_the_sealed_list_of_the_agencies_that_were_asked(site):
+    """In the order of asking, and without one whose request was taken back."""
+    names = ("Westfield Academy", "Aldwick Housing", "Asked By Mistake")
+    for name in names:
+        site.clock.move(seconds=1)
+        [request] = site.ask(site.case, site.add_agency(name))
+    with site.unit() as uow:
+        requests.cancel_request(request, by=MANAGER, **site.ports(uow))
+    site.upload_as("review", "review.docx")
+    site.work()
+
+    [event] = site.events("agencies.listed")
+    name = event.body["object"]
+    context = ObjectContext(site.case, name, 1, "register")
+    listed = json.loads(site.vault.read(name, context, Actor("redaction", "list-agencies")))
+    assert listed["agencies"] == [{"name": name, "kind": "other"} for name in names[:2]]
+    assert b"Westfield" not in json.dumps(event.body).encode()
