@@ -14,7 +14,7 @@ from services.intake.people.guest import Guest
 from services.intake.people.handlers import directory, guest_codes
 from services.intake.people.handlers.address_book import save_contact
 from services.intake.people.pages import guests
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.forms import Form
@@ -47,8 +47,9 @@ def add(pages: Blueprint, front: Front) -> None:
                 if typed.get("keep") and who.email and may(Action.ADDRESS_BOOK_EDIT):
                     save_contact(asked.agency, who, by=actor(), uow=uow, desk=front.people)
                 uow.commit()
-        except Invalid as error:
-            failed = Form({}, typed, {error.code: error.message})
+        except (Invalid, Conflict) as error:
+            field = "email" if error.code == "role-conflict" else error.code
+            failed = Form({}, typed, {field: error.message})
             return make_response(_page(front, request_id, failed), 422)
         return guests.link_page(made, front.people, emailed=True)
 

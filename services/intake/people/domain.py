@@ -110,20 +110,49 @@ def check_roles(roles: Iterable[str], agency: str) -> tuple[str, ...]:
 def check_membership(role: str, audience: str, held: Iterable[CaseMembership]) -> str:
     """The audience to record for a new role on a case.
 
-    ``held`` are the person's present roles on it. Nobody may both decide redactions and approve
-    them. Raises Invalid ``role`` or ``audience-…``, Conflict ``role-held`` or ``role-conflict``.
+    ``held`` are the person's present roles on it. Raises Invalid ``role``, ``role-family`` or
+    ``audience-…``, Conflict ``role-held`` or ``role-conflict``.
     """
     if role not in CASE_ROLES:
         raise Invalid("role", "This role cannot be held on a case.")
-    present = {one.role for one in held}
+    kind, _, label = audience.partition(":")
+    if role != Role.FAMILY and kind == AudienceKind.FAMILY and label.strip():
+        # Whoever names a relative means the relative's role, and has picked the wrong line.
+        raise Invalid(
+            "role-family",
+            "You chose a family member, who cannot hold a professional role on the case. "
+            "Choose the role \u2018Family member or advocate\u2019, or choose no family member.",
+        )
+    present = {membership.role for membership in held}
     if role in present and role != Role.FAMILY:
         raise Conflict("role-held", "This person already has that role on this case.")
-    pair = {Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value}
-    if role in pair and present & (pair - {role}):
-        raise Conflict(
-            "role-conflict", "One person cannot both redact and approve on the same case."
-        )
+    check_no_conflict(role, present)
     return _audience_for(role, audience)
+
+
+def check_no_conflict(role: str, present: Iterable[str]) -> None:
+    """Raise Conflict ``role-conflict``, with the reason, if a present role rules this one out."""
+    for other in sorted(present):
+        if reason := explain_conflict(role, other):
+            raise Conflict("role-conflict", reason)
+
+
+def explain_conflict(role: str, other: str) -> str:
+    """Return why one person cannot hold both roles on a case, or nothing if they can."""
+    pair = {role, other}
+    if Role.FAMILY in pair and role != other:
+        return (
+            "One person cannot be both a relative or advocate and a professional on the same "
+            "case. Professionals read what is withheld from the family."
+        )
+    if pair == {Role.REVIEWER, Role.SIGNATORY}:
+        return (
+            "One person cannot be both the reviewer and a signatory on the same case. "
+            "The reviewer must be independent of the partners."
+        )
+    if pair == {Role.REDACTION_OFFICER, Role.REDACTION_APPROVER}:
+        return "One person cannot both redact and approve on the same case."
+    return ""
 
 
 def _audience_for(role: str, audience: str) -> str:

@@ -77,7 +77,9 @@ def test_a_conflict_of_interest_is_recorded_or_blocks_the_appointment(site) -> N
     site.add_person("per-nurse", (Role.REVIEWER.value,), site.agencies[0])
     site.ask(site.case)
     with site.unit() as uow:
-        site.desk.staff.grant(site.case, LA, Role.REVIEWER, "", by=MANAGER, uow=uow)
+        # Only an earlier release could make a signatory the reviewer too.
+        role, now = Role.REVIEWER.value, site.clock.now()
+        uow.add(CaseMembership("mem-earlier", site.case, LA, role, "REVIEWER", now, MANAGER))
     for changes, words in (
         ({"person": LA}, "another role on the case"),
         ({"independent": "no"}, "must be independent"),

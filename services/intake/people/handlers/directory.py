@@ -567,8 +567,8 @@ def grant(
 ) -> str:
     """Give a person a role on a case and return the membership's id.
 
-    Raises Invalid ``role``, ``audience-…`` or ``person-missing``, Conflict ``role-held``,
-    ``role-conflict`` (one person may not both redact and approve), ``person-inactive`` or
+    Raises Invalid ``role``, ``role-family``, ``audience-…`` or ``person-missing``, Conflict
+    ``role-held``, ``role-conflict`` (see ``domain.explain_conflict``), ``person-inactive`` or
     ``person-guest``.
     """
     person = _account(person_id, uow)
@@ -576,6 +576,7 @@ def grant(
         raise Conflict("person-inactive", "This person's account is deactivated.")
     held = uow.find(CaseMembership, case=case, person=person_id, revoked_at=None)
     recorded = domain.check_membership(role, audience, held)
+    check_roles_at_address(case, person_id, role, uow, vault)
     check_family_label(recorded, labels_of(case, uow))
     membership = CaseMembership(
         id=new_id("mem"),
@@ -591,6 +592,41 @@ def grant(
     _tell_of_grant(membership, uow, first=not held)
     _log_membership("membership-granted", membership, by, vault)
     return membership.id
+
+
+def check_roles_at_address(
+    case: str, person_id: str, role: str, uow: UnitOfWork, vault: Vault
+) -> None:
+    """Raise Conflict ``role-conflict`` if a role of somebody with this address rules this out."""
+    holdings = list_holdings(case, uow)
+    aliases = find_aliases({person_id, *(holder for holder, _ in holdings)}, uow, vault)
+    domain.check_no_conflict(role, (held for who, held in holdings if who in aliases[person_id]))
+
+
+def list_holdings(case: str, uow: UnitOfWork) -> list[tuple[str, str]]:
+    """Return each present role on a case as (person, role). A link to a request counts as one."""
+    holdings = [(member.person, member.role) for member in members_of(case, uow=uow)]
+    linked = uow.find(Guest, case=case, revoked_at=None)
+    return holdings + [(guest.id, guest.role.value) for guest in linked if guest.request]
+
+
+def find_aliases(people: Collection[str], uow: UnitOfWork, vault: Vault) -> dict[str, set[str]]:
+    """Return, for each of these people, those among them who are the same person.
+
+    Every link makes a person of its own, so only the email address shows that a guest also has an
+    account or another link. No two accounts share an address.
+    """
+    aliases = {person: {person} for person in people}
+    found = uow.find(Person, id=tuple(people))
+    linked = [person.id for person in found if person.sealed_under != DIRECTORY]
+    emails = _open_details(found, _EMAIL, vault) if linked else {}
+    addresses = {person: domain.index_form(email) for person, email in emails.items() if email}
+    for guest in linked:
+        for person, address in addresses.items():
+            if address == addresses.get(guest):
+                aliases[guest].add(person)
+                aliases[person].add(guest)
+    return aliases
 
 
 def revoke(

@@ -53,7 +53,8 @@ def for_relative(
     """A link to what is released for one person of the register, or to the ``advocate_of`` one.
 
     The relative first hears from Lockgate when there is something to read. Raises Invalid
-    ``label``, ``name``, ``email`` or ``mobile``.
+    ``label``, ``name``, ``email`` or ``mobile``, and Conflict ``role-conflict`` for the address of
+    a professional on the case.
     """
     if label not in desk.labels(case, uow):
         raise Invalid("label", "Choose who they are on the register")
@@ -86,11 +87,13 @@ def for_officer(
 ) -> MadeLink:
     """A link to one request; it is emailed, and the agency's records officers are told.
 
-    Raises Invalid ``name``, ``email`` or ``mobile``.
+    Raises Invalid ``name``, ``email`` or ``mobile``, and Conflict ``role-conflict`` for the address
+    of a relative or advocate on the case.
     """
     case, request, agency = asked.case, asked.id, asked.agency
     _refuse_twin(who, case, request, uow, desk)
     person, mobile = _add_person(who, case, agency, uow, desk)
+    directory.check_roles_at_address(case, person, Role.AGENCY_OFFICER.value, uow, desk.vault)
     now = desk.clock.now()
     made = _add(Guest(person, case, "", request, "", mobile, by, now, now), uow, desk)
     send_notice("guest-request", case, request, uow, people=[person], due_on=due_on)

@@ -18,7 +18,7 @@ from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, CaseMembership
 from services.intake.people.relatives import Advocate, EmailChoice
 from shared.domain.audience import Audience
-from shared.domain.errors import Invalid
+from shared.domain.errors import Conflict, Invalid
 from shared.domain.one_time_codes import spaced
 from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
@@ -147,8 +147,9 @@ def _add_relative(pages: Blueprint, desk: Desk) -> None:
                     case, typed.get("label", ""), who, by=subject().person, uow=uow, desk=desk
                 )
                 uow.commit()
-        except Invalid as error:
-            field = error.code.removeprefix("audience-")
+        except (Invalid, Conflict) as error:
+            is_address_taken = error.code == "role-conflict"
+            field = "email" if is_address_taken else error.code.removeprefix("audience-")
             return make_response(form_page(case, Form({}, typed, {field: error.message})), 422)
         return link_page(made, desk, emailed=False)
 

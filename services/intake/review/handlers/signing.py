@@ -126,6 +126,8 @@ def appoint(
     held = appointment_of(case, person, uow)
     if held and held.seat_code in {one.value for one in seats_of(case, uow)} - {code}:
         raise Conflict("seat-held", "This person already signs for another partner.")
+    # The role comes first: if it is refused, nothing of the appointment is kept or logged.
+    desk.staff.grant(case, person, Role.SIGNATORY, seat.audience, by=by, uow=uow)
     appointment = Appointment(
         id=new_id("apt"),
         case=case,
@@ -155,7 +157,6 @@ def appoint(
     )
     uow.add(appointment)
     text_checks.submit_text(SIGNATORY_POST, case, person, post, by=by, uow=uow, desk=desk)
-    desk.staff.grant(case, person, Role.SIGNATORY, seat.audience, by=by, uow=uow)
     _ask_late(appointment, uow, desk)
     return appointment
 

@@ -380,7 +380,7 @@ def test_after_a_role_was_taken_away_the_other_may_be_held(site):
     [
         ("reviewer", "", "REVIEWER"),
         ("family", "FAMILY:Father B", "FAMILY:Father B"),
-        ("partnership-manager", "FAMILY:Mother", ""),
+        ("partnership-manager", "REVIEWER", ""),
     ],
 )
 def test_the_audience_follows_the_role(site, role, audience, recorded):
