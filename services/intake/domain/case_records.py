@@ -54,6 +54,8 @@ class Field:
     """What a file is for; it enters as a document, whose id is the value."""
     today: bool = False
     """Whether a new entry's form offers today as the day."""
+    is_asked_anew: bool = False
+    """Whether a correction's form leaves it empty, because it is about that correction."""
 
     def words(self, value: str) -> str:
         """An option as people read it."""

@@ -75,18 +75,30 @@ STEP_FIELDS = (
 )
 
 
-def check_steps(values: Values) -> None:
+def _list_needed(stage: str, given: set[str], *, is_correction: bool) -> set[str]:
+    """Return the fields that must be answered at this stage, if these steps have a date."""
+    needed = {*_NEEDED[stage], *given}
+    if is_correction and stage == "local-review" and "sent_on" not in given:
+        # The partners may have commissioned a review although the rapid review never went.
+        needed.remove("sent_on")
+        if "notified_on" in given:
+            needed.add("reference")
+    if stage == FINISHED and "decided_on" in given and "unpublished_on" not in given:
+        needed.add("published_on")
+    for name in reversed(STEPS):
+        if name in needed:
+            needed.add(STEPS[name].follows)
+    return needed
+
+
+def check_steps(values: Values, *, is_correction: bool = False) -> None:
     """Raises WrongFields unless the dates fit the stage and each other.
 
     Closing stops every clock, so a finished case must say when each statutory duty was done.
     """
     stage, errors = values["stage"], dict[str, str]()
     days = {name: date.fromisoformat(values[name]) for name in STEPS if values[name]}
-    needed = {*_NEEDED[stage], *days}
-    if stage == FINISHED and "decided_on" in days and "unpublished_on" not in days:
-        needed.add("published_on")
-    for name in reversed(STEPS):
-        needed |= {STEPS[name].follows} if name in needed else set()
+    needed = _list_needed(stage, set(days), is_correction=is_correction)
     for name, step in STEPS.items():
         if name not in days:
             errors |= {name: f"{step.label}: enter the date"} if name in needed else {}

@@ -1,7 +1,8 @@
 """The facts that clocks run on, and which of them hold.
 
 Facts are append-only: what happened, when it happened, when it was recorded, by whom. A correction
-is a later fact of the same kind; the earlier one stays.
+is a later fact of the same kind; the earlier one stays. A fact that was never true is named, as
+``evidence``, by a later one of the kind ``TAKEN_BACK``, and counts as if it had not been recorded.
 """
 
 from __future__ import annotations
@@ -63,6 +64,7 @@ class FactKind(StrEnum):
     REQUESTER_ANSWERED = "requester-answered"
     REQUESTER_WITHDREW = "requester-withdrew"
     REQUEST_REOPENED = "request-reopened"
+    TAKEN_BACK = "taken-back"
 
 
 INFORMATION_REQUEST_FACTS = {
@@ -112,6 +114,7 @@ FACTS = {
     FactKind.BREACH_NOT_REPORTABLE: "Data breach found not reportable",
     FactKind.REQUESTS_ISSUED: "Agencies asked for records",
     FactKind.SIGNED_OFF: "Decision signed by all partners",
+    FactKind.TAKEN_BACK: "Date taken back",
 }
 """Each fact for people."""
 
@@ -159,6 +162,11 @@ class ClockFact:
         return self.id.startswith(ELSEWHERE)
 
     @property
+    def series(self) -> str:
+        """What the ids of the steps from elsewhere that were entered together begin with."""
+        return self.id.rpartition(".")[0]
+
+    @property
     def day(self) -> date | None:
         """The London day, if the time of day was not asked for."""
         by_day = self.kind in DATED_BY_DAY or self.is_from_elsewhere
@@ -194,6 +202,7 @@ _EACH = frozenset(
         FactKind.REVIEW_CHECKED,
         FactKind.TAKEN_DOWN,
         FactKind.REPUBLISHED,
+        FactKind.TAKEN_BACK,
     }
 )
 """Each of these holds beside the others of its kind, and corrects one of the same record."""
@@ -227,10 +236,24 @@ def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
     return fact.kind is FactKind.SIN_SENT and fact.happened_at < aware.happened_at
 
 
+def drop_taken_back(facts: Iterable[ClockFact]) -> list[ClockFact]:
+    """Return one case's facts without those that were taken back, in the order in which they count.
+
+    Steps from elsewhere come first, so that correcting one undoes nothing that was recorded here.
+    """
+    ordered = sorted(facts, key=lambda fact: (fact.recorded_at, fact.id))
+    taken_back = {fact.evidence for fact in ordered if fact.kind is FactKind.TAKEN_BACK}
+    elsewhere = [fact for fact in ordered if fact.is_from_elsewhere]
+    # Up to 0.6.0 a correction gave every date anew, as a series that replaced the one before.
+    elsewhere = [fact for fact in elsewhere if fact.series == elsewhere[-1].series]
+    here = [fact for fact in ordered if not fact.is_from_elsewhere]
+    return [fact for fact in (*elsewhere, *here) if fact.id not in taken_back]
+
+
 def _takes_over(fact: ClockFact, earlier: ClockFact) -> bool:
     """Whether an earlier fact no longer holds, now that ``fact`` is recorded."""
-    if fact.is_from_elsewhere and earlier.is_from_elsewhere:  # a correction gives every date anew
-        return fact.id.rpartition(".")[0] != earlier.id.rpartition(".")[0]
+    if fact.is_from_elsewhere and earlier.is_from_elsewhere:
+        return False
     for group in _BY_EVIDENCE:
         if fact.kind in group:
             return earlier.kind in group and earlier.evidence == fact.evidence
@@ -262,7 +285,7 @@ class Timeline:
     def of(cls, facts: Iterable[ClockFact]) -> Timeline:
         """The facts that hold among all that were ever recorded."""
         held: list[ClockFact] = []
-        for fact in sorted(facts, key=lambda one: (one.recorded_at, one.id)):
+        for fact in drop_taken_back(facts):
             held = [one for one in held if not _takes_over(fact, one)]
             if fact.kind is FactKind.AWARE and any(_sent_before(fact, one) for one in held):
                 held = [one for one in held if one.kind is not FactKind.DEATH_WITHOUT_REVIEW]
@@ -303,7 +326,7 @@ class Timeline:
     def withdrawal(self) -> ClockFact | None:
         """The withdrawal of the notification, unless one was sent again since."""
         gone, sent = self.fact(FactKind.SIN_WITHDRAWN), self.fact(FactKind.SIN_SENT)
-        if gone and sent and sent.recorded_at > gone.recorded_at:
+        if gone and sent and not sent.is_from_elsewhere and sent.recorded_at > gone.recorded_at:
             return None
         return gone
 

@@ -39,7 +39,7 @@ from services.intake.domain.clocks import (
     is_over,
 )
 from services.intake.domain.decisions import Decision, DecisionState
-from services.intake.domain.facts import ELSEWHERE, WITH_THE_PANEL
+from services.intake.domain.facts import ELSEWHERE, FACTS, WITH_THE_PANEL, drop_taken_back
 from services.intake.domain.information_clocks import reckon_requests
 from services.intake.domain.requests import AgencyRequest, RequestState
 from services.intake.domain.standing import DueChange, Reminder, Standing, reminder_for
@@ -48,7 +48,7 @@ from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.handlers.timings import keep_timings, started_clocks
 from services.intake.log_entries import log_made_again
-from shared.domain.calendar import Calendar, local_date
+from shared.domain.calendar import Calendar, in_words, local_date
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.domain.typed_text import SIN_REFERENCE
@@ -74,6 +74,29 @@ class NewFact:
 def timeline(case: str, uow: UnitOfWork) -> Timeline:
     """The facts that hold for a case."""
     return Timeline.of(uow.find(ClockFact, case=case))
+
+
+def load_facts(case: str, uow: UnitOfWork) -> list[ClockFact]:
+    """Return a case's facts that were not taken back, also those that a later one corrected."""
+    return drop_taken_back(uow.find(ClockFact, case=case))
+
+
+def take_back_fact(fact: ClockFact, reason: str, *, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    """Record that a fact was never true of its case. The caller reckons the clocks."""
+    now = desk.clock.now()
+    said = f"{FACTS[fact.kind]}, {in_words(local_date(fact.happened_at))}. {reason}".strip()
+    sealed = desk.seal_text(fact.case, REASON, said)
+    taking_back = ClockFact(
+        new_id("fact"),
+        fact.case,
+        FactKind.TAKEN_BACK,
+        now,
+        now,
+        by,
+        sealed_reason=sealed,
+        evidence=fact.id,
+    )
+    add_fact(taking_back, uow, desk)
 
 
 def record_fact(case: str, given: NewFact, *, by: str, uow: UnitOfWork, desk: Desk) -> ClockFact:

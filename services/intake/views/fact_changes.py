@@ -51,7 +51,7 @@ def find_fact_changes(front: Front, case: str) -> dict[str, str]:
 
 
 def _find_page(fact: ClockFact, times: Timeline, uow: UnitOfWork) -> str:
-    if all(one.is_from_elsewhere for one in times.holding):
+    if fact.is_from_elsewhere:
         return EXISTING_CASE
     if _is_settled(fact.kind, times):
         return ""

@@ -286,7 +286,10 @@ def _opened(kind: Kind, asked: Sequence[Field], cards: Sequence[Card]) -> Form:
     alone = not kind.many and kind.about is None and not kind.answers
     for card in cards:
         if card.record.holds and (alone or card.record.id == request.args.get("change")):
-            return Form(typed={**_as_typed(asked, card.values), "replaces": card.record.id})
+            blanks = {field.name: "" for field in asked if field.is_asked_anew}
+            return Form(
+                typed={**_as_typed(asked, card.values | blanks), "replaces": card.record.id}
+            )
     if TO.name in request.args:
         return Form(typed={TO.name: request.args[TO.name]})
     only = [one for one in asked[:1] if one.type is FieldType.CHOICE and len(one.options) == 1]

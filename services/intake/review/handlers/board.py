@@ -47,6 +47,7 @@ from services.intake.domain.documents import (
     WorkStage,
     adjust_stage,
 )
+from services.intake.domain.facts import WITH_THE_PANEL, drop_taken_back
 from services.intake.domain.messages import UNANSWERED, MessageState
 from services.intake.domain.next_step import CaseNow, Step, next_step
 from services.intake.domain.panel_answers import Exchange
@@ -300,7 +301,11 @@ def _unapproved(
     uow: UnitOfWork,
 ) -> Mapping[str, int]:
     """For each signed decision of a case that has sent nothing, how many annexes hold it up."""
-    sent = {one.case for one in facts if one.kind in {FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED}}
+    sent = {
+        case
+        for case, recorded in by("case", facts).items()
+        if any(fact.kind in WITH_THE_PANEL for fact in drop_taken_back(recorded))
+    }
     signed = {d.id for d in decisions if d.state is DecisionState.COMPLETE and d.case not in sent}
     annexes = {one.decision: one.annexes for one in versions if one.decision in signed}
     waiting = waiting_for_people([one for ids in annexes.values() for one in ids], uow)

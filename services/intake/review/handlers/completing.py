@@ -22,7 +22,7 @@ from services.intake.domain.decisions import (
     version_id,
 )
 from services.intake.domain.text_checks import TextCheck
-from services.intake.handlers.deadlines import clocks_of, keep_fact, refresh, timeline
+from services.intake.handlers.deadlines import clocks_of, keep_fact, load_facts, refresh, timeline
 from services.intake.handlers.desk import Desk, service_actor
 from services.intake.handlers.naming import names_of
 from services.intake.handlers.text_checks import begin_anew, is_clear
@@ -260,8 +260,7 @@ def _tell_the_clocks(
 ) -> None:
     """A local review is commissioned, or one that an earlier decision commissioned is dropped."""
     either = (FactKind.LCSPR_DECIDED, FactKind.LCSPR_DROPPED)
-    facts = uow.find(ClockFact, case=version.case, order_by="recorded_at")
-    earlier = [one for one in facts if one.kind in either]
+    earlier = [fact for fact in load_facts(version.case, uow) if fact.kind in either]
     if version.outcome is Outcome.COMMISSION:
         kind = FactKind.LCSPR_DECIDED
     elif earlier and earlier[-1].kind is FactKind.LCSPR_DECIDED:

@@ -18,9 +18,9 @@ from services.intake.domain.decisions import (
     version_id,
 )
 from services.intake.domain.documents import OwnDocument
-from services.intake.domain.facts import WITH_THE_PANEL, ClockFact
+from services.intake.domain.facts import WITH_THE_PANEL
 from services.intake.domain.signed_texts import PanelCopy
-from services.intake.handlers.deadlines import open_case_record
+from services.intake.handlers.deadlines import load_facts, open_case_record
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.annexes import check_annexes, current_review, is_approved
 from services.intake.review.handlers.cases import sin_reference
@@ -76,7 +76,7 @@ def save_decision(
 def find_correctable(case: str, uow: UnitOfWork) -> Decision | None:
     """The last signed decision, once a pack of the case has gone to the Panel."""
     signed = uow.find(Decision, case=case, state=DecisionState.COMPLETE, order_by="made_at")
-    sent = any(one.kind in WITH_THE_PANEL for one in uow.find(ClockFact, case=case))
+    sent = any(fact.kind in WITH_THE_PANEL for fact in load_facts(case, uow))
     return signed[-1] if signed and sent else None
 
 

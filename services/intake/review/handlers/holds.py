@@ -8,7 +8,7 @@ from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents import EditionNote, OwnDocument
 from services.intake.domain.earlier_steps import CONFIRMATION
-from services.intake.domain.facts import ClockFact, FactKind
+from services.intake.domain.facts import ClockFact, FactKind, drop_taken_back
 from services.intake.handlers.case_records import holding
 from services.intake.handlers.deadlines import timeline
 from services.intake.review.handlers import proceedings
@@ -28,6 +28,10 @@ _RESTORED = (
 _UNCONFIRMED = (
     "The decision to review was taken outside Lockgate. A safeguarding partner must confirm it "
     "first, from the case's page."
+)
+_TAKEN_BACK = (
+    "The decision to review was taken back. The partners must first sign a decision to commission "
+    "a review."
 )
 _TAKEN_DOWN = (
     "One of the documents was taken down from the public page because somebody could be "
@@ -53,7 +57,17 @@ def find_hold(case: str, audience: str, uow: UnitOfWork, editions: Sequence[str]
     if find_held(HoldKind.PUBLICATION, uow, case=case):
         return _RESTORED
     held = proceedings.holds(case, proceedings.PUBLICATION, uow)
+    if not held and _is_plan_without_decision(case, uow):
+        return _TAKEN_BACK
     return held or (_UNCONFIRMED if find_unconfirmed_decision(case, uow) else "")
+
+
+def _is_plan_without_decision(case: str, uow: UnitOfWork) -> bool:
+    """Return whether publication was planned on a decision that has since been taken back."""
+    facts = uow.find(ClockFact, case=case)
+    standing = {fact.kind for fact in drop_taken_back(facts)}
+    taken_back = {fact.kind for fact in facts} - standing
+    return FactKind.PUBLICATION_PLANNED in standing and FactKind.LCSPR_DECIDED in taken_back
 
 
 def find_unconfirmed_decision(case: str, uow: UnitOfWork) -> ClockFact | None:

@@ -5,9 +5,10 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
-from services.intake.domain.facts import ClockFact, FactKind
+from services.intake.domain.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Recording, holding
+from services.intake.handlers.deadlines import load_facts
 from services.intake.review.handlers.commissioned import not_commissioned
 from shared.domain.policy import Action
 
@@ -16,7 +17,7 @@ _NAME = "decided-earlier"
 
 def _check(values: Values, at: Recording) -> None:
     """The date can only move back: nobody gains time by it."""
-    facts = at.uow.find(ClockFact, case=at.case)
+    facts = load_facts(at.case, at.uow)
     signed = max(one.happened_at for one in facts if one.kind is FactKind.LCSPR_DECIDED)
     if datetime.fromisoformat(values["decided_at"]) >= signed:
         raise WrongFields({"decided_at": "The time must be before the decision on record"})
