@@ -167,6 +167,8 @@ class Kind:
     """Whether it lets one of the partnership's own papers leave."""
     part_of: str = ""
     """The page of the case that holds its records and form. Its own address leads there."""
+    leads_to: Callable[[CaseRecord, Recording], str] | None = None
+    """The page of the case that shows what a new record caused, if its writer must read that."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:

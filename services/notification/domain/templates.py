@@ -285,6 +285,13 @@ _TEMPLATES: dict[str, Words] = {
         "The partnership has reopened a case that you referred.",
         "/refer",
     ),
+    "duplicate-reopened": Words(
+        "Check what one of your cases took from a duplicate",
+        "A case that was closed as a duplicate of one of yours has been opened again. Your case "
+        "still has a child or a date from it, and its deadlines may be wrong. Open your case, and "
+        "say whether each belongs there.",
+        "/today",
+    ),
     "view-wanted": Words(
         "Your view on a serious incident is needed",
         "The local authority must decide whether to notify the Panel of an incident. Open the "

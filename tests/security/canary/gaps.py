@@ -62,7 +62,9 @@ UNMARKED = {
         decision/edit.panel-concluded-reason,working-together-reason details.contact
         duplicate-referral.duplicate,agency,child_name,child_address,children,parents,siblings
         duplicate-referral.what,why,safety,agencies,agreed_by,contact
-        existing-case.child_name,parents,reference,siblings
+        handed-over.child_name,child_address,date,duplicate
+        referral-taken-back.duplicate,holder,readers
+        existing-case.child_name,parents,reason,reference,siblings
         cases/existing.child_name,parents,reference,siblings
         facts.how,reference,who invitations.audience people/family.email,mobile,name
         questions.answer refer.agencies,agreed_by,children,contact,safety,what,why

@@ -514,7 +514,8 @@ class Story:
         self.fill(self.second.manager, f"{self.second.api}/seats", "second", partner="la")
         later = {"reviewer-removed", "takedown", "publication-ended", "closing"}
         later |= {"existing-case", "passed-on"}  # in a case of their own
-        later.add("duplicate-referral")  # Nobody can write one: it is a copy of a referral.
+        # Nobody can write these: they hold copies from a referral, and the names of staff.
+        later |= {"duplicate-referral", "handed-over", "referral-taken-back"}
         for name, kind in KINDS.items():
             typed = any(one.type in {FieldType.LINE, FieldType.TEXT} for one in kind.fields)
             if typed and name not in {*self.records, *later}:

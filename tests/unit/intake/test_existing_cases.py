@@ -141,7 +141,8 @@ def test_a_duplicate_is_pointed_out_and_hands_over_its_earlier_date(site, manage
         for who, case in ((manager, second), (other, second), (manager, sister))
     ] == [True, False, False]
     manager.send(f"/cases/{second}/take-on", {})
-    assert manager.send(f"/cases/{second}/duplicate", {"of": first}).status_code == 303
+    compared = {"of": first, "compared": first}
+    assert manager.send(f"/cases/{second}/duplicate", compared).status_code == 303
     assert _list_late(manager, first)["C1"] == "2024-11-04"
     assert told(site, "referral-duplicate") == [{site.officer().person}]
     assert "Closed as a duplicate" in site.officer().get("/refer").text

@@ -30,6 +30,7 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.pages.multipart import file_parts
 from services.intake.pages.review._record_part import RecordPart
+from services.intake.pages.review.duplicates import needs_comparing, render_comparison
 from services.intake.pages.review.task_list import first_open
 from services.intake.pages.times import (
     PARTS,
@@ -106,7 +107,11 @@ def add_kind(
                 values = sent_values(kind.fields_for(at), front.desk.clock.now(), sent)
                 seen = require_changes_seen(kind, sent.get("receipt", ""), at)
                 previewed = seen or sent.get("previewed", "")
-                add_record(kind, values, at, replaces=sent.get("replaces", ""), previewed=previewed)
+                if needs_comparing(kind, values, sent):
+                    return render_comparison(kind, values, at)
+                replaces = sent.get("replaces", "")
+                added = add_record(kind, values, at, replaces=replaces, previewed=previewed)
+                consequences = kind.leads_to(added, at) if kind.leads_to else ""
                 uow.commit()
         except (Invalid, Conflict) as error:
             other = {kind.happened if error.code.startswith("fact-") else "": error.message}
@@ -116,8 +121,8 @@ def add_kind(
                 return render_whole(address["case"], refused), 422
             return _page(front, kind, address, refused), 422
         flash(kind.done, "success")
-        if render_whole:
-            return redirect(f"/cases/{at.case}{kind.part_of}", 303)
+        if consequences or render_whole:
+            return redirect(f"/cases/{at.case}{consequences or kind.part_of}", 303)
         stays = kind.many or kind.answers or (kind.audiences and not kind.sees) or files
         place = target(address)
         if kind.leave_button and sent.get("then") == "case":

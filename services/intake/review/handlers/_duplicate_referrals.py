@@ -57,6 +57,11 @@ def hand_over_referral(duplicate: Recording, continuing: Recording) -> None:
     _send_register(entries, None, continuing)
 
 
+def describe_hand_over(reference: str) -> str:
+    """Return the reason that a handed-over date has. It is how such a date is found again."""
+    return f"Handed over from {reference}, a duplicate"
+
+
 def _letter(place: int) -> str:
     """Return A for the first child and B for the second, and a number once the letters run out."""
     return ascii_uppercase[place] if place < len(ascii_uppercase) else str(place + 1)
@@ -81,6 +86,9 @@ def _list_entries(duplicate: Recording, children: tuple[PersonDetails, ...]) -> 
                 "child_born_on": child.born_on.isoformat() if child.born_on else "",
                 "child_address": child.address,
             }
+    # Even an empty entry shows where the duplicate went, if it is opened again.
+    if not any(about.startswith(duplicate.case) for about in entries):
+        entries[duplicate.case] = {"duplicate": duplicate.reference}
     return entries
 
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from services.intake.domain.case_records import Values
+from services.intake.domain.case_records import CaseRecord, Values
 from services.intake.domain.earlier_steps import EXISTING_CASE
-from services.intake.handlers.case_records import holding, values_of
+from services.intake.handlers.case_records import values_of
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
@@ -16,6 +16,7 @@ from shared.text.folding import fold_case
 from shared.text.words import split_words
 
 _DUPLICATE_REFERRAL = "duplicate-referral"
+_HANDED_OVER, _HANDED_OVER_ANSWER = "handed-over", "handed-over-answer"
 _FROM_REFERRAL = {
     "child": {"name": "child_name", "born_on": "child_born_on", "address": "child_address"},
     "incident": {"happened_on": "happened_on", "description": "what"},
@@ -64,7 +65,8 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
     """Each part as the notification has it or, until that part is saved, as the referral does.
 
     What happened is also the referral's if the notification leaves it empty. The children of
-    duplicate cases come after the case's own.
+    duplicate cases come after the case's own. If a duplicate is opened again, its children stay
+    until this case's manager says that they do not belong.
     """
     details = _read_details(
         _load_first_answers(case, uow, desk),
@@ -72,7 +74,7 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         around=answers("circumstances", case, uow, desk),
         notified=list(children(case, uow, desk).values()),
     )
-    for referral in values_of(holding(_DUPLICATE_REFERRAL, case, uow), desk):
+    for referral in values_of(_list_handed_over(case, uow), desk):
         child = _read_child(offer_from_referral("child", referral))
         if child.name and not any(_is_same_child(child, known) for known in details.children):
             lines = filter(None, (details.children_text, describe_person(child)))
@@ -80,6 +82,15 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
                 details, children=(*details.children, child), children_text="\n".join(lines)
             )
     return details
+
+
+def _list_handed_over(case: str, uow: UnitOfWork) -> list[CaseRecord]:
+    """Return the entries from duplicate cases, without those that the manager has disowned."""
+    kinds = (_DUPLICATE_REFERRAL, _HANDED_OVER, _HANDED_OVER_ANSWER)
+    records = uow.find(CaseRecord, case=case, record_kind=kinds, holds=True, order_by="recorded_at")
+    entries = [record for record in records if record.record_kind != _HANDED_OVER_ANSWER]
+    disowned = {record.about for record in records if record.outcome == "no"}
+    return [entry for entry in entries if entry.id not in disowned]
 
 
 def _load_first_answers(case: str, uow: UnitOfWork, desk: Desk) -> Values:

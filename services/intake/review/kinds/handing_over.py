@@ -22,9 +22,14 @@ from services.intake.handlers.deadlines import (
 )
 from services.intake.review.handlers._duplicate_referrals import (
     DUPLICATE_REFERRAL,
+    describe_hand_over,
     hand_over_referral,
 )
-from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.handed_over import (
+    HANDED_OVER,
+    HANDED_OVER_ANSWER,
+    drop_open_questions,
+)
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.handlers.referrals import (
     DUPLICATE,
@@ -33,6 +38,7 @@ from services.intake.review.handlers.referrals import (
     find_closed_as,
     tell_referrer,
 )
+from services.intake.review.handlers.reopened_duplicates import REFERRAL_TAKEN_BACK
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Action, Role
 from shared.domain.typed_text import SIN_REFERENCE
@@ -126,19 +132,20 @@ def _list_kept_duties(case: str, at: Recording) -> set[ClockCode]:
 
 
 def _list_duties_done_too_early(other_case: str, at: Recording) -> set[ClockCode]:
-    """Return what the other case had done before this case's incident: it was about another."""
-    first_day = _find_first_day(at)
+    """Return what the other case had done before this harm was known: it was about something else.
+
+    The day of the harm does not count. A child can tell today of abuse from before an old review.
+    """
+    learnt_on = _find_day_learnt(at)
     clocks = _list_duty_clocks(other_case, at)
-    return {clock.code for clock in clocks if clock.stopped_on and clock.stopped_on < first_day}
+    return {clock.code for clock in clocks if clock.stopped_on and clock.stopped_on < learnt_on}
 
 
-def _find_first_day(at: Recording) -> date:
-    """Return the earliest day on which this case's incident is known to have happened."""
+def _find_day_learnt(at: Recording) -> date:
+    """Return the first day on which the partnership is on record as knowing of this case's harm."""
     days = [local_date(at.uow.get(Case, at.case).opened_at)]
-    if aware := timeline(at.case, at.uow).fact(_F.AWARE):
-        days.append(local_date(aware.happened_at))
-    if incident_on := load_case_details(at.case, uow=at.uow, desk=at.desk).incident_on:
-        days.append(incident_on)
+    if aware_on := timeline(at.case, at.uow).on(_F.AWARE):
+        days.append(aware_on)
     return min(days)
 
 
@@ -157,7 +164,9 @@ def _list_asked_agencies(case: str, at: Recording) -> set[str]:
 
 def _hand_over(record: CaseRecord, values: Values, at: Recording) -> None:
     _hand_over_dates(values["of"], at)
-    hand_over_referral(at, replace(at, case=values["of"], changes=""))
+    continuing = replace(at, case=values["of"], changes="")
+    hand_over_referral(at, continuing)
+    drop_open_questions(at, continuing)
     _tell_referrer(record, values, at)
 
 
@@ -165,7 +174,7 @@ def _hand_over_dates(case: str, at: Recording) -> None:
     """Awareness and the notification, where they are earlier and the pack has not gone."""
     uow, desk = at.uow, at.desk
     own, other = timeline(at.case, uow), timeline(case, uow)
-    reason, dates = f"Handed over from {at.reference}, a duplicate", []
+    reason, dates = describe_hand_over(at.reference), []
     if aware := own.fact(_F.AWARE):
         dates.append(NewFact(_F.AWARE, aware.happened_at, reason))
     elif told := answers(REFERRAL.name, at.case, uow, desk).get("aware_at"):
@@ -199,6 +208,9 @@ _closing = partial(
 )
 KINDS = (
     DUPLICATE_REFERRAL,
+    REFERRAL_TAKEN_BACK,
+    HANDED_OVER,
+    HANDED_OVER_ANSWER,
     _closing(
         DUPLICATE,
         "Close the case as a duplicate",
@@ -207,6 +219,7 @@ KINDS = (
         "Documents, and other people on this case's register, stay here. A new incident needs a "
         "case of its own.",
         (_OF,),
+        button="Compare the children",
         asks=_ask_case,
         check=_check_duties,
         then=_hand_over,

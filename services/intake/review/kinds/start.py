@@ -20,6 +20,10 @@ from services.intake.notices import send_notice
 from services.intake.review.handlers.cases import PARTNER_VIEW
 from services.intake.review.handlers.partners import speakers
 from services.intake.review.handlers.referrals import REFERRAL, tell_referrer
+from services.intake.review.handlers.reopened_duplicates import (
+    find_readers_page,
+    take_back_referral,
+)
 from services.intake.review.handlers.seats import seats_of
 from shared.domain.policy import Action, Role
 
@@ -80,6 +84,8 @@ def _close_or_reopen(record: CaseRecord, closing: Values, at: Recording) -> None
     kind = FactKind.CASE_CLOSED if record.outcome == "closed" else FactKind.CASE_REOPENED
     corrects = bool(at.uow.count(CaseRecord, id=at.changes, outcome=record.outcome))
     record_dated_fact(kind, _CLOSED_ON, record, closing, at, corrects=corrects)
+    if not timeline(at.case, at.uow).fact(FactKind.CASE_CLOSED):
+        take_back_referral(record, at)
     if not corrects:
         tell_referrer(at.case, at.uow, f"referral-{record.outcome}")
 
@@ -164,6 +170,7 @@ KINDS = (
         about=lambda *_: "",  # so that the form does not begin with the last reason
         check=_check_closing,
         then=_close_or_reopen,
+        leads_to=find_readers_page,
         again="Record a change",
     ),
 )

@@ -1,0 +1,68 @@
+"""The page that shows the children of two cases before one is closed as the other's duplicate."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from datetime import date
+
+from flask import render_template
+
+from services.intake.domain.case_records import Values
+from services.intake.domain.facts import FactKind
+from services.intake.handlers.case_records import Kind, Recording, check_open
+from services.intake.handlers.deadlines import timeline
+from services.intake.review.handlers.case_details import (
+    CaseDetails,
+    _is_same_child,
+    describe_person,
+    load_case_details,
+)
+from services.intake.review.handlers.referrals import DUPLICATE
+
+
+@dataclass(frozen=True, slots=True)
+class _Side:
+    """One of the two cases. ``more`` is what its referral says of children beyond their details."""
+
+    case: str
+    reference: str
+    details: CaseDetails
+    more: str
+    aware_on: date | None
+
+
+def needs_comparing(kind: Kind, values: Values, sent: Mapping[str, str]) -> bool:
+    """Return whether this form closes a duplicate, and did not come from comparing these cases."""
+    return kind.name == DUPLICATE and sent.get("compared") != values["of"]
+
+
+def render_comparison(kind: Kind, values: Values, at: Recording) -> str:
+    """Return the page. Raises as ``add_record`` would, so that she compares nothing in vain.
+
+    ``values`` must have been checked against the form's options, which are the cases that she
+    manages.
+    """
+    check_open(kind, at)
+    if kind.check:
+        kind.check(values, at)
+    closing, continuing = _load_side(at), _load_side(replace(at, case=values["of"]))
+    return render_template(
+        "review/compare_cases.html",
+        closing=closing,
+        continuing=continuing,
+        shares_child=any(
+            _is_same_child(child, other)
+            for child in closing.details.children
+            for other in continuing.details.children
+        ),
+        back=f"/cases/{at.case}/{DUPLICATE}",
+    )
+
+
+def _load_side(at: Recording) -> _Side:
+    details = load_case_details(at.case, uow=at.uow, desk=at.desk)
+    described = set(map(describe_person, details.children))
+    more = [line for line in details.children_text.splitlines() if line not in described]
+    aware_on = timeline(at.case, at.uow).on(FactKind.AWARE)
+    return _Side(at.case, at.reference, details, "\n".join(more), aware_on)
