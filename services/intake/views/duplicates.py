@@ -38,7 +38,7 @@ def _list_keys(cases: CaseList, case: str) -> set[tuple[object, ...]]:
     """Any two of a child's names, birth date and incident date."""
     keys = set[tuple[object, ...]]()
     with ignore_destroyed_key():
-        details = load_case_details(case, uow=cases.uow, desk=cases.desk)
+        details = load_case_details(case, uow=cases.uow, desk=cases.desk, is_for_matching=True)
         for child in details.children:
             # An initial says too little.
             names = sorted(word for word in _split_name(child.name) if len(word) > 1)

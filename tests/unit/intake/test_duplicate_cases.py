@@ -222,6 +222,7 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
 
     assert handed["due_on"] < own["due_on"]
     assert (first.clocks()["C1"], list_children(first)) == (handed, ["Tilly Doyle", "Sam Reed"])
+    assert "may be a duplicate" not in second.reads()
     assert told(site, "duplicate-reopened") == [{Role.MANAGER}]
     left = list_handed_over(first)
     assert set(left) == {"Sam Reed", "Became aware", "Notification sent"}

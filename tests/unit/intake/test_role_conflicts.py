@@ -109,12 +109,12 @@ def test_a_pair_from_an_earlier_release_is_found_while_both_roles_are_held(manag
     )
     with site.unit() as uow:
         uow.add(earlier)
-        (conflict,) = find_role_conflicts(manager.case, uow, site.vault)
+        (conflict,) = find_role_conflicts([manager.case], uow, site.vault)
     assert (conflict.name, set(conflict.roles)) == (f"Name of {LA}", set(list_roles(manager)))
 
     manager.browser.send(f"/cases/{manager.case}/people/mem-1/revoke", {}, of="/cases/new")
     with site.units() as uow:
-        assert find_role_conflicts(manager.case, uow, site.vault) == []
+        assert find_role_conflicts([manager.case], uow, site.vault) == []
 
 
 def test_a_relative_is_sent_no_link_to_an_agencys_request(manager):

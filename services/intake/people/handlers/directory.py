@@ -598,16 +598,29 @@ def check_roles_at_address(
     case: str, person_id: str, role: str, uow: UnitOfWork, vault: Vault
 ) -> None:
     """Raise Conflict ``role-conflict`` if a role of somebody with this address rules this out."""
-    holdings = list_holdings(case, uow)
-    aliases = find_aliases({person_id, *(holder for holder, _ in holdings)}, uow, vault)
-    domain.check_no_conflict(role, (held for who, held in holdings if who in aliases[person_id]))
+    holdings = list_holdings([case], uow)
+    aliases = find_aliases({person_id, *(held.person for held in holdings)}, uow, vault)
+    present = [held.role for held in holdings if held.person in aliases[person_id]]
+    domain.check_no_conflict(role, present)
 
 
-def list_holdings(case: str, uow: UnitOfWork) -> list[tuple[str, str]]:
-    """Return each present role on a case as (person, role). A link to a request counts as one."""
-    holdings = [(member.person, member.role) for member in members_of(case, uow=uow)]
-    linked = uow.find(Guest, case=case, revoked_at=None)
-    return holdings + [(guest.id, guest.role.value) for guest in linked if guest.request]
+@dataclass(frozen=True, slots=True)
+class Holding:
+    """A role that a person has on a case now. A link to an agency's request counts as one."""
+
+    case: str
+    person: str
+    role: str
+
+
+def list_holdings(cases: Collection[str], uow: UnitOfWork) -> list[Holding]:
+    """Return every present role on these cases."""
+    members = uow.find(CaseMembership, case=tuple(cases), revoked_at=None, order_by="granted_at")
+    linked = uow.find(Guest, case=tuple(cases), revoked_at=None)
+    return [
+        *(Holding(member.case, member.person, member.role) for member in members),
+        *(Holding(guest.case, guest.id, guest.role.value) for guest in linked if guest.request),
+    ]
 
 
 def find_aliases(people: Collection[str], uow: UnitOfWork, vault: Vault) -> dict[str, set[str]]:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import combinations
 
@@ -15,19 +17,26 @@ from shared.ports.vault import Vault
 class RoleConflict:
     """A person's two roles on one case, and why they do not go together."""
 
+    case: str
     name: str
     roles: tuple[str, str]
     reason: str
 
 
-def find_role_conflicts(case: str, uow: UnitOfWork, vault: Vault) -> list[RoleConflict]:
-    """Return the conflicts among the roles that are held on a case now."""
-    holdings = directory.list_holdings(case, uow)
-    aliases = directory.find_aliases({person for person, _ in holdings}, uow, vault)
+def find_role_conflicts(
+    cases: Collection[str], uow: UnitOfWork, vault: Vault
+) -> list[RoleConflict]:
+    """Return the conflicts among the roles that are held on these cases now."""
+    holdings = directory.list_holdings(cases, uow)
+    aliases = directory.find_aliases({held.person for held in holdings}, uow, vault)
+    by_case = defaultdict[str, list[directory.Holding]](list)
+    for held in holdings:
+        by_case[held.case].append(held)
     conflicts = []
-    for (person, role), (other_person, other_role) in combinations(holdings, 2):
-        reason = domain.explain_conflict(role, other_role)
-        if reason and other_person in aliases[person]:
-            name = directory.name_of(person, uow=uow, vault=vault)
-            conflicts.append(RoleConflict(name, (role, other_role), reason))
+    for case, on_case in by_case.items():
+        for first, second in combinations(on_case, 2):
+            reason = domain.explain_conflict(first.role, second.role)
+            if reason and second.person in aliases[first.person]:
+                name = directory.name_of(first.person, uow=uow, vault=vault)
+                conflicts.append(RoleConflict(case, name, (first.role, second.role), reason))
     return conflicts

@@ -61,12 +61,15 @@ def offer_from_referral(kind: str, referral: Values) -> dict[str, str]:
     return {name: referral[source] for name, source in asked.items() if referral.get(source)}
 
 
-def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
+def load_case_details(
+    case: str, *, uow: UnitOfWork, desk: Desk, is_for_matching: bool = False
+) -> CaseDetails:
     """Each part as the notification has it or, until that part is saved, as the referral does.
 
     What happened is also the referral's if the notification leaves it empty. The children of
     duplicate cases come after the case's own. If a duplicate is opened again, its children stay
-    until this case's manager says that they do not belong.
+    until this case's manager says that they do not belong. ``is_for_matching`` leaves them out
+    until she says that they do, or the slip itself would make the two cases look alike.
     """
     details = _read_details(
         _load_first_answers(case, uow, desk),
@@ -74,7 +77,8 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
         around=answers("circumstances", case, uow, desk),
         notified=list(children(case, uow, desk).values()),
     )
-    for referral in values_of(_list_handed_over(case, uow), desk):
+    handed_over = _list_handed_over(case, uow, needs_answer=is_for_matching)
+    for referral in values_of(handed_over, desk):
         child = _read_child(offer_from_referral("child", referral))
         if child.name and not any(_is_same_child(child, known) for known in details.children):
             lines = filter(None, (details.children_text, describe_person(child)))
@@ -84,13 +88,18 @@ def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
     return details
 
 
-def _list_handed_over(case: str, uow: UnitOfWork) -> list[CaseRecord]:
+def _list_handed_over(case: str, uow: UnitOfWork, *, needs_answer: bool) -> list[CaseRecord]:
     """Return the entries from duplicate cases, without those that the manager has disowned."""
     kinds = (_DUPLICATE_REFERRAL, _HANDED_OVER, _HANDED_OVER_ANSWER)
     records = uow.find(CaseRecord, case=case, record_kind=kinds, holds=True, order_by="recorded_at")
-    entries = [record for record in records if record.record_kind != _HANDED_OVER_ANSWER]
-    disowned = {record.about for record in records if record.outcome == "no"}
-    return [entry for entry in entries if entry.id not in disowned]
+    belongs = {
+        record.about: record.outcome == "yes"
+        for record in records
+        if record.record_kind == _HANDED_OVER_ANSWER
+    }
+    referrals = [record for record in records if record.record_kind == _DUPLICATE_REFERRAL]
+    left = [record for record in records if record.record_kind == _HANDED_OVER]
+    return referrals + [record for record in left if belongs.get(record.id, not needs_answer)]
 
 
 def _load_first_answers(case: str, uow: UnitOfWork, desk: Desk) -> Values:

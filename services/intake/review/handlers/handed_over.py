@@ -6,6 +6,7 @@ would not be hidden in copies. The date may be the true one, and a later one wou
 
 from __future__ import annotations
 
+from collections.abc import Collection
 from dataclasses import replace
 
 from services.intake.domain.case_records import (
@@ -23,7 +24,6 @@ from services.intake.handlers.case_records import (
     Kind,
     Recording,
     add_record,
-    unanswered,
 )
 from services.intake.handlers.deadlines import (
     load_facts,
@@ -84,14 +84,18 @@ def _ask(values: Values, subject: str, duplicate: Recording, holder: Recording) 
     add_record(kind, {**values, "duplicate": duplicate.reference}, holder)
 
 
-def list_open_questions(case: str, uow: UnitOfWork) -> list[CaseRecord]:
-    """Return the children and dates for which the case's manager has not answered."""
-    return unanswered(_HANDED_OVER, _HANDED_OVER_ANSWER, case, uow)
+def list_open_questions(cases: Collection[str], uow: UnitOfWork) -> list[CaseRecord]:
+    """Return the children and dates on these cases for which no manager has answered."""
+    kinds = (_HANDED_OVER, _HANDED_OVER_ANSWER)
+    records = uow.find(CaseRecord, case=tuple(cases), record_kind=kinds, holds=True)
+    answered = {record.about for record in records if record.record_kind == _HANDED_OVER_ANSWER}
+    questions = [record for record in records if record.record_kind == _HANDED_OVER]
+    return [question for question in questions if question.id not in answered]
 
 
 def drop_open_questions(duplicate: Recording, holder: Recording) -> None:
     """Stop asking about what came from a case that is closed as a duplicate of this one again."""
-    for question in list_open_questions(holder.case, holder.uow):
+    for question in list_open_questions([holder.case], holder.uow):
         if question.about.startswith(duplicate.case):
             holder.uow.save(replace(question, holds=False))
 

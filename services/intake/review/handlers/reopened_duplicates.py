@@ -35,7 +35,8 @@ REFERRAL_TAKEN_BACK = Kind(
     "Who may have read the copied referral",
     "A duplicate was opened again, so Lockgate removed its referral from the other case. These "
     "people could read it there, and could download it with that case's record. If any of them "
-    "should not have, record a data breach.",
+    "should not have, record a data breach. A child or a date that was handed over stays in the "
+    "other case until its manager has answered for it.",
     (
         Field("duplicate", "The referral of"),
         Field("holder", "Was copied to"),
