@@ -259,7 +259,8 @@ def _answer_requests(story: Story, data: Path, notify: NotifySimulator) -> None:
 def _write_review(manager: CountedVisitor, story: Story) -> None:
     manager.reload()
     manager.press("Write the rapid review")
-    _assert_says(manager.main.inner_text(), *CARRIED, f"{BORN:%d/%m/%Y}", ETHNICITY)
+    # What was typed earlier is folded away beside each box.
+    _assert_says(manager.main.text_content(), *CARRIED, f"{BORN:%d/%m/%Y}", ETHNICITY)
     for heading, text in SECTIONS.items():
         manager.write(heading, text)
     manager.press("Send for redaction")

@@ -182,22 +182,24 @@ def test_only_a_met_threshold_leads_on_to_the_notification(manager, met, page):
 def test_the_review_starts_with_the_notified_characteristics(manager):
     """In words, and only those that were answered."""
     take_on(manager)
-    manager.sends("child", {"part": "harmed", "name": "Tilly", "disability": "not-known"})
-    assert "Tilly. Disability: Not known<" in manager.reads("rapid-review/sections")
+    manager.sends("child", {"part": "harmed", "sex": "female", "disability": "not-known"})
+    offered = read_form(manager.reads("rapid-review/sections/child"))["text"]
+    assert offered.strip() == "The child was a girl."
 
 
 def test_what_happened_starts_from_the_referral_wherever_the_review_is_written(site, manager):
-    """Also if the notification leaves it out. It is saved only when somebody saves it."""
+    """Its own words are shown beside the box. The text is saved only when somebody saves it."""
     take_on(manager)
     form = read_form(manager.reads("notification-pack")) | CHOSEN
     manager.sends("notification-pack", form | {"incident_description": ""})
     section = "rapid-review/sections/incident"
     offered = read_form(manager.reads(section))
-    assert offered["text"].strip() == f"The incident was on 2 November 2026.\n{REFERRAL['what']}"
+    started = "The incident happened on 2 November 2026. The child was seriously harmed."
+    assert offered["text"].strip() == started
     assert REFERRAL["what"] in manager.reads("rapid-review/sections")
     assert "Not written yet. It starts from" in manager.reads("rapid-review")
     word = manager.browser.get(f"/cases/{manager.case}/rapid-review/draft.docx").data
-    assert REFERRAL["what"] in [one.text for one in docx.Document(io.BytesIO(word)).paragraphs]
+    assert started in [one.text for one in docx.Document(io.BytesIO(word)).paragraphs]
     assert not site.find(Draft)
     manager.sends(section, read_form(manager.reads(section)) | {"text": "In my words"})
     manager.sends(section, offered)
@@ -209,7 +211,7 @@ def test_what_happened_starts_from_the_referral_wherever_the_review_is_written(s
         "In my words",
         (),
     )
-    assert review.section("safety").text == DETAILED["safety"]
+    assert review.section("child").text == "The child was 2 at the time."
 
 
 def test_only_readers_of_the_referral_are_offered_its_words(manager):

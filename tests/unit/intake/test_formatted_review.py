@@ -95,7 +95,9 @@ def test_only_the_document_model_is_stored(site) -> None:
 
 def test_one_page_starts_from_the_case_and_sends_the_review(site, monkeypatch) -> None:
     """A suggestion gives way to a colleague's words; a refused section stops no other."""
-    referral = {"what": "A fall.", "agencies": "A nursery."}
+    referral = {"what": "A fall.", "happened_on": "2026-11-02"}
+    site.notify(site.case)
+    site.ask(site.case, site.agencies[0])
     monkeypatch.setattr(
         case_details, "answers", lambda kind, *_: referral if kind == "referral" else {}
     )
@@ -104,7 +106,7 @@ def test_one_page_starts_from_the_case_and_sends_the_review(site, monkeypatch) -
     refused = site.manager.send(f"{site.here}/sections", form | {"text-2": "word " * 4001})
     assert "The child: Shorten this" in refused.text
     kept = [site.section(key).text for key in ("incident", "agencies", "equality")]
-    assert kept == ["A fall.", "Two nurseries.", TEXT]
+    assert kept == ["The incident happened on 2 November 2026.", "Two nurseries.", TEXT]
     assert site.manager.send(f"{site.here}/sections", form).location == f"/cases/{site.case}"
     assert word_of(site, standing(site, site.case, "rapid-review")).tables
 

@@ -11,6 +11,7 @@ from services.intake.domain.facts import FactKind
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers import requests
 from shared.domain.policy import Role
+from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.builders.intake.site import Site
 from tests.builders.intake.tasks import happen, record
@@ -42,6 +43,8 @@ def test_the_next_duty_leads_through_register_partners_and_team(site):
     assert upcoming(site, case) == "Notify the Panel: first decide on the threshold"
     site.notify(case)
     assert upcoming(site, case) == "Add the people to the register"
+    sealed_as = ObjectContext(case, "register", 1, "register")
+    site.vault.seal("obj-1", sealed_as, [b'{"entries": []}'], Actor(MANAGER, "register-change"))
     with site.unit() as uow:
         uow.add(RegisterNote(case, 1, "obj-1", ("Child A",), START))
     assert upcoming(site, case) == "Ask agencies for their records"

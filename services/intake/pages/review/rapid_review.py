@@ -28,7 +28,7 @@ from services.intake.review.handlers import own_documents, rapid_review, word_dr
 from services.intake.review.handlers.decisions import current_decision
 from services.intake.review.handlers.drafts import Part
 from services.intake.review.handlers.own_documents import Sending, sent_of
-from services.intake.review.handlers.starting_text import offer_sections
+from services.intake.review.handlers.starting_text import list_typed_details, offer_sections
 from services.intake.review.handlers.word_files import fingerprint_of
 from services.intake.views.own_documents import shown
 from shared.domain.document_names import OTHER_PAPER, RAPID_REVIEW
@@ -136,7 +136,12 @@ def _open_boxes(parts: Mapping[str, Part], at: Recording) -> tuple[dict[str, Par
 
 
 def _render_sections(front: Front, at: Recording, boxes: dict[str, Part], form: Form) -> str:
-    more = {"boxes": boxes, "back": _home(at.case), "signing": _is_signing(at)}
+    more = {
+        "boxes": boxes,
+        "back": _home(at.case),
+        "signing": _is_signing(at),
+        "typed_details": list_typed_details(at),
+    }
     return render_parts("review/all_sections.html", front, at, [*boxes.values()], form, **more)
 
 
@@ -225,6 +230,7 @@ def _section(front: Front, at: Recording, key: str, form: Form | None = None) ->
         form or fresh,
         number=min((*review.sections, part).index(part) + 1, len(review.sections)),
         count=len(review.sections),
+        typed_details=list_typed_details(at),
         back=f"{_home(at.case)}#section-{key}",
     )
 

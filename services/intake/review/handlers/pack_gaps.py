@@ -82,10 +82,21 @@ def describe_for_panel(gaps: PackGaps, today: date) -> dict[str, Any]:
     }
 
 
-def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
-    requests = uow.find(
+def list_asked_kinds(case: str, uow: UnitOfWork) -> list[str]:
+    """Return the recorded kind of each agency that was asked, in the order of first asking."""
+    asked = list(dict.fromkeys(request.agency for request in _list_requests(case, uow)))
+    kinds = {agency.id: agency.kind for agency in uow.find(Agency, id=asked)}
+    return [kinds[agency] for agency in asked]
+
+
+def _list_requests(case: str, uow: UnitOfWork) -> list[AgencyRequest]:
+    return uow.find(
         AgencyRequest, case=case, state=tuple(_ANSWERS), question="", order_by="issued_at"
     )
+
+
+def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
+    requests = _list_requests(case, uow)
     ids = tuple(dict.fromkeys(one.agency for one in requests))
     agencies = {one.id: one for one in uow.find(Agency, id=ids)}
     sectors = {key: sender_of(agencies[key].kind) for key in ids}

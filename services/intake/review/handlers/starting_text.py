@@ -1,53 +1,69 @@
-"""What the sections of a rapid review start with: the details that the case already has."""
+"""What the sections of a rapid review start with: labels, ages and the answers that were chosen.
+
+Words that somebody typed are never pasted in. They may hold a name, an address or a birth, and
+taking those out would be rewording them by a guess. The writer is shown them beside the box.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
+from typing import Any
 
-from services.intake.domain.notification_form import CHILD
+from services.intake.domain.case_records import Values
+from services.intake.domain.register_people import RegisterNote
 from services.intake.domain.sections import SAFETY
+from services.intake.domain.starting_sentences import (
+    LabelledPerson,
+    describe_child,
+    describe_family,
+    describe_incident,
+    join_words,
+)
 from services.intake.handlers.case_records import Recording
+from services.intake.handlers.desk import service_actor
+from services.intake.handlers.register_people import read_register
 from services.intake.review.handlers.case_details import load_case_details
 from services.intake.review.handlers.drafts import Part
-from services.intake.review.handlers.notification_pack import children
-from services.intake.review.handlers.record_words import answer_in_words
+from services.intake.review.handlers.notification_pack import answers, children
+from services.intake.review.handlers.pack_gaps import list_asked_kinds
+from shared.domain.agency_kinds import describe_agencies
+from shared.text.folding import fold_case
+from shared.text.words import split_words
 
-_CHARACTERISTICS = {
-    "sex": "Sex",
+_Entry = Mapping[str, Any]
+_STARTED = frozenset({"child", "family", "incident", "agencies"})
+_RELATIVES = ("parent", "carer", "relative", "sibling")
+_TYPED_ABOUT_A_CHILD = {
+    "age": "Estimated age",
+    "gender": "Gender identity",
     "ethnicity": "Ethnic group",
-    "disability": "Disability",
-    "legal_status": "Legal status",
+    "health": "Disability and health needs",
+    "legal_status": "Legal status and placement",
 }
 
 
-def _describe_characteristics(at: Recording) -> Iterator[str]:
-    """A line for each child, with the notification's answers that the review asks for again."""
-    for child in children(at.case, at.uow, at.desk).values():
-        said = [
-            f"{_CHARACTERISTICS[one.name]}: {answer_in_words(one, child[one.name])}"
-            for one in CHILD
-            if one.name in _CHARACTERISTICS and child.get(one.name)
-        ]
-        if said:
-            yield ". ".join((child["name"] or "A child who is not named", *said))
-
-
 def suggest_sections(at: Recording) -> dict[str, str]:
-    """Plain text by the section's key, for the sections of which something is known."""
-    details = load_case_details(at.case, uow=at.uow, desk=at.desk)
-    day = details.incident_on
-    when = f"The incident was on {day.day} {day:%B %Y}." if day else ""
+    """Return plain text by the section's key, for the sections of which something is known."""
+    register = _load_register(at)
+    people = register.get("entries", [])
+    incident_on = _find_incident_day(register, at)
+    subjects = _label_children(people, list(children(at.case, at.uow, at.desk).values()))
+    relatives = [
+        _label(entry, {}) for role in _RELATIVES for entry in people if entry.get("role") == role
+    ]
+    place = answers("incident", at.case, at.uow, at.desk).get("place", "")
+    agencies = describe_agencies(list_asked_kinds(at.case, at.uow))
     texts = {
-        SAFETY: details.safety_action,
-        "child": "\n".join((details.children_text, *_describe_characteristics(at))),
-        "family": details.family,
-        "incident": f"{when}\n{details.incident}",
-        "agencies": details.agencies,
+        "child": "\n".join(
+            filter(None, (describe_child(child, incident_on) for child in subjects))
+        ),
+        "family": describe_family(relatives, incident_on),
+        "incident": describe_incident(subjects, incident_on, place),
+        "agencies": f"We asked for records from {join_words(agencies)}." if agencies else "",
     }
-    return {
-        key: "\n".join(text.splitlines()).strip() for key, text in texts.items() if text.strip()
-    }
+    return {key: text for key, text in texts.items() if text}
 
 
 def offer_sections(sections: Iterable[Part], at: Recording) -> dict[str, Part]:
@@ -55,13 +71,87 @@ def offer_sections(sections: Iterable[Part], at: Recording) -> dict[str, Part]:
 
     Nothing is saved: the text becomes part of the review only when a writer saves it.
     """
-    texts = suggest_sections(at)
+    unwritten = [part for part in sections if not part.draft and part.key in _STARTED]
+    texts = suggest_sections(at) if unwritten else {}
     return {
-        one.key: replace(
-            one,
-            text=texts[one.key],
-            hint=f"{one.hint} Started from the case's details: check them.",
+        part.key: replace(
+            part,
+            text=texts[part.key],
+            hint=f"{part.hint} Started from the case's details: check them.",
         )
-        for one in sections
-        if not one.draft and one.key in texts
+        for part in unwritten
+        if part.key in texts
     }
+
+
+def list_typed_details(at: Recording) -> dict[str, str]:
+    """Return, by the section's key, what was typed in the notification or the referral."""
+    details = load_case_details(at.case, uow=at.uow, desk=at.desk)
+    about_children = [
+        f"{child['name'] or 'Not named'}. {question}: {child[field]}"
+        for child in children(at.case, at.uow, at.desk).values()
+        for field, question in _TYPED_ABOUT_A_CHILD.items()
+        if child.get(field)
+    ]
+    typed = {
+        SAFETY: details.safety_action,
+        "child": "\n".join((details.children_text, *about_children)),
+        "family": details.family,
+        "incident": details.incident,
+        "agencies": details.agencies,
+    }
+    return {key: words.strip() for key, words in typed.items() if words.strip()}
+
+
+def _load_register(at: Recording) -> dict[str, Any]:
+    """Return the case's register, with only the people whom redaction has listed for intake."""
+    notes = at.uow.find(RegisterNote, id=at.case)
+    if not notes:
+        return {}
+    # The writer gets labels and ages, so the log must not say that she read the names.
+    register = read_register(notes[0], service_actor("list-people"), at.desk)
+    listed = [entry for entry in register["entries"] if entry["label"] in notes[0].labels]
+    return {**register, "entries": listed}
+
+
+def _find_incident_day(register: Mapping[str, Any], at: Recording) -> date | None:
+    """Return the day of the incident, unless the notification and the register disagree on it."""
+    notified_day = load_case_details(at.case, uow=at.uow, desk=at.desk).incident_on
+    days = {notified_day, _parse_day(register.get("incident"))} - {None}
+    return days.pop() if len(days) == 1 else None
+
+
+def _label_children(people: Sequence[_Entry], notified: Sequence[Values]) -> list[LabelledPerson]:
+    """Return the register's children, with the notification's answers that are surely theirs."""
+    registered = [entry for entry in people if entry.get("role") == "child"]
+    if not registered and len(notified) == 1:
+        # A newborn may have no name to register, and an only child needs no label.
+        [child] = notified
+        born_on, died_on = _parse_day(child["born_on"]), _parse_day(child["died_on"])
+        return [LabelledPerson("The child", born_on, died_on, child)]
+    labelled = []
+    for entry in registered:
+        fitting = [child for child in notified if _may_be_same(entry, child)]
+        rivals = [other for other in registered if fitting and _may_be_same(other, fitting[0])]
+        is_sure = len(fitting) == len(rivals) == 1
+        labelled.append(_label(entry, fitting[0] if is_sure else {}))
+    return labelled
+
+
+def _may_be_same(entry: _Entry, child: Values) -> bool:
+    """Return whether the entry has the child's first and last name, and no other date of birth."""
+    if entry.get("dob") and child["born_on"] and entry["dob"] != child["born_on"]:
+        return False
+    name = list(split_words(fold_case(child["name"])))
+    registered_words = set(split_words(fold_case(" ".join(entry.get("names", ())))))
+    return bool(name) and {name[0], name[-1]} <= registered_words
+
+
+def _label(entry: _Entry, notified: Values) -> LabelledPerson:
+    born_on = _parse_day(entry.get("dob") or notified.get("born_on"))
+    died_on = _parse_day(entry.get("died") or notified.get("died_on"))
+    return LabelledPerson(entry["label"], born_on, died_on, notified)
+
+
+def _parse_day(value: str | None) -> date | None:
+    return date.fromisoformat(value) if value else None
