@@ -24,7 +24,7 @@ from services.storage.transparency import export as exporting
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import Invalid
 from shared.ports.blobs import Blobs as BlobStore
-from shared.runtime.compose import database_url, open_blobs
+from shared.runtime.compose import database_url, open_blobs, uses_built_in_receiver
 from shared.settings import Settings, load_settings
 
 _UNREADABLE = 2
@@ -153,5 +153,7 @@ def _store_blobs(store: BlobStore) -> Blobs:
 def _receivers(settings: Settings) -> Receivers:
     mail = settings.under_data("mail")
     panel = settings.under_data("panel-gateway")
-    packs, digests = panel_folder(panel) if panel.is_dir() else (None, {})
+    # On a site that has gone live, this folder holds only what was rehearsed before.
+    is_in_use = panel.is_dir() and uses_built_in_receiver(settings)
+    packs, digests = panel_folder(panel) if is_in_use else (None, {})
     return Receivers(mail_folder(mail) if mail.is_dir() else None, packs, digests)

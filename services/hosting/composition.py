@@ -48,6 +48,7 @@ from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.review.handlers import _shown_mailings
 from services.intake.review.handlers.sections_file import load_sections
+from services.notification.domain.packs import receipt_id
 from services.redaction.domain.papers import Publisher
 from services.redaction.engine.detection import make_detections
 from services.redaction.engine.logo import load_logo
@@ -475,9 +476,10 @@ def viewers_of(asked: viewings.Viewings) -> Viewers:
 
 def read_panel(settings: Settings) -> notification.Panel:
     """The Panel's side: its mailbox, or what its key file says; Invalid ``panel-keys`` for none."""
+    practised = _list_practice_receipts(settings)
     if settings.panel_mailbox:
         mailbox = compose.open_mailbox(settings, system_clock())
-        return notification.Panel(None, None, None, mailbox, settings.panel_name)
+        return notification.Panel(None, None, None, mailbox, settings.panel_name, practised)
     path = settings.panel_key_file
     if path is None:
         raise Invalid("panel-keys", "Set LOCKGATE_PANEL_MAILBOX, or LOCKGATE_PANEL_KEY_FILE.")
@@ -488,7 +490,15 @@ def read_panel(settings: Settings) -> notification.Panel:
     except (OSError, ValueError, KeyError, TypeError) as error:
         raise Invalid("panel-keys", "The file of the Panel's public keys is unusable.") from error
     gateway = HttpPanelGateway(settings.panel_url) if settings.panel_url else None
-    return notification.Panel(recipient, receipts, gateway, name=settings.panel_name)
+    return notification.Panel(recipient, receipts, gateway, None, settings.panel_name, practised)
+
+
+def _list_practice_receipts(settings: Settings) -> frozenset[str]:
+    """Return the ids of the receipts in the built-in receiver's folder."""
+    if not compose.is_rehearsal(settings) and compose.uses_built_in_receiver(settings):
+        return frozenset()  # The operator has named that receiver as the real Panel's.
+    files = settings.under_data("panel-gateway").glob("packs/*/receipt.json")
+    return frozenset(receipt_id(file.parent.name, file.read_bytes()) for file in files)
 
 
 def write_sender_key(settings: Settings) -> Path:

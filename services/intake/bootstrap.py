@@ -39,7 +39,7 @@ from services.intake.review.handlers.information_requesters import (
 )
 from services.intake.review.handlers.information_requests import on_schedule_prepared
 from services.intake.review.handlers.owners import remind_owners
-from services.intake.review.handlers.panel import on_pack_sent
+from services.intake.review.handlers.panel import on_pack_rehearsed, on_pack_sent
 from services.intake.review.handlers.pool import check_pool
 from services.intake.review.handlers.publication import take_down_withdrawn
 from services.intake.review.handlers.unsent_packs import PackResumer
@@ -240,6 +240,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "decision.blocked": partial(projections.on_decision_blocked, desk=desk),
         "decision.marked": marks.on_text_checked,
         "dispatch.changed": partial(on_dispatch_changed, desk=desk),
+        "panel.pack-rehearsed": partial(on_pack_rehearsed, desk=desk),
         "panel.pack-sent": partial(on_pack_sent, desk=desk),
         "panel.receipt-recorded": partial(projections.on_panel_receipt, desk=desk),
     }

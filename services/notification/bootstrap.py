@@ -18,6 +18,7 @@ from services.notification.handlers import (
     mailing,
     notices,
     packing,
+    practice_packs,
     sending,
     telling,
 )
@@ -60,6 +61,7 @@ class Panel:
     """The Panel's side: its mailbox, or the key to encrypt to, that of receipts, and its gateway.
 
     Without a mailbox and a gateway the Panel collects packs after signing in.
+    ``practice_receipts`` are the ids of the receipts that the built-in receiver has given.
     """
 
     recipient: Recipient | None
@@ -67,6 +69,7 @@ class Panel:
     gateway: PanelGateway | None
     mailbox: Mailbox | None = None
     name: str = PANEL_NAME
+    practice_receipts: frozenset[str] = frozenset()
 
 
 def build(
@@ -181,6 +184,7 @@ def _ticks(
         clock=clock,
         by_gateway=panel.gateway is not None,
         files_key=signing_key if panel.mailbox else None,
+        rehearsal=rehearsal,
     )
     notifier = notices.Notifier(units, vault, mail, mailboxes, site, clock, rehearsal)
     carriers: dict[DeliveryKind, sending.Carry] = {
@@ -210,6 +214,13 @@ def _ticks(
     return (
         Tick("notification.pack", 1.0, lambda: _discard(packing.queue_complete(packer))),
         Tick("notification.send", 1.0, lambda: _discard(sending.send_due(post))),
+        Tick(
+            "notification.practice-packs",
+            60.0,
+            lambda: practice_packs.review_practice_packs(
+                units, panel.practice_receipts, rehearsal=rehearsal
+            ),
+        ),
         Tick("notification.daily-email", 60.0, partial(daily_email.ask_what_waits, units, clock)),
         Tick(
             "notification.seal-references",

@@ -779,6 +779,15 @@ _event(
     pack=_id(),
     sent_at=_instant(),
 )
+# What was reported of this pack up to that time was only practice: the Panel does not have it.
+_event(
+    "panel.pack-rehearsed",
+    "notification",
+    ("intake.work",),
+    decision=_id(),
+    pack=_id(),
+    at=_instant(),
+)
 
 
 def specs() -> tuple[EventSpec, ...]:

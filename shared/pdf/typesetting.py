@@ -30,7 +30,10 @@ _TEMPLATE = rb"""
 // Fonts are named: the library's own fallback misses glyphs beside those of another font.
 #set text(font: ("Libertinus Serif", "DejaVu Sans Mono", "New Computer Modern Math"), size: 11pt)
 #set text(fallback: false, lang: "en", region: "GB", ligatures: false)
-#set page(paper: "a4", margin: 24mm, footer: context align(center, text(size: 9pt)[
+#let compact = d.at("compact", default: false)
+#set text(size: 10pt) if compact
+#set page(paper: "a4", margin: if compact { (x: 24mm, y: 18mm) } else { 24mm })
+#set page(footer: context align(center, text(size: 9pt)[
   #d.part, page #counter(page).display() of #counter(page).final().first()
 ]))
 #show heading: set block(above: 1.3em, below: 0.7em)
@@ -44,7 +47,12 @@ _TEMPLATE = rb"""
 #show heading: set text(fill: navy) if sender != ""
 #set grid(column-gutter: 4mm, row-gutter: 1.1em) if sender == ""
 #set grid(inset: (y: 1.9mm, right: 3mm), stroke: (bottom: rule)) if sender != ""
+#set grid(inset: (y: 1.3mm, right: 3mm)) if compact
 #set grid.cell(breakable: false) if sender != ""
+#if d.at("notice", default: "") != "" {
+  let red = rgb("b10e1e")
+  block(width: 100%, stroke: 1.5pt + red, inset: 3mm, par(text(red, weight: "bold", d.notice)))
+}
 #if sender != "" {
   block(width: 100%, fill: navy, inset: 5mm, par(text(15pt, white, weight: "bold", sender)))
 }
@@ -60,7 +68,8 @@ _TEMPLATE = rb"""
   if "table" in section {
     let (head, ..body) = section.table
     table(
-      columns: (1fr,) * head.len(), inset: 2mm, stroke: (_, _) => (bottom: rule),
+      columns: (1fr,) * head.len(), inset: if compact { 1.4mm } else { 2mm },
+      stroke: (_, _) => (bottom: rule),
       fill: (_, y) => if y == 0 { navy.lighten(90%) },
       table.header(..head.map(strong)), ..body.flatten(),
     )
@@ -82,10 +91,19 @@ def section(
     return {**parts, "table": table} if table else parts
 
 
-def typeset(title: str, part: str, sections: list[dict[str, Any]], *, sender: str = "") -> bytes:
+def typeset(
+    title: str,
+    part: str,
+    sections: list[dict[str, Any]],
+    *,
+    sender: str = "",
+    notice: str = "",
+    compact: bool = False,
+) -> bytes:
     """A report as an accessible PDF. A character that no font has prints as ``<not shown>``.
 
-    With a ``sender`` it has a letterhead and ruled rows.
+    With a ``sender`` it has a letterhead and ruled rows. A ``notice`` stands in a box at the top of
+    the first page. ``compact`` sets it closer, in smaller type.
     """
     tried: dict[str, bool] = {}
 
@@ -98,7 +116,7 @@ def typeset(title: str, part: str, sections: list[dict[str, Any]], *, sender: st
         return tried.get(character, False)
 
     report = {"title": title, "part": part, "sections": sections, "sender": sender}
-    content = _make_drawable(report, has_glyph)
+    content = _make_drawable({**report, "notice": notice}, has_glyph) | {"compact": compact}
     return typeset_pdf(_TEMPLATE, json.dumps(content, ensure_ascii=False), ["ua-1"])
 
 

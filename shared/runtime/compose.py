@@ -382,6 +382,14 @@ def is_rehearsal(settings: Settings) -> bool:
     return settings.rehearsal or (bool(settings.panel_mailbox) and _mail_stays(settings))
 
 
+def uses_built_in_receiver(settings: Settings) -> bool:
+    """Return whether packs go to the receiver that keeps them in the data folder."""
+    if settings.panel_mailbox:
+        return False
+    keys = settings.panel_key_file
+    return keys is None or keys.resolve().parent == settings.under_data("panel-gateway").resolve()
+
+
 def _mail_stays(settings: Settings) -> bool:
     return settings.mail_url == NO_MAIL or urlsplit(settings.mail_url).scheme in ("", "file")
 

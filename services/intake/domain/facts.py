@@ -37,6 +37,7 @@ class FactKind(StrEnum):
     REQUESTS_ISSUED = "requests-issued"
     SIGNED_OFF = "signed-off"
     PANEL_SENT = "panel-sent"
+    PACK_REHEARSED = "pack-rehearsed"
     LCSPR_DROPPED = "lcspr-dropped"
     CASE_CLOSED = "case-closed"
     CASE_REOPENED = "case-reopened"
@@ -94,6 +95,7 @@ FACTS = {
     FactKind.DEATH_WITHOUT_REVIEW: "To be notified as a death, with no rapid review",
     FactKind.PARTNERS_TOLD: "Safeguarding partners told",
     FactKind.PANEL_SENT: "Pack sent",
+    FactKind.PACK_REHEARSED: "Pack went only to the practice receiver",
     FactKind.LCSPR_DROPPED: "Local review no longer commissioned",
     FactKind.CASE_CLOSED: "Case closed",
     FactKind.CASE_REOPENED: "Case opened again",
@@ -227,9 +229,42 @@ _UNDOES = {
     FactKind.COPIES_OUTDATED: FactKind.COPIES_SENT,
     FactKind.LCSPR_DROPPED: FactKind.LCSPR_DECIDED,
 }
-_PACK = frozenset({FactKind.SIGNED_OFF, FactKind.PANEL_SENT, FactKind.PANEL_RECEIVED})
+_PACK = frozenset({FactKind.SIGNED_OFF, FactKind.PACK_REHEARSED, *WITH_THE_PANEL})
 _AFTER_PUBLICATION = (FactKind.TAKEN_DOWN, FactKind.REPUBLISHED, FactKind.PUBLICATION_ENDED)
 _OF_A_RECORD = "rec-"
+
+
+def leave_out_rehearsals(facts: Iterable[ClockFact]) -> list[ClockFact]:
+    """Return a case's facts without those that took the practice receiver for the Panel.
+
+    The order in which they were recorded does not matter, because reports can come late.
+    """
+    recorded = list(facts)
+    rehearsals = [fact for fact in recorded if fact.kind is FactKind.PACK_REHEARSED]
+    if not rehearsals:
+        return recorded
+    real = [fact for fact in recorded if not _is_report_of_any(fact, rehearsals)]
+    # A person's note of an acknowledgement counts only if a pack had really left before it.
+    sendings = [fact for fact in real if fact.kind in WITH_THE_PANEL and not _is_noted_answer(fact)]
+    return [
+        fact
+        for fact in real
+        if not _is_noted_answer(fact)
+        or any(sending.recorded_at <= fact.recorded_at for sending in sendings)
+    ]
+
+
+def _is_report_of_any(fact: ClockFact, rehearsals: Iterable[ClockFact]) -> bool:
+    """Return whether Lockgate reported the fact of a pack while that pack was being rehearsed."""
+    # The id of such a fact holds its pack's id, which is a rehearsal's evidence.
+    return fact.kind in WITH_THE_PANEL and any(
+        rehearsal.evidence in fact.id and fact.happened_at <= rehearsal.happened_at
+        for rehearsal in rehearsals
+    )
+
+
+def _is_noted_answer(fact: ClockFact) -> bool:
+    return fact.kind is FactKind.PANEL_RECEIVED and fact.evidence.startswith(_OF_A_RECORD)
 
 
 def _sent_before(aware: ClockFact, fact: ClockFact) -> bool:
@@ -240,8 +275,9 @@ def drop_taken_back(facts: Iterable[ClockFact]) -> list[ClockFact]:
     """Return one case's facts without those that were taken back, in the order in which they count.
 
     Steps from elsewhere come first, so that correcting one undoes nothing that was recorded here.
+    What a rehearsal reported counts as taken back once the site is live.
     """
-    ordered = sorted(facts, key=lambda fact: (fact.recorded_at, fact.id))
+    ordered = sorted(leave_out_rehearsals(facts), key=lambda fact: (fact.recorded_at, fact.id))
     taken_back = {fact.evidence for fact in ordered if fact.kind is FactKind.TAKEN_BACK}
     elsewhere = [fact for fact in ordered if fact.is_from_elsewhere]
     # Up to 0.6.0 a correction gave every date anew, as a series that replaced the one before.

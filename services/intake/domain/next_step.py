@@ -343,6 +343,7 @@ def _first(name: str, place: Place, *rows: tuple[object, Status, str]) -> Task:
 _ANEW = {DecisionState.OPEN: "Edit the decision", DecisionState.COMPLETE: "Write a new decision"}
 _UNACKNOWLEDGED = "The pack is sent: record the acknowledgement when it comes"
 _CHASE_PANEL = "The Panel has not acknowledged the pack: ask whether it arrived"
+_ONLY_PRACTICE = "The Panel does not have the pack: it went only to the practice receiver"
 _ACKNOWLEDGEMENT_DAYS = 2
 _COVER = "Everybody has signed: the cover of the pack is being checked"
 _CHECKED = "The rapid review is with the redaction officer and the second reader"
@@ -432,6 +433,7 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
         (unheard, Status.WAITING, _UNACKNOWLEDGED),
         (sent, Status.DONE, ""),
         (review.needless, Status.OPTIONAL, ""),
+        (complete and now.times.fact(FactKind.PACK_REHEARSED), Status.URGENT, _ONLY_PRACTICE),
         (complete, Status.WAITING, "Waiting for the Panel's receipt"),
     )
     words = "Tell the family why, or record why not yet"

@@ -164,10 +164,15 @@ def add_fact(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> None:
 def find_submitted(uow: UnitOfWork, **equals: Any) -> dict[str, date]:
     """By case, when its first pack went to the Panel. One sent before Lockgate opens no case."""
     facts = uow.tally(ClockFact, ("happened_at", "case", "kind", "id"), **equals)
+    only_practice = set()
+    for case in {case for _at, case, kind, _key in facts if kind == FactKind.PACK_REHEARSED}:
+        recorded = uow.find(ClockFact, case=case)
+        real = {fact.id for fact in drop_taken_back(recorded)}
+        only_practice |= {fact.id for fact in recorded} - real
     return {
         case: local_date(at)
         for at, case, kind, key in sorted(facts, reverse=True)
-        if kind in WITH_THE_PANEL and not key.startswith(ELSEWHERE)
+        if kind in WITH_THE_PANEL and not key.startswith(ELSEWHERE) and key not in only_practice
     }
 
 

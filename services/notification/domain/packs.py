@@ -22,6 +22,7 @@ from services.notification.domain.records import (
 )
 
 _REFERENCED = re.compile(r"[A-Z]+-\d+\b")
+_PRACTICE, _REAL = ".practice", ".real"
 _MEDIA_TYPES = {
     "pdf": "application/pdf",
     "xlsx": "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
@@ -158,13 +159,36 @@ def composition(ready: Sequence[Annex]) -> str:
     return hashlib.sha256(listed.encode()).hexdigest()[:16]
 
 
-def pack_object(pack: Pack, ready: Sequence[Annex]) -> str:
+def pack_object(pack: Pack, ready: Sequence[Annex], *, practice: bool = False) -> str:
     """The vault id of a pack made from these annexes.
 
     An attempt that died after sealing leaves an object; when an annex has changed since, it must
-    not be taken for the pack.
+    not be taken for the pack. Nor must an object that was made for the practice receiver.
     """
-    return f"{pack.id}.{composition(ready)}" + (".files" if pack.by_mail else "")
+    name = f"{pack.id}.{composition(ready)}{_PRACTICE if practice else _REAL}"
+    return f"{name}.files" if pack.by_mail else name
+
+
+def is_made_from(pack: Pack, ready: Sequence[Annex]) -> bool:
+    """Return whether the pack's sealed object holds exactly these annexes."""
+    return pack.object.startswith(f"{pack.id}.{composition(ready)}")
+
+
+def has_practice_mark(pack: Pack) -> bool:
+    """Return whether the pack's sealed object says that it comes from a practice site."""
+    return _PRACTICE in pack.object
+
+
+def left_with_old_cover(pack: Pack) -> bool:
+    """Return whether the pack was made by 0.6.0 or before, and has left as it was then made."""
+    has_left = pack.state in {PackState.SENT, PackState.RECEIVED}
+    is_named_as_today = _PRACTICE in pack.object or _REAL in pack.object
+    return has_left and bool(pack.object) and not is_named_as_today
+
+
+def receipt_id(pack: str, receipt: bytes) -> str:
+    """Return the vault id of a pack's receipt, which follows the receipt's content."""
+    return f"{pack}.receipt.{hashlib.sha256(receipt).hexdigest()[:16]}"
 
 
 def missing_annexes(

@@ -37,7 +37,8 @@ class PackState(StrEnum):
     """A Panel pack's way: waiting for its annexes, assembled and sealed, receipted.
 
     HELD: it must not leave; the pack of a new decision goes instead. SENT: it went by e-mail or
-    another way, and stays so when the Panel acknowledges it.
+    another way, and stays so when the Panel acknowledges it. REHEARSED: only the practice receiver
+    took it and the site has gone live since, so it waits for the manager's word.
     """
 
     WAITING = "waiting"
@@ -45,6 +46,7 @@ class PackState(StrEnum):
     RECEIVED = "received"
     HELD = "held"
     SENT = "sent"
+    REHEARSED = "rehearsed"
 
 
 class Way(StrEnum):
@@ -143,7 +145,7 @@ class Pack:
 
     ``reason`` is the code of why it is held back; it stays when the Panel had it before that.
     ``by_mail``: its object is a ZIP of ordinary files, not a package. ``way`` is a :class:`Way`
-    once it is SENT. ``rehearsed``: what took it only stood in for the Panel.
+    once it is SENT. ``rehearsed``: what last took it only stood in for the Panel.
     """
 
     id: str
@@ -170,6 +172,12 @@ class Pack:
     rehearsed: bool = False
     sealed_reference: bytes | None = None
     """How ``sin_reference`` is stored."""
+
+    @property
+    def went_only_to_practice(self) -> bool:
+        """Whether a stand-in took it, and nobody has asked since for it to go to the Panel."""
+        taken = (PackState.SENT, PackState.RECEIVED, PackState.REHEARSED)
+        return self.rehearsed and self.state in taken
 
 
 @dataclass(frozen=True, slots=True)

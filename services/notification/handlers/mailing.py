@@ -19,6 +19,7 @@ from services.notification.domain.records import (
 from services.notification.handlers.holding import stop_deliveries
 from services.notification.handlers.links import link_secret
 from services.notification.handlers.packing import open_pack, reference_of, sendable
+from services.notification.handlers.practice_packs import forget_delivery, set_aside
 from services.notification.handlers.references import open_reference
 from services.notification.handlers.sending import open_contact
 from services.notification.handlers.telling import people_with, tell_all
@@ -60,7 +61,7 @@ def carry_by_mail(delivery: Delivery, *, mailer: Mailer) -> None:
     The Message-ID follows what the pack is made from. Whatever the mail server refuses for good,
     and a certificate that cannot be verified, is Refused: a person must hear of it today.
     """
-    pack = sendable(delivery.subject, mailer.units)
+    pack = sendable(delivery.subject, mailer.units, rehearsal=mailer.rehearsal)
     if pack.state is not PackState.READY:
         return
     if not pack.by_mail:
@@ -117,7 +118,9 @@ def _opening(pack: Pack, mailer: Mailer) -> Mail:
     vault, mailbox = mailer.vault, mailer.mailbox
     certificate = mailbox.certificate() if mailbox.certificate else b""
     signed = open_signed(pack, lambda name, place: vault.open(name, place, _SENDER))
-    cover, corrects = signed.cover, "correction" in signed.decision
+    cover = signed.cover
+    # What a rehearsed correction corrects was rehearsed too: the Panel was sent nothing before.
+    corrects = "correction" in signed.decision and not pack.rehearsed
     with mailer.units() as uow:
         reference = cover.get("case_reference") or reference_of(pack.case, uow)
         managers = uow.find(Contact, id=sorted(people_with((Role.MANAGER,), pack.case, uow)))
@@ -187,11 +190,16 @@ def on_pack_noted(event: Event, uow: UnitOfWork) -> None:
     if not found:
         raise Unavailable("pack-not-yet", "The pack for this decision is not ready yet.")
     pack, at = found[0], datetime.fromisoformat(body["at"])
+    if pack.went_only_to_practice:
+        if not body["acknowledged"]:
+            pack = forget_delivery(set_aside(pack, uow))
+        elif pack.state is PackState.REHEARSED:
+            return  # It acknowledges the rehearsal, and is heard late.
     if pack.state in {PackState.HELD, PackState.RECEIVED}:
         return
     if pack.state is not PackState.SENT:
         stop_deliveries(pack, "sent-another-way", uow)
-        pack = replace(pack, state=PackState.SENT, way=Way.OTHER)
+        pack = replace(pack, state=PackState.SENT, way=Way.OTHER, rehearsed=False)
     if body["acknowledged"]:
         pack = replace(pack, received_at=at)
     elif pack.way == Way.OTHER:

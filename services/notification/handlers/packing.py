@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
@@ -13,10 +12,13 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.notification.domain.packs import (
     Annex,
     annexes,
+    has_practice_mark,
+    is_made_from,
     missing_annexes,
     pack_id,
     pack_object,
     proved_annexes,
+    receipt_id,
     unsealed,
 )
 from services.notification.domain.records import (
@@ -156,7 +158,7 @@ class Packer:
 
     ``by_gateway`` says whether a gateway takes packs; without one the Panel is told by e-mail and
     collects after signing in. With ``files_key``, which signs their manifest, packs are ordinary
-    files for a mailbox instead.
+    files for a mailbox instead. With ``rehearsal``, each says that it comes from a practice site.
     """
 
     units: UnitOfWorkFactory
@@ -165,6 +167,7 @@ class Packer:
     clock: Clock
     by_gateway: bool
     files_key: Ed25519PrivateKey | None = None
+    rehearsal: bool = False
 
     @property
     def by_mail(self) -> bool:
@@ -177,12 +180,14 @@ def queue_complete(packer: Packer) -> int:
 
     Assembly is a delivery to ourselves: what fails is tried again with growing pauses and then
     waits for a person, and never keeps other packs back. A pack that was made for a mailbox is made
-    again when there is none any more, and the other way round.
+    again when there is none any more, and the other way round. So is one that was made on a
+    practice site which has gone live.
     """
     queued = 0
     with packer.units() as uow:
-        for pack in uow.find(Pack, state=PackState.READY, by_mail=not packer.by_mail):
-            uow.save(unsealed(pack))
+        for pack in uow.find(Pack, state=PackState.READY):
+            if pack.by_mail != packer.by_mail or has_practice_mark(pack) != packer.rehearsal:
+                uow.save(unsealed(pack))
         for pack in uow.find(Pack, state=PackState.WAITING):
             if _ready(pack, uow) is None:
                 continue
@@ -220,7 +225,7 @@ def annexes_awaited(pack: Pack, uow: UnitOfWork) -> int:
 def still_whole(pack: Pack, uow: UnitOfWork) -> bool:
     """Whether a sealed pack holds what its annexes are now."""
     ready = _ready(pack, uow)
-    return ready is not None and pack.object == pack_object(pack, ready)
+    return ready is not None and is_made_from(pack, ready)
 
 
 def carry_assembly(delivery: Delivery, *, packer: Packer) -> None:
@@ -239,7 +244,7 @@ def carry_assembly(delivery: Delivery, *, packer: Packer) -> None:
 
 
 def _seal(pack: Pack, ready: tuple[Annex, ...], reference: str, packer: Packer) -> SealedObject:
-    key = pack_object(pack, ready)
+    key = pack_object(pack, ready, practice=packer.rehearsal)
     facts: dict[str, str | int] = {
         "pack": pack.id,
         "decision": pack.decision,
@@ -248,7 +253,12 @@ def _seal(pack: Pack, ready: tuple[Annex, ...], reference: str, packer: Packer) 
     }
     assembled = packer.vault.log(LogEntry(f"{key}.assembled", "pack-assembled", pack.case, facts))
     parts = PackParts(
-        open_reference(pack, packer.vault), ready, assembled.checkpoint, pack.created_at, reference
+        open_reference(pack, packer.vault),
+        ready,
+        assembled.checkpoint,
+        pack.created_at,
+        reference,
+        practice=packer.rehearsal,
     )
     opened = partial(_open_part, packer.vault, _PACKER)
     if packer.by_mail:
@@ -368,7 +378,7 @@ def carry_pack(
     for one without a time, Unavailable ``pack-annexes-changed`` when an annex was withdrawn since
     the pack was put together: then it is put together again, and nothing leaves before that.
     """
-    pack = sendable(delivery.subject, units)
+    pack = sendable(delivery.subject, units, rehearsal=rehearsal)
     if pack.state is not PackState.READY:
         return
     if pack.by_mail:  # not encrypted to the Panel's key
@@ -392,7 +402,7 @@ def open_pack(pack: Pack, units: UnitOfWorkFactory, vault: Vault, actor: Actor) 
     """
     with units() as uow:
         ready = _ready(pack, uow)
-    if ready is None or pack.object != pack_object(pack, ready):
+    if ready is None or not is_made_from(pack, ready):
         raise _annex_changed()
     for annex in ready:
         _open_part(vault, _CHECKER, annex.edition.object, edition_context(annex.edition))
@@ -413,16 +423,17 @@ def _annex_changed() -> Unavailable:
     return Unavailable("pack-annexes-changed", "An annex changed meanwhile.")
 
 
-def sendable(pack_id_: str, units: UnitOfWorkFactory) -> Pack:
+def sendable(pack_id_: str, units: UnitOfWorkFactory, *, rehearsal: bool = False) -> Pack:
     """The pack: sent, received, or ready and whole.
 
-    A ready pack that holds an annex which was withdrawn or redone since goes back to waiting.
-    Raises Unavailable ``pack-annexes-changed`` then, Conflict ``pack-held`` for one held back, also
-    when the Panel had it before that.
+    A ready pack goes back to waiting if it holds an annex which was withdrawn or redone since, or
+    if its practice mark is wrong for this site. Raises Unavailable ``pack-annexes-changed`` then,
+    and Conflict ``pack-held`` for one held back, also when the Panel had it before that.
     """
     with units() as uow:
         pack = uow.get(Pack, pack_id_)
-        if pack.state is PackState.READY and not still_whole(pack, uow):
+        is_for_this_site = has_practice_mark(pack) == rehearsal
+        if pack.state is PackState.READY and not (is_for_this_site and still_whole(pack, uow)):
             pack = unsealed(pack)
             uow.save(pack)
             uow.commit()
@@ -462,7 +473,7 @@ def record_receipt(
     A receipt's id follows its content, so that one that was sealed by an attempt that died is
     never taken for another.
     """
-    key = f"{pack.id}.receipt.{hashlib.sha256(receipt).hexdigest()[:16]}"
+    key = receipt_id(pack.id, receipt)
     sealed = vault.seal(key, receipt_context(pack), [receipt], _PACKER)
     vault.log(
         LogEntry(
@@ -524,7 +535,8 @@ def collect(
     The receipt is signed by Lockgate and names the person's id. Raises Conflict ``pack-not-ready``,
     and ``pack-held`` for a pack that was held back before it was ready.
     """
-    pack = _taken(pack_id_, units)
+    pack = _taken(pack_id_, units, rehearsal=rehearsal)
+    refuse_practice_pack(pack, rehearsal=rehearsal)
     if pack.receipt:
         return
     if not pack.object or (pack.by_mail and pack.state is PackState.READY):
@@ -542,13 +554,19 @@ def collect(
     record_receipt(pack, receipt, now, units=units, vault=vault, clock=clock, rehearsal=rehearsal)
 
 
-def _taken(pack_id_: str, units: UnitOfWorkFactory) -> Pack:
+def refuse_practice_pack(pack: Pack, *, rehearsal: bool) -> None:
+    """Raise Conflict ``pack-held`` if the real Panel asks for a pack that was made for practice."""
+    if not rehearsal and (pack.went_only_to_practice or has_practice_mark(pack)):
+        raise Conflict("pack-held", "This pack was only practice. The partnership has not sent it.")
+
+
+def _taken(pack_id_: str, units: UnitOfWorkFactory, *, rehearsal: bool) -> Pack:
     """The pack that a person has; they may have taken it before it was held back."""
     with units() as uow:
         pack = uow.get(Pack, pack_id_)
     if pack.reason and pack.object:
         return pack
     try:
-        return sendable(pack_id_, units)
+        return sendable(pack_id_, units, rehearsal=rehearsal)
     except Unavailable as error:
         raise Conflict("pack-not-ready", "This pack is still being put together.") from error

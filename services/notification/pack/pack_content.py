@@ -33,6 +33,7 @@ class PackParts:
     """Everything a pack is made from; ``checkpoint`` is the log's signed note at assembly.
 
     ``reference`` is what the case is called, for signatures that came without a cover.
+    ``practice`` says that it is made on a practice site.
     """
 
     pack: Pack
@@ -40,6 +41,7 @@ class PackParts:
     checkpoint: str
     made_at: datetime
     reference: str = ""
+    practice: bool = False
 
 
 def build_content(parts: PackParts, opened: OpenObject) -> Iterator[bytes]:
@@ -66,7 +68,8 @@ def _files(parts: PackParts, opened: OpenObject) -> Iterator[tuple[str, Iterable
         for one in list_enclosures(pack, parts.annexes, signed, opened)
         if one.edition
     ]
-    yield "rapid-review.pdf", [pack_pdf(pack, signed, enclosed, opened, parts.reference)]
+    pdf = pack_pdf(pack, signed, enclosed, opened, parts.reference, practice=parts.practice)
+    yield "rapid-review.pdf", [pdf]
     yield "decision.pdf", [decision_pdf(signed.decision, signed.signatures, pack.sin_reference)]
     yield "decision.json", [signed.content]
     yield "signatures.json", [signed.signed]

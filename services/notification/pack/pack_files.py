@@ -37,7 +37,7 @@ def build_files(
     signed = open_signed(pack, opened)
     enclosed = list_enclosures(pack, parts.annexes, signed, opened)
     reference = signed.cover.get("case_reference") or parts.reference
-    pdf = pack_pdf(pack, signed, enclosed, opened, reference, draft=draft)
+    pdf = pack_pdf(pack, signed, enclosed, opened, reference, draft=draft, practice=parts.practice)
     files: Listing = {}
 
     def listed() -> Iterator[tuple[str, Iterable[bytes]]]:

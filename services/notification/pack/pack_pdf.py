@@ -12,11 +12,16 @@ from contextlib import ExitStack
 import pikepdf
 from pikepdf import Dictionary, Name, Pdf
 
-from services.notification.domain.packs import Enclosure
+from services.notification.domain.packs import Enclosure, left_with_old_cover
 from services.notification.domain.records import Pack
 from services.notification.pack import typesetting
-from services.notification.pack.date_styles import explain_dates
-from services.notification.pack.pack_parts import OpenObject, Signed, edition_chunks
+from services.notification.pack.date_styles import explain_dates, explain_dates_as_before
+from services.notification.pack.pack_parts import (
+    OpenObject,
+    Signed,
+    edition_chunks,
+    edition_context,
+)
 from shared.domain.errors import Corrupt
 from shared.pdf.pdf_binding import TaggedPages, make_bookmark
 from shared.sealed.edition_pictures import is_paper_picture
@@ -30,10 +35,13 @@ def pack_pdf(
     reference: str,
     *,
     draft: bool = False,
+    practice: bool = False,
+    open_annex: OpenObject | None = None,
 ) -> bytes:
     """The same parts give the same bytes; every page of a draft says that it is one.
 
-    Raises Corrupt ``pack-content``.
+    With ``practice``, the first page says that it comes from a practice site. ``open_annex`` is
+    used instead of ``opened`` to look at the annexes' dates. Raises Corrupt ``pack-content``.
     """
     cover = {**signed.cover, "case_reference": signed.cover.get("case_reference") or reference}
     annexes = [
@@ -42,9 +50,26 @@ def pack_pdf(
         if not one.is_review
     ]
     review = _review(signed, enclosed, opened)
-    notes = explain_dates(review, has_annexes=bool(annexes))
+    annex_pdfs = (
+        (open_annex or opened)(annex.edition.object, edition_context(annex.edition))
+        for annex in enclosed
+        if annex.edition and annex.edition.file_type == "pdf" and not annex.is_review
+    )
+    # Another copy of a pack that has left must be the same file, so it keeps its old cover.
+    keeps_old_cover = left_with_old_cover(pack)
+    if keeps_old_cover:
+        notes = explain_dates_as_before(review, has_annexes=bool(annexes))
+    else:
+        notes = explain_dates(review, has_annexes=bool(annexes), annexes=annex_pdfs)
     front = typesetting.cover_pdf(
-        cover, signed.decision, signed.signatures, pack.sin_reference, annexes, notes
+        cover,
+        signed.decision,
+        signed.signatures,
+        pack.sin_reference,
+        annexes,
+        notes,
+        practice=practice and not keeps_old_cover,
+        old_wording=keeps_old_cover,
     )
     parts = [
         ("Cover", front),

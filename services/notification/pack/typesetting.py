@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import io
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
-from functools import cache
+from functools import cache, partial
 from typing import Any
+
+from pikepdf import Pdf
 
 from services.notification.pack.date_styles import DAY_ZERO_NOTE
 from shared.domain.errors import Corrupt
@@ -19,9 +22,13 @@ _DRAFT_MARK = rb"""
 ])
 ~
 """
-_LABELS = (
+_PRACTICE = "Practice only. This pack comes from a practice site, which sends nothing to the Panel."
+_EARLIER_LABELS = (
     "Labels such as [Child A] stand for names. A label means the same in every file of this pack."
 )
+_EARLIER_AGENCIES = "Agencies are given by sector, because a name could identify the child."
+_LABELS = "Labels such as Child A stand for names."
+_BRACKETS = "In an annex, square brackets show where words were replaced or taken out."
 
 _OUTCOMES = {
     "commission-lcspr": "Commission a local child safeguarding practice review",
@@ -50,15 +57,26 @@ def cover_pdf(
     sin_reference: str,
     annexes: Sequence[tuple[str, str]],
     date_notes: Sequence[str] = (),
+    *,
+    practice: bool = False,
+    old_wording: bool = False,
 ) -> bytes:
     """Who sends what, about which case, and who signed; ``annexes`` are (file name, title).
 
+    ``practice`` adds the notice of a practice site. ``old_wording`` gives the cover of 0.6.0.
     What the cover does not know is left out. Raises Corrupt for a decision without its parts.
     """
     try:
         signed = signatures["signatures"]
         earlier = _has_earlier_layout(cover)
-        notes = [DAY_ZERO_NOTE] if earlier else date_notes
+        if earlier:
+            notes = [_EARLIER_LABELS, DAY_ZERO_NOTE]
+        elif old_wording:
+            notes = [_EARLIER_LABELS, *date_notes]
+        else:
+            labels = f"{_LABELS} {_BRACKETS}" if annexes else _LABELS
+            notes = [" ".join((labels, *date_notes))]
+        on_agencies = [_EARLIER_AGENCIES] if old_wording else []
         known = [
             ("Safeguarding partnership", cover.get("partnership") if earlier else ""),
             ("Contact", cover.get("contact")),
@@ -73,17 +91,30 @@ def cover_pdf(
             *_list_correction(decision),
             section("", rows=[row for row in known if row[1]]),
             section("Signatories", rows=[_signatory(one) for one in signed or _seats(cover)]),
-            *([] if earlier else _list_gaps(cover["gaps"], draft=not signed)),
+            *([] if earlier else _list_gaps(cover["gaps"], on_agencies, draft=not signed)),
             section(
                 "Annexes", [] if annexes else ["There are none."], [(t, n) for n, t in annexes]
             ),
-            section("Reading this pack", [_LABELS, *notes]),
+            section("Reading this pack", notes),
         ]
     except _LACKING as error:
         raise _incomplete() from error
     kind = "Correction to rapid review" if "correction" in decision else "Rapid review"
     title = f"{kind} {cover.get('case_reference') or sin_reference}"
-    return typeset(title, "Cover", sections, sender=_name_sender(cover))
+    notice = _PRACTICE if practice else ""
+    set_cover = partial(
+        typeset, title, "Cover", sections, sender=_name_sender(cover), notice=notice
+    )
+    spacious = set_cover()
+    if earlier or old_wording or _count_pages(spacious) == 1:
+        return spacious
+    # A last page with only a few lines is saved by setting the cover closer.
+    return min(spacious, set_cover(compact=True), key=_count_pages)
+
+
+def _count_pages(pdf: bytes) -> int:
+    with Pdf.open(io.BytesIO(pdf)) as document:
+        return len(document.pages)
 
 
 def _has_earlier_layout(cover: Mapping[str, Any]) -> bool:
@@ -106,7 +137,9 @@ def _list_correction(decision: Mapping[str, Any]) -> list[dict[str, Any]]:
     return [section("What is corrected", _paragraphs(text))] if text else []
 
 
-def _list_gaps(gaps: Mapping[str, Any], *, draft: bool) -> list[dict[str, Any]]:
+def _list_gaps(
+    gaps: Mapping[str, Any], on_agencies: Sequence[str], *, draft: bool
+) -> list[dict[str, Any]]:
     """The sections on what is missing and on the agencies that were asked."""
     asked, actions = gaps["agencies"], gaps["open_actions"]
     awaited = [one["label"] for one in asked if one["asked_on"] and not one["answered_on"]]
@@ -124,7 +157,7 @@ def _list_gaps(gaps: Mapping[str, Any], *, draft: bool) -> list[dict[str, Any]]:
     ]
     agencies = section(
         "Agencies asked and answered",
-        ["Agencies are given by sector, because a name could identify the child."],
+        on_agencies,
         table=[("Agency", "Asked on", "Answer", "Answered on"), *table],
     )
     return [

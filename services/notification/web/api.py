@@ -131,6 +131,13 @@ def _case_routes(api: Any, packs: PackDesk) -> None:
         """A new code for the link of a pack that was too large for an email."""
         return {"code": packs.make_code(case)}
 
+    @api.post("/cases/<case>/pack/send")
+    @guarded(Action.CASE_MANAGE, get_case_target)
+    @api.response(204)
+    def send_practice_pack(case: str) -> None:
+        """Send the Panel a pack that went only to the practice receiver."""
+        packs.send_to_real_panel(case)
+
 
 def _pack_routes(api: Any, desk: Desk) -> None:
     @api.get("/packs")

@@ -22,7 +22,7 @@ from services.notification.domain.records import (
     Pack,
     PackLink,
 )
-from services.notification.handlers import holding, links, packing
+from services.notification.handlers import holding, links, packing, practice_packs
 from services.notification.handlers.references import open_reference
 from services.notification.pack.pack_content import PackParts
 from services.notification.pack.pack_files import build_files
@@ -42,6 +42,7 @@ from shared.records.restore_holds import PAUSED, HoldKind, find_held
 from shared.web.guard import identity
 
 _BY_LINK = "panel-link"
+_COVER_WRITER = Actor("notification", "check-annex")
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,7 +121,17 @@ class PackDesk:
         signed, enclosed = self._opened(found)
         if number == 0:
             draft = found.draft or found.awaited > 0
-            pdf = pack_pdf(found.pack, signed, enclosed, self._open(), found.reference, draft=draft)
+            pdf = pack_pdf(
+                found.pack,
+                signed,
+                enclosed,
+                self._open(),
+                found.reference,
+                draft=draft,
+                practice=self.desk.rehearsal,
+                # The log must not say that this person opened annexes which she does not get.
+                open_annex=lambda name, place: self.desk.vault.open(name, place, _COVER_WRITER),
+            )
             return File(pdf_name(found.reference, draft=draft), iter([pdf]), len(pdf))
         for one in enclosed[number - 1 : number]:
             if one.edition:
@@ -136,9 +147,29 @@ class PackDesk:
         pack, draft = found.pack, found.draft or found.awaited > 0
         facts: dict[str, str | int] = {"actor": person, "pack": pack.id, "draft": int(draft)}
         logged = self.desk.vault.log(LogEntry(new_id("copy"), "pack-downloaded", case, facts))
-        parts = PackParts(pack, found.annexes, logged.checkpoint, pack.created_at, found.reference)
+        parts = PackParts(
+            pack,
+            found.annexes,
+            logged.checkpoint,
+            pack.created_at,
+            found.reference,
+            practice=self.desk.rehearsal,
+        )
         chunks = build_files(parts, self._open(), None if draft else self.key)
         return File(zip_name(found.reference, draft=draft), chunks)
+
+    def send_to_real_panel(self, case: str) -> None:
+        """Send a pack that went only to the practice receiver.
+
+        Raises Conflict ``practice-site``, ``pack-not-rehearsed`` or ``pack-held``.
+        """
+        if self.desk.rehearsal:
+            raise Conflict("practice-site", "This is a practice site. It sends the Panel nothing.")
+        with self.desk.units() as uow:
+            practice_packs.send_to_real_panel(
+                case, by=identity().actor, uow=uow, vault=self.desk.vault
+            )
+            uow.commit()
 
     def make_code(self, case: str) -> str:
         """A code for the link of the case's pack. Raises as ``download``, ``pack-without-link``."""
@@ -181,6 +212,7 @@ class PackDesk:
             if pack_id in find_held(HoldKind.PACK_LINK, uow):
                 raise Conflict("paused", PAUSED)
             pack = uow.get(Pack, pack_id)
+            packing.refuse_practice_pack(pack, rehearsal=self.desk.rehearsal)
             stopped = pack.reason or holding.obstacle_of(pack, uow, self.desk.vault)
             if stopped or not pack.by_mail or not packing.still_whole(pack, uow):
                 raise _held()

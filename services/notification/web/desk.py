@@ -169,7 +169,7 @@ class Desk:
         that is not encrypted to the Panel's key or went another way, ``pack-not-here``.
         """
         try:
-            found = packing.sendable(pack, self.units)
+            found = packing.sendable(pack, self.units, rehearsal=self.rehearsal)
         except Unavailable as error:
             raise Conflict("pack-not-ready", "This pack is still being put together.") from error
         if found.by_mail or found.state is PackState.SENT:
@@ -187,6 +187,7 @@ class Desk:
 
     def open_pack(self, pack: Pack, actor: Actor) -> Source:
         """A sealed pack for a person; Conflict ``pack-held`` once a copy in it is withdrawn."""
+        packing.refuse_practice_pack(pack, rehearsal=self.rehearsal)
         try:
             return packing.open_pack(pack, self.units, self.vault, actor)
         except Unavailable as error:

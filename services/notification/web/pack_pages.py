@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from flask import Blueprint, Response, render_template, request
+from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
+from werkzeug.wrappers import Response as Redirect
 
 from services.notification.domain.packs import media_type
 from services.notification.domain.templates import reason_of
@@ -63,6 +64,13 @@ def add(pages: Blueprint, packs: PackDesk) -> None:
     @guarded(Action.CASE_MANAGE, get_case_target)
     def pack_code(case: str) -> str:
         return page(case, packs.make_code(case))
+
+    @pages.post("/cases/<case>/pack/send")
+    @guarded(Action.CASE_MANAGE, get_case_target)
+    def send_practice_pack(case: str) -> Redirect:
+        packs.send_to_real_panel(case)
+        flash("Lockgate is putting the pack together for the Panel.", "success")
+        return redirect(url_for("deliveries.case_pack", case=case), 303)
 
     _link_pages(pages, packs)
 

@@ -197,6 +197,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "pack.drafted": ("notification.work",),
     "pack.readable": ("storage.facts",),
     "panel.pack-noted": ("notification.work",),
+    "panel.pack-rehearsed": ("intake.work",),
     "panel.pack-sent": ("intake.work",),
     "panel.receipt-recorded": ("intake.work",),
     "person.access-changed": ("redaction.facts", "storage.facts", "notification.facts"),

@@ -113,7 +113,7 @@ def check_packs(books: Books) -> None:
     """Every pack but those held back was sent, or lies with the Panel once, byte for byte."""
     packs = {row["id"]: row for row in books.tables[layout.PACK]}
     for row in packs.values():
-        if row["state"] not in {"received", "held", "sent"}:
+        if row["state"] not in {"received", "held", "sent", "rehearsed"}:
             books.say(books.late, "pack", row["id"], "pack-not-received", row["case"])
     for rows in groups(packs.values(), "decision", "version").values():
         if len(rows) > 1:

@@ -71,13 +71,15 @@ class MailSite(Site):
     """Pages, consumers and timers of a notification service that has a mailbox."""
 
     def __init__(
-        self, room: Room, mail, mailbox=MAILBOX, *, rehearsal: bool = False, **more
-    ) -> None:
+        self, room: Room, mail, mailbox=MAILBOX, *, rehearsal: bool = False,
+        practice_receipts=frozenset(), **more,
+    ) -> None:  # fmt: skip
+        panel = Panel(None, None, None, mailbox, "Child Protection Authority", practice_receipts)
         self.room, self.key = room, Ed25519PrivateKey.generate()
         web = WebSettings(secret_key=b"k" * 32, rate_limit="")
         self.service = build(
             units=room.units, vault=room.vault, bus=Letters(), clock=room.clock, mail=mail,
-            site=HERE, panel=Panel(None, None, None, mailbox, "Child Protection Authority"),
+            site=HERE, panel=panel,
             signing_key=self.key, web=replace(web, rehearsal=rehearsal), verify=fake_verify,
             **more,
         )  # fmt: skip

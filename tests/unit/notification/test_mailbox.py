@@ -93,7 +93,7 @@ def test_the_last_signature_sends_one_email_of_ordinary_files(site: MailSite, se
         "Wharfe Safeguarding Children Partnership", "CSPR-2026-0001", "SIN-2026-1",
         "9 February 2026", "Ann Okoye, Director", "Northern Constabulary",
         "Signed with dissent on 2 March 2026 at 2:05pm", "H-03-health-return.pdf",
-        "Its date is not given here",
+        "The notification has its date",
     ):  # fmt: skip
         assert said in cover
     assert "[Child A] was hurt." in review.replace("[ ", "[").replace(" ]", "]")
@@ -490,17 +490,27 @@ def test_a_review_of_several_files_with_tables_or_without_tags_is_bound_whole(si
 
 
 @pytest.mark.parametrize(
-    ("label", "explained"),
-    [("[date: December 2026]", (False, True)), ("[Day 0 - 3]", (True, False))],
+    ("in_review", "in_annex", "explained"),
+    [
+        ("[date: December 2026]", "[date: May 2026]", (False, True)),
+        ("[Day 0 - 3]", "[Day 0]", (True, False)),
+        ("[date: December 2026]", "[Day 0]", (True, True)),
+        ("2 December 2026", "01/12/2026", (False, False)),
+        ("2 December 2026", "[date of birth: May 2024]", (False, True)),
+        ("a Monday", "a Friday", (True, True)),
+    ],
 )
-def test_the_cover_explains_only_the_date_style_in_use(site: MailSite, server, label, explained):
-    """The style is read from the Panel's copy of the review."""
-    proof = site.room.edition("ed-r", "doc-r", edition_of("What happened", f"Seen on {label}."))
-    site.room.hear("edition.proved", **proof)
-    site.room.hear(
-        "document.proved", document="doc-r", version=1, audience="PANEL", editions=["ed-r"]
-    )
-    site.approve("doc-h")
+def test_the_cover_explains_only_the_date_style_in_use(
+    site: MailSite, server, in_review, in_annex, explained
+):
+    """The styles are read from the Panel's copies of the review and of the annexes."""
+    for document, day in (("doc-r", in_review), ("doc-h", in_annex)):
+        edition = f"ed-{document}"
+        proof = site.room.edition(edition, document, edition_of("Visits", f"Seen on {day}."))
+        site.room.hear("edition.proved", **proof)
+        site.room.hear(
+            "document.proved", document=document, version=1, audience="PANEL", editions=[edition]
+        )
     site.announce()
     site.turn()
     cover = pages(attachments(to_panel(server.received)[0])[PDF])[0]

@@ -21,7 +21,6 @@ from services.intake.domain.documents import (
     WorkStage,
 )
 from services.intake.handlers.answering import list_senders
-from services.intake.handlers.deadlines import keep_fact
 from services.intake.handlers.desk import Desk
 from services.intake.notices import send_notice
 from services.intake.people.guest import Guest
@@ -34,6 +33,7 @@ from services.intake.review.handlers.decisions import (
     on_document_proved,
 )
 from services.intake.review.handlers.marks import on_text_checked
+from services.intake.review.handlers.panel import keep_report, settle_receipt
 from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
 from shared.contracts.envelope import Event
 from shared.domain._closing_reasons import IN_WORDS
@@ -259,12 +259,9 @@ def on_panel_receipt(event: Event, uow: UnitOfWork, desk: Desk) -> None:
     The time is the Panel's, the evidence the receipt's id. The same pack again changes nothing.
     """
     body = event.body
-    key = f"fact-{body['pack']}"
-    if uow.find(ClockFact, id=key):
-        return
-    decision = uow.get(Decision, body["decision"])
+    uow.get(Decision, body["decision"])  # A receipt for an unknown decision is refused.
     fact = ClockFact(
-        id=key,
+        id=f"fact-{body['pack']}",
         case=event.case,
         kind=FactKind.PANEL_RECEIVED,
         happened_at=datetime.fromisoformat(body["received_at"]),
@@ -272,8 +269,8 @@ def on_panel_receipt(event: Event, uow: UnitOfWork, desk: Desk) -> None:
         recorded_by="notification",
         evidence=body["receipt"],
     )
-    uow.save(replace(decision, receipt=body["receipt"]))
-    keep_fact(fact, uow=uow, desk=desk)
+    keep_report(fact, uow, desk)
+    settle_receipt(body["decision"], body["pack"], uow)
 
 
 def tell_of_quarantine(event: Event, uow: UnitOfWork, desk: Desk) -> None:
