@@ -108,6 +108,8 @@ class PaperFile:
             return None
         if mark.category in NAMED and _is_word_for_a_relative(words):
             return None
+        if mark.category in NAMED and self._is_label(words):
+            return None  # "Father B" reads like a priest's name, but it is the register's label.
         if mark.category in NAMED and self._is_registered_without_spaces(words):
             return Need(LineKind.MUST_CHANGE, "It may be a name on the register, spelt as one word")
         return self._judge_name(mark, words)
@@ -199,6 +201,10 @@ class PaperFile:
         """Each two neighbouring words of a registered name, as one: "hollybank"."""
         names = (normal(name).split() for entry in self.register.entries for name in entry.names)
         return {first + second for name in names for first, second in pairwise(name)}
+
+    def _is_label(self, words: str) -> bool:
+        written = normal(_POSSESSIVE.sub("", words))
+        return any(written == normal(entry.label) for entry in self.register.entries)
 
     def _is_report_name(self, words: str) -> bool:
         return normal(words) in self._report_names

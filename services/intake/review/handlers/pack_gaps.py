@@ -10,9 +10,10 @@ from services.intake.domain.decisions import DecisionVersion
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.drafts import SentDraft
 from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.handlers.asked_agencies import list_asked_agencies
 from services.intake.handlers.case_records import holding
 from services.intake.handlers.desk import Desk
-from services.intake.people.records import Agency
+from services.intake.people.records import AgencyKind
 from services.intake.review.handlers.rapid_review import SAFETY_ACTION
 from shared.domain.calendar import local_date
 from shared.domain.document_names import sender_of
@@ -82,27 +83,21 @@ def describe_for_panel(gaps: PackGaps, today: date) -> dict[str, Any]:
     }
 
 
-def list_asked_kinds(case: str, uow: UnitOfWork) -> list[str]:
-    """Return the recorded kind of each agency that was asked, in the order of first asking."""
-    asked = list(dict.fromkeys(request.agency for request in _list_requests(case, uow)))
-    kinds = {agency.id: agency.kind for agency in uow.find(Agency, id=asked)}
-    return [kinds[agency] for agency in asked]
-
-
-def _list_requests(case: str, uow: UnitOfWork) -> list[AgencyRequest]:
-    return uow.find(
-        AgencyRequest, case=case, state=tuple(_ANSWERS), question="", order_by="issued_at"
-    )
+def _name_sector(kind: AgencyKind) -> str:
+    return "Integrated care board" if kind is AgencyKind.INTEGRATED_CARE_BOARD else sender_of(kind)
 
 
 def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
-    requests = _list_requests(case, uow)
-    ids = tuple(dict.fromkeys(one.agency for one in requests))
-    agencies = {one.id: one for one in uow.find(Agency, id=ids)}
-    sectors = {key: sender_of(agencies[key].kind) for key in ids}
+    requests = uow.find(
+        AgencyRequest, case=case, state=tuple(_ANSWERS), question="", order_by="issued_at"
+    )
+    # "Health 2" here must be the agency that the review calls "a second health service".
+    agencies = {agency.id: agency for agency in list_asked_agencies(case, uow)}
+    ids = tuple(agencies)
+    sectors = {agency.id: _name_sector(agency.kind) for agency in agencies.values()}
     begun = uow.tally(Document, ("request",), case=case, state=DocumentState.ACCEPTED)
     rows = []
-    for one in sorted(requests, key=lambda one: sectors[one.agency]):
+    for one in sorted(requests, key=lambda one: (sectors[one.agency], ids.index(one.agency))):
         sector = sectors[one.agency]
         alike = [key for key in ids if sectors[key] == sector]
         partial = one.state is RequestState.OPEN and (one.id,) in begun

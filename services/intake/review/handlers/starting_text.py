@@ -21,13 +21,13 @@ from services.intake.domain.starting_sentences import (
     describe_incident,
     join_words,
 )
+from services.intake.handlers.asked_agencies import list_asked_agencies
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.desk import service_actor
 from services.intake.handlers.register_people import read_register
 from services.intake.review.handlers.case_details import load_case_details
 from services.intake.review.handlers.drafts import Part
 from services.intake.review.handlers.notification_pack import answers, children
-from services.intake.review.handlers.pack_gaps import list_asked_kinds
 from shared.domain.agency_kinds import describe_agencies
 from shared.text.folding import fold_case
 from shared.text.words import split_words
@@ -54,7 +54,7 @@ def suggest_sections(at: Recording) -> dict[str, str]:
         _label(entry, {}) for role in _RELATIVES for entry in people if entry.get("role") == role
     ]
     place = answers("incident", at.case, at.uow, at.desk).get("place", "")
-    agencies = describe_agencies(list_asked_kinds(at.case, at.uow))
+    agencies = describe_agencies([agency.kind for agency in list_asked_agencies(at.case, at.uow)])
     texts = {
         "child": "\n".join(
             filter(None, (describe_child(child, incident_on) for child in subjects))
