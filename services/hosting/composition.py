@@ -83,7 +83,7 @@ from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
 from shared.ports._mailings import ReadMailings, refuse_mailings
-from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
+from shared.ports._page_facts import FindReturns, FindSender, Returns, ask_nobody
 from shared.ports._reviewer_tokens import FindTokenHolder, TokenHolder, find_no_holder
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
@@ -211,6 +211,9 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
     def find_sender(document: str) -> Target:  # asked only once intake, made below, is there
         return intake_answers.find_sender(document)
 
+    def find_returns(case: str) -> Returns:  # as ``find_sender``
+        return intake_answers.find_returns(case)
+
     def find_token_holder(untrusted_secret: str) -> TokenHolder | None:  # as ``called``
         return reviewer_tokens.find_holder(people, untrusted_secret)
 
@@ -219,6 +222,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
         units["storage"],
         keys,
         called,
+        find_returns=find_returns,
         find_sender=find_sender,
         find_token_holder=find_token_holder,
     )

@@ -124,7 +124,8 @@ def build(
     is how many stored bytes a second are read again in the background; with 0 none are.
     ``rules`` say how long records are kept. In ``sandbox`` released files are taken apart for
     reading in a browser; without one they are only downloaded. ``find_sender`` asks intake whose a
-    document is, and ``find_returns`` is passed on for a redaction service that runs apart.
+    document is, and ``find_returns`` when a report is due. That is also passed on for a redaction
+    service that runs apart.
     ``find_token_holder`` asks intake whose a reviewer's token is.
     """
     log = Log(NoteSigner(log_origin, log_key), clock)
@@ -137,7 +138,7 @@ def build(
     key_desk = KeyDesk(vault, key_jobs, desk.cases)
     publisher = Publisher(units, log, clock, publishing) if publishing else None
     blueprints: list[Blueprint] = [
-        pages.blueprint(desk, called, publisher),
+        pages.blueprint(desk, called, publisher, find_returns),
         api.blueprint(desk, seen),
         contact.blueprint(units),
         package_pages.blueprint(desk),

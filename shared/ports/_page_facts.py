@@ -58,6 +58,8 @@ class Returns:
     arriving: int
     requests: tuple[RequestRow, ...]
     documents: tuple[ReceivedDocument, ...]
+    report_due_on: str = ""
+    """The day, in ISO form, by which a review that is under way must be published."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass
 from typing import cast
 
 from flask import Blueprint, Response, request
 
 from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.clocks import ClockCode, ClockView
 from services.intake.domain.documents import Document, DocumentState
 from services.intake.domain.requests import RequestState
 from services.intake.domain.uploads import Upload, UploadState
 from services.intake.front import Front
 from services.intake.handlers.case_records import holding
 from services.intake.handlers.checking import NOT_SCANNED, PARTLY_SCANNED
+from services.intake.handlers.deadlines import clocks_of
 from services.intake.handlers.listing import ShownDocument, shown_documents
 from services.intake.handlers.recipients import find_untold
 from services.intake.pages.shown import file_size
@@ -48,7 +50,8 @@ class PageAnswers:
         desk = self.front.desk
         unfinished = tuple(state for state in UploadState if not state.is_final)
         with self.front.units() as uow:
-            is_destroyed = uow.get(Case, case).state is CaseState.DESTROYED
+            found = uow.get(Case, case)
+            clocks = clocks_of(found, uow, desk)
             requests = requests_of(case, uow=uow, desk=desk)
             untold = find_untold([shown.request for shown in requests], uow)
             escalated = {record.about for record in holding("escalation", case, uow)}
@@ -57,7 +60,8 @@ class PageAnswers:
             arriving = uow.count(Upload, case=case, state=unfinished)
         states = [shown.request.state for shown in requests]
         return Returns(
-            is_destroyed=is_destroyed,
+            is_destroyed=found.state is CaseState.DESTROYED,
+            report_due_on=_find_report_day(clocks),
             asked=sum(state is not RequestState.CANCELLED for state in states),
             answered=sum(state.is_answer for state in states),
             arriving=arriving,
@@ -95,6 +99,13 @@ def make_blueprint(answers: PageAnswers) -> Blueprint:
         return json_answer(found)
 
     return api
+
+
+def _find_report_day(clocks: Iterable[ClockView]) -> str:
+    for clock in clocks:
+        if clock.code is ClockCode.C10 and clock.is_open and clock.due:
+            return clock.due.due_on.isoformat()
+    return ""
 
 
 def _describe_request(

@@ -20,6 +20,7 @@ from services.storage.web._access import describe_status
 from services.storage.web.contents import ABOUT_LABELS
 from services.storage.web.desk import Desk
 from services.storage.web.downloads import download, send
+from services.storage.web.last_day import propose_last_day
 from services.storage.web.reader import Reader
 from services.storage.web.schemas import (
     DownloadsSchema,
@@ -41,6 +42,7 @@ from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action, Target
 from shared.domain.purposes import purpose_called
+from shared.ports._page_facts import FindReturns, ask_nobody
 from shared.records.chronologies import chronologies_in
 from shared.web.forms import Form, read_form
 from shared.web.guard import get_case_target, guarded, identity, may, subject
@@ -50,9 +52,15 @@ SHOWN = 100
 
 
 def blueprint(
-    desk: Desk, called: Callable[[str], str] = str, publisher: Publisher | None = None
+    desk: Desk,
+    called: Callable[[str], str] = str,
+    publisher: Publisher | None = None,
+    find_returns: FindReturns = ask_nobody,
 ) -> Blueprint:
-    """Every page of the service; ``called`` names people, ``publisher`` knows the witnesses."""
+    """Every page of the service; ``called`` names people, ``publisher`` knows the witnesses.
+
+    ``find_returns`` asks intake when a case's report is due.
+    """
     pages = Blueprint("library", __name__, template_folder="templates")
     pages.app_context_processor(lambda: {"person_called": cache(called)})  # asked once a page
     pages.add_app_template_filter(audience_called)
@@ -61,6 +69,9 @@ def blueprint(
     pages.add_app_template_filter(object_called)
     pages.add_app_template_filter(purpose_called)
     pages.add_app_template_global(lambda: ABOUT_LABELS, "about_labels")
+    pages.add_app_template_global(
+        partial(propose_last_day, find_returns, desk.clock), "propose_last_day"
+    )
     _bundle_pages(pages, desk)
     reader_pages.add(pages, Reader(desk, called))
     _release_pages(pages, desk)
