@@ -113,6 +113,11 @@ def end_of_day(day: date) -> datetime:
     return datetime.combine(day, time(23, 59, 59), LONDON).astimezone(UTC)
 
 
+def is_day_only(instant: datetime) -> bool:
+    """Return whether an instant starts its London day, which stands for "no time given"."""
+    return instant == start_of_day(local_date(instant))
+
+
 def start_of_day(day: date) -> datetime:
     """The first second of a London day, as a UTC instant."""
     return datetime.combine(day, time(0), LONDON).astimezone(UTC)

@@ -291,7 +291,6 @@ _INPUTS = {
         intake/enrol code
         intake/fact_fields happened-time
         intake/guest_code code
-        intake/new_case aware-time
         intake/presence code
         intake/reviewer_tokens days
         intake/sign_in email

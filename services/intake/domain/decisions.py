@@ -161,6 +161,11 @@ class Answer:
     met: bool
     reason: str
 
+    @property
+    def needs_reason(self) -> bool:
+        """Whether it must say why. There is nothing to explain if the Panel has not concluded."""
+        return self.met or self.criterion is not Criterion.PANEL_CONCLUDED
+
 
 @dataclass(frozen=True, slots=True)
 class Content:
@@ -195,7 +200,7 @@ class Content:
                 raise Invalid(code, f"Enter {what}.")
         if {answer.criterion for answer in self.answers} != set(Criterion):
             raise Invalid("criteria-unanswered", "Answer every criterion of regulation 11.")
-        if any(not answer.reason.strip() for answer in self.answers):
+        if any(answer.needs_reason and not answer.reason.strip() for answer in self.answers):
             raise Invalid("criteria-unanswered", "Give a reason for each criterion.")
         if len(self.annexes) > MAX_ANNEXES or len(set(self.annexes)) != len(self.annexes):
             raise Invalid("annexes", "List each annex once.", limit=MAX_ANNEXES)

@@ -12,9 +12,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.domain.calendar import (
-    local_date,
-)
+from shared.domain.calendar import is_day_only, local_date, start_of_day
 from shared.domain.errors import Conflict, Invalid
 
 
@@ -134,6 +132,17 @@ DATED_BY_DAY: dict[FactKind, tuple[FactKind, ...]] = {
     **dict.fromkeys(INFORMATION_REQUEST_FACTS, ()),
 }
 """The facts for which people give a day and no time, each with the facts that it cannot precede."""
+_TIME_OPTIONAL = frozenset(
+    {
+        FactKind.AWARE,
+        FactKind.SIN_SENT,
+        FactKind.SIN_WITHDRAWN,
+        FactKind.PARTNERS_TOLD,
+        FactKind.REVIEW_LATE_REASON,
+        FactKind.DELAY_NOTICE,
+        FactKind.LCSPR_PUBLISHED,
+    }
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -170,9 +179,11 @@ class ClockFact:
 
     @property
     def day(self) -> date | None:
-        """The London day, if the time of day was not asked for."""
+        """The London day, if the time of day was not asked for or not given."""
         by_day = self.kind in DATED_BY_DAY or self.is_from_elsewhere
-        return local_date(self.happened_at) if by_day else None
+        if by_day or (self.kind in _TIME_OPTIONAL and is_day_only(self.happened_at)):
+            return local_date(self.happened_at)
+        return None
 
 
 _ANSWERS = frozenset(
@@ -398,6 +409,26 @@ def check_fact(
     if not reason.strip() and (kind in _NEED_REASON or (kind is FactKind.AWARE and back_dated)):
         raise Invalid("reason-required", "Give the reason; it is kept with the record.")
     return back_dated
+
+
+def is_time_needed(kind: FactKind, day: date, times: Timeline) -> bool:
+    """Return whether a fact cannot be put in order without its time of day.
+
+    A fact with no time counts from the start of its day, so it never makes a deadline later.
+    """
+    start = start_of_day(day)
+    if kind is FactKind.AWARE:
+        # News that came after a step of that day starts the deadlines again, and earlier news
+        # does not. Guessing could hide a new duty to notify.
+        known = times.fact(FactKind.AWARE)
+        if known is None or local_date(known.happened_at) == day:
+            return False
+        answers = (fact for fact in times.holding if fact.kind in _ANSWERS | _PACK)
+        return any(local_date(fact.happened_at) == day for fact in answers)
+    before = times.fact(_AFTER.get(kind, FactKind.AWARE))
+    if before is None:
+        return False
+    return local_date(before.happened_at) == day and before.happened_at > start
 
 
 _NEED_REASON = frozenset(

@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping
 from datetime import UTC, date, datetime, time
 
-from shared.domain.calendar import LONDON, MONTHS
+from shared.domain.calendar import LONDON, MONTHS, start_of_day
 
 PARTS = ("day", "month", "year")
 _YEAR = re.compile(r"[1-9]\d{3}")
@@ -64,6 +64,13 @@ def typed_instant(sent: Mapping[str, str], name: str) -> datetime:
     except ValueError as error:
         raise TypedWrongError(f"{name}-time", "Enter the time like 14:30 or 2:30pm") from error
     return datetime.combine(day, at, LONDON).astimezone(UTC)
+
+
+def typed_day_or_instant(sent: Mapping[str, str], name: str) -> datetime:
+    """Return the instant as :func:`typed_instant` does, or the day's start if no time is typed."""
+    if sent.get(f"{name}-time", "").strip():
+        return typed_instant(sent, name)
+    return start_of_day(needed_day(sent, name))
 
 
 def _parse_time(typed: str) -> time:

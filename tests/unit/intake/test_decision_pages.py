@@ -50,7 +50,7 @@ def test_half_a_decision_is_kept_as_a_draft(at):
 def test_completeness_is_asked_when_it_is_sent(at):
     """Each gap has its error, a missing rapid review too, and what was typed stays a draft."""
     gaps = at.send(**dict.fromkeys(FORM, "") | {"rationale": "Only this"})
-    assert set(summary(gaps)) == set(FORM) - {"rationale"}
+    assert set(summary(gaps)) == set(FORM) - {"rationale", "panel-concluded-reason"}
     assert "Only this" in at.form()
     assert set(summary(at.send(rationale="x" * 20_001))) == {"rationale"}
     assert set(summary(at.send())) == {"rapid-review"}
@@ -204,3 +204,11 @@ def test_a_reason_is_marked_at_its_own_criterion(at):
     at.manager.api("POST", f"/decisions/{made['id']}/prepare", json={"version": 1})
     at.settle()
     assert re.findall(r'id="([a-z-]+)-reason-hint"', at.form()) == ["panel-concluded"]
+
+
+def test_what_the_panel_concluded_needs_a_reason_only_if_it_has(at):
+    """The missing rapid review is then the only gap."""
+    unexplained = {"panel-concluded-reason": ""}
+    assert set(summary(at.send(**unexplained, **{"panel-concluded-met": "no"}))) == {"rapid-review"}
+    refused = at.send(**unexplained, **{"panel-concluded-met": "yes"})
+    assert set(summary(refused)) == {"panel-concluded-reason"}

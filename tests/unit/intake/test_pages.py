@@ -103,7 +103,7 @@ def test_a_form_that_is_sent_twice_opens_one_case(site, manager):
         ({"guidance": "WT2026", **boxes("aware", "31", "2", "2026", "08:00")}, "real date"),
         ({"guidance": "WT2026", **boxes("aware", "", "11", "2026", "08:00")}, "real date"),
         ({"guidance": "WT2026", "aware-time": "08:00"}, "Enter the date"),
-        ({"guidance": "WT2026", **boxes("aware", "30", "11", "2026")}, "like 14:30"),
+        ({"guidance": "WT2026", **boxes("aware", "30", "11", "2026", "soon")}, "like 14:30"),
         ({"guidance": "WT2026", **boxes("aware", "27", "11", "2026", "8:00")}, "Give the reason"),
         ({"guidance": "WT2026", **boxes("aware", "1", "12", "2026", "8:00")}, "in the future"),
         ({}, "Choose the guidance"),

@@ -10,7 +10,7 @@ from services.intake.domain.case_records import MAX_LINE
 from services.intake.domain.cases import Guidance
 from services.intake.front import Front, actor
 from services.intake.pages.review import own_cases
-from services.intake.pages.times import PARTS, TypedWrongError, typed_instant
+from services.intake.pages.times import PARTS, TypedWrongError, typed_day_or_instant
 from services.intake.review.handlers import board, cases
 from services.intake.views.case_list import FILTERS, open_case_list
 from shared.domain.errors import Invalid
@@ -59,7 +59,7 @@ def add(pages: Blueprint, front: Front) -> None:
         typed = {_KEY: new_id("key"), **request.form.to_dict()}
         try:
             boxes = [typed.get(f"aware-{part}", "").strip() for part in (*PARTS, "time")]
-            aware_at = typed_instant(typed, "aware") if any(boxes) else None
+            aware_at = typed_day_or_instant(typed, "aware") if any(boxes) else None
             guidance = Guidance(typed.get("guidance", ""))
             with front.units() as uow:
                 case = cases.open_case(
@@ -73,7 +73,7 @@ def add(pages: Blueprint, front: Front) -> None:
                 )
                 uow.commit()
         except TypedWrongError as error:
-            return _form(Form({}, typed, {error.field: str(error)})), 422
+            return _form(Form({}, typed, {"aware": str(error)})), 422
         except ValueError:
             return _form(Form({}, typed, {"guidance": "Choose the guidance"})), 422
         except Invalid as error:

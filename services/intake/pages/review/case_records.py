@@ -37,6 +37,7 @@ from services.intake.pages.times import (
     TypedWrongError,
     as_typed,
     typed_day,
+    typed_day_or_instant,
     typed_instant,
 )
 from services.intake.review.handlers.own_documents import Sending, send_file
@@ -44,6 +45,7 @@ from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
 from services.intake.views._changes_seen import has_seen_changes, require_changes_seen
 from services.intake.views.record_cards import Card, cards_of, held_back
+from shared.domain.calendar import is_day_only
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Role, Target
 from shared.web.forms import Form
@@ -204,6 +206,8 @@ def sent_values(
 def _time(field: Field, typed: Mapping[str, str]) -> str:
     if not any(typed.get(f"{field.name}-{part}", "").strip() for part in (*PARTS, "time")):
         return ""
+    if field.time_optional:
+        return typed_day_or_instant(typed, field.name).isoformat()
     read = typed_day if field.type is FieldType.DAY else typed_instant
     found = read(typed, field.name)
     return found.isoformat() if found else ""
@@ -219,7 +223,10 @@ def _as_typed(fields: Sequence[Field], values: Values) -> dict[str, Any]:
     for field in fields:
         value = values.get(field.name)
         if value and field.type is FieldType.INSTANT:
-            typed |= as_typed(datetime.fromisoformat(value), field.name)
+            instant = datetime.fromisoformat(value)
+            typed |= as_typed(instant, field.name)
+            if field.time_optional and is_day_only(instant):
+                typed[f"{field.name}-time"] = ""
         elif value and field.type is FieldType.DAY:
             day = date.fromisoformat(value)
             typed |= {f"{field.name}-{part}": str(getattr(day, part)) for part in PARTS}

@@ -203,14 +203,24 @@ def _marked(
 
 def _gaps(typed: Mapping[str, Any], *, whole: bool) -> dict[str, str]:
     errors = {}
+    optional = {
+        f"{answer.criterion}-reason" for answer in _read_answers(typed) if not answer.needs_reason
+    }
     for name, (offered, missing) in _QUESTIONS.items():
         if offered and typed[name] not in offered:
             errors[name] = missing
         elif len(typed[name]) > MAX_TEXT:
             errors[name] = f"Shorten this answer to {MAX_TEXT:,} characters"
-        elif whole and missing and not typed[name].strip():
+        elif whole and missing and name not in optional and not typed[name].strip():
             errors[name] = missing
     return errors
+
+
+def _read_answers(typed: Mapping[str, Any]) -> tuple[Answer, ...]:
+    return tuple(
+        Answer(criterion, typed[f"{criterion}-met"] == "yes", typed[f"{criterion}-reason"])
+        for criterion in Criterion
+    )
 
 
 def _content(typed: Mapping[str, Any]) -> Content:
@@ -220,9 +230,7 @@ def _content(typed: Mapping[str, Any]) -> Content:
         rationale=typed["rationale"],
         national_view=NationalView(typed["national_view"]),
         national_reason=typed["national_reason"],
-        answers=tuple(
-            Answer(one, typed[f"{one}-met"] == "yes", typed[f"{one}-reason"]) for one in Criterion
-        ),
+        answers=_read_answers(typed),
         annexes=tuple(typed["annexes"]),
         correction=typed["correction"].strip(),
     )

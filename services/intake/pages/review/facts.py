@@ -10,17 +10,17 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
-from services.intake.domain.facts import FactKind
+from services.intake.domain.facts import FactKind, Timeline, is_time_needed
 from services.intake.domain.notification_form import AWARENESS as WHO_AND_HOW
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
 from services.intake.handlers.case_records import Recording, add_record
-from services.intake.pages.times import TypedWrongError, as_typed, typed_day, typed_instant
+from services.intake.pages.times import TypedWrongError, as_typed, typed_day, typed_day_or_instant
 from services.intake.review.handlers import cases
 from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.kinds.notification import AWARENESS
 from services.intake.views.fact_changes import find_fact_changes
-from shared.domain.calendar import start_of_day
+from shared.domain.calendar import local_date, start_of_day
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -151,6 +151,8 @@ def _recorded(front: Front, case: str, kind: FactKind) -> dict[str, str]:
         return {}
     reference = deadlines.open_reference(fact, front.desk).evidence
     typed = {**as_typed(fact.happened_at, "happened"), "reference": reference, **knew}
+    if fact.day:
+        typed["happened-time"] = ""
     if changing:
         typed["reason"] = front.desk.open_text(case, deadlines.REASON, fact.sealed_reason)
     if fact.forecast_on:
@@ -159,8 +161,9 @@ def _recorded(front: Front, case: str, kind: FactKind) -> dict[str, str]:
 
 
 def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> None:
-    at, reason = typed_instant(typed, "happened"), typed.get("reason", "")
+    reason = typed.get("reason", "")
     with front.units() as uow:
+        at = _read_when(kind, typed, deadlines.timeline(case, uow))
         ports: dict[str, Any] = {"by": actor(), "uow": uow, "desk": front.desk}
         if kind is FactKind.SIN_SENT:
             reference = typed.get("reference", "")
@@ -174,6 +177,22 @@ def _record(front: Front, case: str, kind: FactKind, typed: dict[str, str]) -> N
         uow.commit()
 
 
+def _read_when(kind: FactKind, typed: dict[str, str], times: Timeline) -> datetime:
+    """Return when a fact happened. Raises TypedWrongError, also for a time that is needed."""
+    when = typed_day_or_instant(typed, "happened")
+    if typed.get("happened-time", "").strip():
+        return when
+    day = local_date(when)
+    known = times.fact(kind)
+    if known and local_date(known.happened_at) == day:
+        return known.happened_at  # The day is unchanged, so the steps stay in their order.
+    if is_time_needed(kind, day, times):
+        raise TypedWrongError(
+            "happened-time", "Enter the time, because another step is recorded on the same day"
+        )
+    return when
+
+
 def _record_awareness(when: datetime, typed: dict[str, str], at: Recording) -> None:
     """Who knew and how can be added to a time on record, without a reason for recording late."""
     knew = {one.name: typed.get(one.name, "").strip() for one in WHO_AND_HOW}
@@ -184,7 +203,11 @@ def _record_awareness(when: datetime, typed: dict[str, str], at: Recording) -> N
         deadlines.timeline(at.case, at.uow).fact(FactKind.AWARE),
         typed.get("reason", ""),
     )
-    if reason.strip() or not known or known.happened_at.replace(second=0, microsecond=0) != when:
+    is_known = known and when in {
+        known.happened_at,
+        known.happened_at.replace(second=0, microsecond=0),
+    }
+    if reason.strip() or not is_known:
         given = deadlines.NewFact(FactKind.AWARE, when, reason)
         deadlines.record_fact(at.case, given, by=at.by, uow=at.uow, desk=at.desk)
 

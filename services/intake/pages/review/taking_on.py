@@ -29,6 +29,7 @@ _ASKED = (
         "aware_at",
         "When did the local authority become aware?",
         FieldType.INSTANT,
+        time_optional=True,
         hint="The 5 working days for the notification count from this date. Check that no "
         "officer knew "
         "earlier. Leave it empty to record it later",

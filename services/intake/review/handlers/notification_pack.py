@@ -14,7 +14,9 @@ from services.intake.handlers.deadlines import REASON, timeline
 from services.intake.handlers.desk import Desk
 from shared.ports.unit_of_work import UnitOfWork
 
-_AWARE_AT = Field("aware_at", "When the local authority became aware", FieldType.INSTANT)
+_AWARE_AT = Field(
+    "aware_at", "When the local authority became aware", FieldType.INSTANT, time_optional=True
+)
 _LATE = Field("late", "Why it was sent after the fifth working day", FieldType.TEXT)
 _MET = Field("met", "Is the threshold met?", FieldType.CHOICE, options=YES_NO)
 _AGE = Field("age", "Age at the incident")

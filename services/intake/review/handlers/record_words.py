@@ -6,6 +6,7 @@ from datetime import date, datetime
 from typing import Any
 
 from services.intake.domain.case_records import Field, FieldType
+from shared.domain.calendar import is_day_only
 from shared.web.layout import uk_date, uk_time
 
 
@@ -18,5 +19,8 @@ def answer_in_words(field: Field, value: Any) -> str:
     if field.type is FieldType.DAY:
         return uk_date(date.fromisoformat(value))
     if field.type is FieldType.INSTANT:
-        return uk_time(datetime.fromisoformat(value))
+        instant = datetime.fromisoformat(value)
+        if field.time_optional and is_day_only(instant):
+            return uk_date(instant)
+        return uk_time(instant)
     return "; ".join(map(field.words, value if isinstance(value, list) else [value]))

@@ -61,7 +61,12 @@ QUESTIONS = (
     ),
     Field("safety", "What has been done to keep children safe?", FieldType.TEXT),
     Field("agencies", "Which other agencies know the child or family?", FieldType.TEXT),
-    Field("aware_at", "When was the local authority first told?", FieldType.INSTANT),
+    Field(
+        "aware_at",
+        "When was the local authority first told?",
+        FieldType.INSTANT,
+        time_optional=True,
+    ),
     Field(
         "agreed_by",
         "Which senior safeguarding lead agreed to this referral?",
@@ -84,8 +89,18 @@ def select_questions(sent: Values) -> tuple[Field, ...]:
     return tuple(needed if one is _CHILDREN else one for one in QUESTIONS)
 
 
+def _ask_manager(questions: tuple[Field, ...]) -> tuple[Field, ...]:
+    """Return the questions for a manager who took a call, and may not know who agreed to it."""
+    return tuple(
+        replace(question, missing="", hint="Name and job title, if you were told")
+        if question.name == "agreed_by"
+        else question
+        for question in questions
+    )
+
+
 def _check_referral(values: Values, at: Recording) -> None:
-    check_values(select_questions(values), values, at.desk.clock.now())
+    check_values(_ask_manager(select_questions(values)), values, at.desk.clock.now())
 
 
 def _sent_by_agency(at: Recording) -> str:
@@ -97,8 +112,11 @@ REFERRAL = Kind(
     "referral",
     "The referral",
     "This is what the agency told the partnership. The manager can enter a referral that came "
-    "another way.",
-    (Field("agency", "Which agency referred it?", missing="Enter the agency"), *QUESTIONS),
+    "by telephone or email. The notification starts from these answers.",
+    (
+        Field("agency", "Which agency referred it?", missing="Enter the agency"),
+        *_ask_manager(QUESTIONS),
+    ),
     writes=Action.CASE_MANAGE,
     reads=Action.DECISION_SEE,
     barred=_sent_by_agency,

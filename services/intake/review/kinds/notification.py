@@ -115,7 +115,8 @@ def _check_telling(told: Values, at: Recording) -> None:
         raise WrongFields(errors)
     aware = timeline(at.case, at.uow).fact(FactKind.AWARE)
     if aware and datetime.fromisoformat(told["told_at"]) < aware.happened_at:
-        raise WrongFields({"told_at": "This cannot be before the local authority became aware"})
+        wrong = "This cannot be before the local authority became aware"
+        raise WrongFields({"told_at": f"{wrong}. On the same day, enter the time"})
 
 
 def _tell(record: CaseRecord, told: Values, at: Recording) -> None:
@@ -217,7 +218,12 @@ KINDS = (
                     ("otherwise", "They were told another way", "Say when and how below"),
                 ),
             ),
-            Field("told_at", "If another way, when was the last of them told?", FieldType.INSTANT),
+            Field(
+                "told_at",
+                "If another way, when was the last of them told?",
+                FieldType.INSTANT,
+                time_optional=True,
+            ),
             Field("how", "If another way, who was told, and how?", FieldType.TEXT),
         ),
         writes=Action.CLOCK_RECORD,
