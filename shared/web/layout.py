@@ -18,6 +18,7 @@ from jinja2.runtime import Macro
 
 from shared.domain.policy import Action, Role
 from shared.web.assets import asset
+from shared.web.case_tabs import list_case_tabs
 from shared.web.forms import error_list, form_query, form_token
 from shared.web.guard import identity, may
 
@@ -227,6 +228,7 @@ def install(app: Flask) -> None:
     app.jinja_env.globals.update(
         asset=asset,
         navigation=navigation,
+        list_case_tabs=list_case_tabs,
         once=once,
         identity=identity,
         may=may,

@@ -58,7 +58,7 @@ def open_case(manager: Visitor) -> str:
     """Open a case of which the local authority knows since yesterday; gives its reference."""
     manager.navigate("Cases")
     manager.follow("Open a case")
-    manager.fill(aware__day="99", aware__month="1", aware__year="2026", aware__time="10:00")
+    manager.fill(aware__day="99", aware__month="1", aware__year="2026")
     manager.press("Open case")
     manager.refuses("aware", says="Enter a real date")
     manager.day("aware", datetime.now(LONDON) - timedelta(days=1))
@@ -69,8 +69,15 @@ def open_case(manager: Visitor) -> str:
     return manager.page.inner_text("h1")
 
 
+def unfold_colleague_form(manager: Visitor) -> None:
+    """Open "Add a colleague", which is folded once the case has its redaction staff."""
+    for folded in manager.page.locator("details:not([open]):has(#add) > summary").all():
+        folded.click()
+
+
 def add_colleague(manager: Visitor, key: str, role: str, name: str = "", label: str = "") -> None:
     """Give somebody a role by their address: with a name if they are new, a label if family."""
+    unfold_colleague_form(manager)
     manager.fill(email=f"{key}@example.org", name=name)
     manager.page.select_option("#role", label=role)
     if label:
@@ -81,6 +88,7 @@ def add_colleague(manager: Visitor, key: str, role: str, name: str = "", label: 
 
 def add_people(manager: Visitor) -> None:
     """Put those on the case who redact and who read."""
+    unfold_colleague_form(manager)
     manager.press("Add to the case")
     manager.refuses("person", says="Choose a person")
     for key, role, relative in ON_THE_CASE:

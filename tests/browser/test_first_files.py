@@ -13,6 +13,7 @@ from services.commands.demo import files
 from services.commands.demo.people import present_code, sign_ins
 from services.commands.demo.story import Story
 from shared.web.settings import WebSettings
+from tests.browser.task_steps import open_tab
 from tests.browser.visitor import arrive
 from tests.installations import Lockgate, fresh_settings
 
@@ -145,7 +146,7 @@ def test_a_finished_case_is_brought_in(trial, tmp_path, count):
     manager.reads("Returns: 8 of 8 are in")
     manager.reads("education/note ")
     manager.back()
-    manager.follow("Deadlines")
+    open_tab(manager, "Deadlines")
     assert not page.locator(".govuk-tag").get_by_text("late").count()
     assert not list(lockgate.settings.data_dir.rglob("*.eml"))
 

@@ -89,6 +89,7 @@ def test_a_letter_and_a_request_are_reached_with_a_link_and_a_code_only(running,
 
 def _a_colleague(story: Story, manager: Visitor, newcomer: Visitor, data: Path) -> None:
     manager.page.goto(f"/cases/{story.case}/people")
+    manager.page.locator("summary", has_text="Add a colleague").click()
     manager.fill(email=COLLEAGUE)
     manager.page.select_option("#role", label="Partnership manager")
     manager.press("Add to the case")

@@ -12,6 +12,7 @@ from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
 
+import lxml.html
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
@@ -32,6 +33,7 @@ from services.storage.web.downloads import download
 from shared.crypto.notes import NoteVerifier, SignatureType, verify_checkpoint
 from shared.domain.errors import Refused
 from shared.domain.policy import Role
+from shared.ports._page_facts import Returns
 from shared.web.projection import MembershipFact
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import HERE, Site, form_token, items_of, openings, post, release_of
@@ -479,3 +481,28 @@ def test_the_administrator_sees_what_checking_the_store_found(site: Site, opened
     assert "Missing" in page
     assert row.id in page
     assert site.client("per-manager", Role.MANAGER).get("/store").status_code == 403
+
+
+@pytest.mark.parametrize(
+    ("person", "days", "is_proposed"),
+    [("per-1", 150, True), ("per-1", -1, False), ("per-2", 150, False)],
+)
+def test_the_form_proposes_the_day_of_the_report_for_a_reviewer(opened, person, days, is_proposed):
+    """It proposes nothing for a relative or once that day is past, and changes nothing itself."""
+    due_on = opened.clock.now().date() + timedelta(days=days)
+    returns = Returns(
+        is_destroyed=False,
+        asked=0,
+        answered=0,
+        arriving=0,
+        requests=(),
+        documents=(),
+        report_due_on=due_on.isoformat(),
+    )
+    site = Site(opened, find_returns=lambda _case: returns)
+    release = release_of(opened, person)
+    page = site.client("per-manager", Role.MANAGER).get(f"/releases/{release.id}").text
+    boxes = lxml.html.fromstring(page).xpath("//*[@id='last-day']//input/@value")
+    assert boxes == ([str(due_on.day), str(due_on.month), str(due_on.year)] if is_proposed else [])
+    assert 'aria-label="This case"' in page
+    assert release_of(opened, person).expires_at == release.expires_at

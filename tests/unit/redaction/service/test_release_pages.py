@@ -241,7 +241,7 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     assert "Names that are not on the register: 1" in officer.get(PATH)
     register, people = f"/cases/{CASE}/register", f"/cases/{CASE}/people"
     assert f'href="{people}"' in officer.get(register)
-    assert people not in site.browser(MANAGER).get(register)
+    assert f'class="govuk-link" href="{people}"' not in site.browser(MANAGER).get(register)
     page = officer.get(f"{people}?from=doc-1")
     assert f'href="{PATH}" class="govuk-back-link"' in page
     [row] = re.findall(r"row=(\w+)[^>]*>[^<]*<span[^>]*>: Carol", page)
