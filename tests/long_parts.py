@@ -29,6 +29,7 @@ PARTS: dict[str, list[str]] = {
         "tests/browser/test_answering_a_request.py",
         "tests/browser/test_deciding.py",
         "tests/browser/test_fifteen_days.py",
+        "tests/browser/test_following_next.py",
         "tests/browser/test_manager_effort.py",
         "tests/browser/test_pack_pages.py",
         "tests/browser/test_start_of_a_case.py",

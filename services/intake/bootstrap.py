@@ -214,6 +214,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "schedule.prepared": partial(on_schedule_prepared, desk=desk),
         "author-list.sent": on_author_list_sent,
         "chronology.read": on_chronology_read,
+        "document.needed": projections.document_needed,
         "document.progress": projections.document_progress,
         "document.quarantined": partial(projections.tell_of_quarantine, desk=desk),
         **dict.fromkeys(

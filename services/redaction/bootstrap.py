@@ -35,7 +35,7 @@ from services.redaction.handlers.chronology import chronology_copies, chronology
 from services.redaction.handlers.documents import authorship, deadlines, requesters
 from services.redaction.handlers.documents.asked_agencies import on_agencies_listed
 from services.redaction.handlers.documents.case_files import open_text
-from services.redaction.handlers.documents.recipients import on_report_finished
+from services.redaction.handlers.documents.recipients import on_annexes_chosen, on_report_finished
 from services.redaction.handlers.reading import (
     _stored_passages,
     destroyed_files,
@@ -298,7 +298,8 @@ def _consumers(
         ),
         "report.finished": waiting_work.follow_recipients(on_report_finished),
         "document.translated": titles.on_document_translated,
-        "document.named": titles.on_document_named,
+        "document.named": waiting_work.follow_document(titles.on_document_named),
+        "annexes.chosen": waiting_work.follow_recipients(on_annexes_chosen),
         "deadline.changed": waiting_work.follow_recipients(deadlines.on_deadline_changed),
         "requester.changed": waiting_work.follow_recipients(requesters.on_requester_changed),
         "answer.written": partial(
@@ -318,7 +319,7 @@ def _consumers(
         "wrong-file.decided": waiting_work.follow_recipients(
             partial(on_wrong_file_decided, vault=vault)
         ),
-        "document.written": authorship.on_document_written,
+        "document.written": waiting_work.follow_document(authorship.on_document_written),
         "register.changed": partial(
             registers.on_register_changed,
             documents=read_again,

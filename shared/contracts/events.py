@@ -311,6 +311,8 @@ _event(
     due_on=_day(),
     owners=_ids(),
 )
+# A decision that was sent for checking takes these documents to the Panel.
+_event("annexes.chosen", "intake", ("redaction.facts",), annexes=_ids())
 # A decision's text, or the reasons of a dissent, is to be checked for identifiers.
 _event(
     "decision.prepared",
@@ -472,6 +474,9 @@ _event(
     done=_count(),
     total=_count(),
 )
+# Whether anybody is to get a redacted copy of a document. It is told once the document is read,
+# and whenever that changes.
+_event("document.needed", "redaction", ("intake.facts",), document=_id(), needed=_flag())
 # A file was closed, held or released as the twin of a wrong child's file, which has this hash.
 _event(
     "file.access-changed",

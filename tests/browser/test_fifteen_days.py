@@ -178,7 +178,7 @@ def _answer(days: Days) -> None:
 def _read_and_redact(days: Days) -> None:
     """A partner reads the return with its names before anybody has redacted it."""
     manager, partner = days.people("manager"), days.people("la-partner")
-    next_is(manager, "Redact 1 document")
+    next_is(manager, "Write the rapid review")
     open_case(partner, days.reference)
     open_tab(partner, "Documents")
     partner.follow("P-01 Police return")

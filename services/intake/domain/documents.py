@@ -220,6 +220,19 @@ class DocumentProgress:
     """Whether an officer is to choose a relative's passages. It is told with ``wanted``."""
 
 
+@dataclass(frozen=True, slots=True)
+class NeedNote:
+    """What redaction last said of whether anybody is to get the document ``id``.
+
+    A document without a note counts as needed.
+    """
+
+    id: str
+    case: str
+    needed: bool
+    sequence: int
+
+
 def adjust_stage(stage: WorkStage, *, wanted: bool | None) -> WorkStage:
     """The stage at which a document counts: it waits for approval while a recipient lacks it."""
     if wanted and stage in {WorkStage.APPROVED, WorkStage.PROVED}:

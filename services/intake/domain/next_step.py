@@ -85,6 +85,8 @@ class CaseNow:
     to_choose: int = 0
     """How many documents that are sent on wait for an officer to choose a relative's passages."""
     times: Timeline = field(default_factory=lambda: Timeline(()))
+    not_needed: int = 0
+    """How many documents are not redacted because nobody is to get them. ``to_redact`` has none."""
 
     def clock(self, code: ClockCode) -> ClockView:
         """One of the case's clocks; one that it has not got has not started."""
@@ -134,14 +136,20 @@ _DUTIES = (Status.URGENT, Status.TO_DO, Status.WAITING)
 
 
 def next_step(now: CaseNow) -> Step:
-    """The one thing to do next: what is blocked or overdue, what can be done, what is awaited."""
+    """Return the manager's next step: what is overdue, what she can do, or what she waits for."""
     if now.destroyed:
         return Step("Nothing to do: the records were destroyed", Place.NOWHERE, waits=True)
     duties = [one for one in tasks(now) if one.status in _DUTIES]
     if not duties:
         return Step(f"Nothing to do: {now.over or 'every task is done'}", Place.NOWHERE, waits=True)
-    task = min(duties, key=lambda one: _DUTIES.index(one.status))
+    task = min(duties, key=rank_duty)
     return Step(task.words, task.place, task.status is Status.WAITING, task.name)
+
+
+def rank_duty(task: Task) -> tuple[bool, bool, int]:
+    """Return the sort key of a task that is urgent, to do or awaited: the lowest comes first."""
+    # Even a problem with redaction must not displace immediate safety or a statutory deadline.
+    return task.status is Status.WAITING, task.name == "redact", _DUTIES.index(task.status)
 
 
 def tasks(now: CaseNow) -> tuple[Task, ...]:
@@ -318,16 +326,21 @@ def _gathering(now: CaseNow) -> Iterator[Task]:
         (now.waiting, Status.WAITING, f"Waiting for {_count(now.waiting, 'return')} from agencies"),
         (now.requests, Status.DONE, ""),
     )
-    checked = f"Waiting for the redaction of {_count(now.in_hand, 'document')}"
-    choose = f"Choose a relative's passages in {_count(now.to_choose, 'document')}"
-    redact = Status.OPTIONAL if past else Status.TO_DO
-    yield _first(
+    yield _redaction(now)
+
+
+def _redaction(now: CaseNow) -> Task:
+    """Return the task of redacting what somebody is to get. The manager only waits for it."""
+    under_way = Status.OPTIONAL if now.done(ClockCode.C5) else Status.WAITING
+    unfinished = now.to_redact + now.in_hand
+    passages = f"Waiting for a relative's passages in {_count(now.to_choose, 'document')}"
+    return _first(
         "redact",
         Place.DOCUMENTS,
         (now.troubled, Status.URGENT, f"Check {_count(now.troubled, 'document')} with a problem"),
-        (now.to_redact, redact, f"Redact {_count(now.to_redact, 'document')} (redaction officer)"),
-        (now.to_choose, redact, f"{choose} (redaction officer)"),
-        (now.in_hand, Status.OPTIONAL if past else Status.WAITING, checked),
+        (unfinished, under_way, f"Waiting for the redaction of {_count(unfinished, 'document')}"),
+        (now.to_choose, under_way, passages),
+        (now.not_needed, Status.IF_NEEDED, ""),
         (now.documents, Status.DONE, ""),
     )
 

@@ -20,6 +20,7 @@ from services.intake.domain.documents import (
     DocumentProgress,
     EditionFile,
     EditionNote,
+    NeedNote,
     OwnDocument,
     Receipt,
     ReleaseNote,
@@ -93,6 +94,7 @@ RECORDS: tuple[Record, ...] = (
     Record(
         DocumentProgress, "document_progress", indexed=(("case", "stage", "wanted", "to_choose"),)
     ),
+    Record(NeedNote, "need_note", indexed=(("case",),)),
     Record(WrongFile, "wrong_file", indexed=(("case",),)),
     Record(TwinNote, "twin_note", indexed=(("case",), ("document",))),
     Record(EditionNote, "edition_note", indexed=(("case",), ("document",))),

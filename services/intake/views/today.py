@@ -16,7 +16,7 @@ from services.intake.domain.clocks import INFORMATION_REQUESTS, ClockCode, Clock
 from services.intake.domain.decisions import DecisionState
 from services.intake.domain.earlier_steps import CONFIRMATION
 from services.intake.domain.messages import Message
-from services.intake.domain.next_step import CaseNow, Status, tasks
+from services.intake.domain.next_step import CaseNow, Status, rank_duty, tasks
 from services.intake.domain.requests import RequestState
 from services.intake.front import actor
 from services.intake.handlers.case_records import Recording, holding, values_of
@@ -97,6 +97,32 @@ def list_duties(cases: CaseList) -> list[CaseDuties]:
     return sorted((one for one in found if one.duties), key=lambda one: one.rank(today))
 
 
+def find_next_duty(cases: CaseList, row: BoardRow) -> Duty | None:
+    """Return the signed-in person's own next step on a case, or None if they have none.
+
+    A manager always has one, although it may be to wait.
+    """
+    if row.now is None:
+        return None
+    case = row.case.id
+    roles = {Role(held.role) for held in subject().memberships if held.case == case}
+    managers_step = None
+    if Role.MANAGER in roles:
+        status = next(
+            (task.status for task in tasks(row.now) if task.name == row.next.task), Status.WAITING
+        )
+        managers_step = Duty(row.next.words, status=status, task=row.next.task)
+        if not row.next.waits:
+            return managers_step
+    other_roles = roles - {Role.MANAGER}
+    if not other_roles:
+        return managers_step
+    at = Recording(case, actor(), cases.uow, cases.desk, subject=subject())
+    read = partial(_list_case_duties, row, row.now, at, other_roles)
+    duties = cases.snapshot.load((find_next_duty, case, at.subject), read)
+    return next((duty for duty in duties if duty.status is not Status.WAITING), managers_step)
+
+
 def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     roles = defaultdict[str, set[Role]](set)
     for held in subject().memberships:
@@ -168,13 +194,15 @@ def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Rol
 def _list_for_manager(row: BoardRow, now: CaseNow) -> Iterator[Duty]:
     if row.mail_blocked:
         yield Duty("Emails are not being sent: see why", "/deliveries/", Status.URGENT)
-    for task in tasks(now):
+    due = [
+        task for task in tasks(now) if task.status is Status.URGENT or task.name == row.next.task
+    ]
+    for task in sorted(due, key=rank_duty):
         if task.name == "information":
             continue  # each request has a line of its own
-        if task.status is Status.URGENT or task.name == row.next.task:
-            # The five days may be running, though no clock can show it yet.
-            status = Status.URGENT if task.name == "aware" else task.status
-            yield Duty(task.words, status=status, task=task.name)
+        # The five days may be running, though no clock can show it yet.
+        status = Status.URGENT if task.name == "aware" else task.status
+        yield Duty(task.words, status=status, task=task.name)
     if now.safety_due and not now.over:
         yield Duty("Follow up the safety actions", due_on=min(now.safety_due), task="safety")
 
@@ -230,13 +258,14 @@ def _is_asked_for_view(at: Recording) -> bool:
     return all(one < asked[-1].recorded_at for one in answered)
 
 
-def _list_for_officer(now: CaseNow, _: Recording) -> Iterator[Duty]:
+def _list_for_officer(now: CaseNow, at: Recording) -> Iterator[Duty]:
+    board = f"/redaction/cases/{at.case}/board"
     if now.troubled:
-        yield Duty(f"Check documents with a problem ({now.troubled})", "/redaction/", Status.URGENT)
+        yield Duty(f"Check documents with a problem ({now.troubled})", board, Status.URGENT)
     if now.to_redact:
-        yield Duty(f"Redact documents ({now.to_redact})", "/redaction/")
+        yield Duty(f"Redact documents ({now.to_redact})", board)
     if now.to_choose:
-        yield Duty(f"Choose passages for relatives ({now.to_choose})", "/redaction/")
+        yield Duty(f"Choose passages for relatives ({now.to_choose})", board)
 
 
 def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:
@@ -244,7 +273,9 @@ def _list_for_approver(now: CaseNow, at: Recording) -> Iterator[Duty]:
         address = f"/cases/{at.case}/decision/second-reading"
         yield Duty("Check the highlighted words", address, Status.URGENT)
     if now.to_approve:
-        yield Duty(f"Approve redacted documents ({now.to_approve})", "/redaction/")
+        yield Duty(
+            f"Approve redacted documents ({now.to_approve})", f"/redaction/cases/{at.case}/board"
+        )
 
 
 _BY_ROLE: dict[Role, Callable[[CaseNow, Recording], Iterator[Duty]]] = {

@@ -175,6 +175,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "question.asked": ("storage.facts",),
     "question.answered": ("storage.facts",),
     "document.written": ("redaction.facts",),
+    "annexes.chosen": ("redaction.facts",),
+    "document.needed": ("intake.facts",),
     "document.progress": ("intake.facts",),
     "document.proposed": ("intake.facts", "notification.work"),
     "document.proved": ("notification.facts", "intake.facts"),

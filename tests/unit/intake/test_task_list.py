@@ -1,6 +1,7 @@
 """The case page is a task list that always names the next duty."""
 
 import re
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -10,8 +11,12 @@ from services.intake.domain.documents import DocumentProgress, EditionNote, Edit
 from services.intake.domain.facts import FactKind
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers import requests
+from services.intake.review.handlers import projections
+from shared.contracts.envelope import canonical
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.case_start import REFERRAL
+from tests.builders.intake.events import event
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.builders.intake.site import Site
 from tests.builders.intake.tasks import happen, record
@@ -147,3 +152,72 @@ def test_every_page_leads_to_help_that_needs_no_sign_in(site):
     assert shown.index("Due Monday 7 December 2026") < shown.index("govuk-task-list")
     assert 'href="/help"' in shown
     assert "If you cannot sign in" in site.app.test_client().get("/help").text
+
+
+def test_next_is_the_readers_own_and_redaction_only_for_what_somebody_gets(site):
+    """The officer is asked once a recipient is chosen, and the manager never."""
+    case = site.open_case(aware_at=START)
+    site.notify(case)
+    document = site.document(site.ask(case)[0]).id
+    with site.unit() as uow:
+        site.desk.staff.grant(case, LA, Role.REDACTION_OFFICER, "", by=MANAGER, uow=uow)
+        uow.save(DocumentProgress(document, case, WorkStage.PROPOSED, START))
+    for sequence, needed, officers_step in (
+        (1, False, "Nothing for you to do"),
+        (3, True, "Redact documents (1)"),
+        (2, False, "Redact documents (1)"),
+    ):
+        heard = event("document.needed", case, {"document": document, "needed": needed})
+        with site.unit() as uow:
+            projections.document_needed(replace(heard, sequence=sequence), uow)
+        assert officers_step in page(site, case, LA, Role.REDACTION_OFFICER)
+        assert upcoming(site, case) == "Add the people to the register"
+
+
+def test_a_stage_says_in_a_few_words_how_far_it_is(site):
+    """It counts only the tasks that somebody is asked to do."""
+    case = site.open_case(aware_at=START)
+    site.notify(case)
+    site.ask(case)
+    summaries = re.findall(r'</h2> <span class="govuk-hint">(.*?)<', page(site, case))
+    assert summaries == ["Completed", "1 of 7 completed", "0 of 4 completed", "Not yet started"]
+
+
+def test_the_register_is_not_completed_while_a_relative_could_not_be_read(site):
+    """Only the manager sees the line, and one that names nobody is no relative."""
+    case = site.open_case(aware_at=START)
+    empty = canonical({"entries": []})
+    context = ObjectContext(case, "register", 1, "register")
+    site.desk.vault.seal("obj-register", context, [empty], Actor(MANAGER, "register-change"))
+    with site.unit() as uow:
+        uow.add(RegisterNote(case, 1, "obj-register", ("Child A",), START))
+        site.desk.staff.grant(case, LA, Role.REDACTION_OFFICER, "", by=MANAGER, uow=uow)
+    referral = REFERRAL | {"agency": "The school", "siblings": "No siblings"}
+    record(site, case, "referral", **referral)
+    assert 'id="status-register">Completed' in page(site, case)
+    record(site, case, "referral", **referral, parents="Her nan is Pat Doyle")
+    for_manager, for_officer = page(site, case), page(site, case, LA, Role.REDACTION_OFFICER)
+    assert 'id="status-register">Completed' not in for_manager
+    assert "could not read 1 relative" in for_officer
+    assert ("Pat Doyle" in for_manager, "Pat Doyle" in for_officer) == (True, False)
+
+
+def test_the_pages_of_a_case_have_its_tabs_but_a_refusal_has_none(site):
+    """An agency has none either, although its request belongs to the case."""
+    case = site.open_case(aware_at=START)
+    request = site.ask(case)[0]
+    manager, tabs = site.browser(MANAGER, Role.MANAGER), 'aria-label="This case"'
+    for path in ("people", "threshold", "facts/aware", "decision/edit", "clocks"):
+        assert manager.get(f"/cases/{case}/{path}").text.count(tabs) == 1
+    assert tabs in manager.get(f"/requests/{request}").text
+    assert tabs not in manager.get(f"/cases/{case}/facts/unknown").text
+    agencys_page = site.officer().get(f"/requests/{request}")
+    assert (agencys_page.status_code, tabs in agencys_page.text) == (200, False)
+
+
+def test_storage_is_told_when_the_report_of_a_commissioned_review_is_due(site):
+    """There is no such day before a review is commissioned."""
+    case = site.open_case(aware_at=START)
+    assert site.find_returns(case).report_due_on == ""
+    happen(site, case, FactKind.LCSPR_DECIDED)
+    assert site.find_returns(case).report_due_on == "2027-05-30"

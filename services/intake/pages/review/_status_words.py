@@ -14,7 +14,7 @@ STATUS_WORDS = {
     Status.OPTIONAL: "Not needed",
     Status.DONE: "Completed",
 }
-"""In the order in which the heading of a stage counts them."""
+"""The most pressing first."""
 
 _STILL_USEFUL = frozenset(
     {

@@ -21,7 +21,10 @@ from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.recipients import find_untold
 from services.intake.pages._deadline_words import name_deadline
 from services.intake.pages.review.task_list import address_of, summarise_stage, task_lists
-from services.intake.review.handlers._brought_in_people import list_not_on_register
+from services.intake.review.handlers._brought_in_people import (
+    list_not_on_register,
+    list_unread_relatives,
+)
 from services.intake.review.handlers._duplicate_referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
@@ -30,8 +33,10 @@ from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
+from services.intake.views.today import find_next_duty
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
+from shared.web.layout import format_count
 from shared.web.paging import page_number
 
 
@@ -78,7 +83,10 @@ def _render_tasks(cases: CaseList, case: str) -> str:
     uow, [row] = cases.uow, cases.load_rows([case])
     at = Recording(case, actor(), uow, cases.desk, subject=subject())
     found = cases.snapshot.load((Task, case), lambda: _list_tasks(cases, row))
-    status = next((one.status for one in found if one.name == row.next.task), None)
+    duty = find_next_duty(cases, row)
+    unread = cases.snapshot.load((list_unread_relatives, case), lambda: list_unread_relatives(at))
+    if unread:
+        found = [_mark_register(task, len(unread)) for task in found]
     links = cases.snapshot.load(
         ("links", case, at.manages),
         lambda: {
@@ -105,9 +113,19 @@ def _render_tasks(cases: CaseList, case: str) -> str:
         held=find_held_texts(at),
         lists=task_lists(found, case),
         summarise_stage=summarise_stage,
-        next_address=address_of(row.next.task, case, status),
+        duty=duty,
+        next_address=duty and (duty.address or address_of(duty.task, case, duty.status)),
+        unread_relatives=unread if at.manages else [],
         back="/cases",
     )
+
+
+def _mark_register(task: Task, unread: int) -> Task:
+    """Return the task, which is not completed if it is the register and lacks a relative."""
+    if task.name != "register" or task.status is not Status.DONE:
+        return task
+    words = f"Lockgate could not read {format_count(unread, 'relative')}, who may be missing"
+    return Task(task.name, Status.INCOMPLETE, words)
 
 
 def _list_tasks(cases: CaseList, row: BoardRow) -> list[Task]:

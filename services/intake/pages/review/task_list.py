@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any
@@ -46,7 +45,7 @@ SECTIONS: dict[str, dict[str, Entry]] = {
         "seats": Entry("Who signs", "/cases/{}/people#partners"),
         "tell": Entry("Tell the safeguarding partners", "/cases/{}/partners-told"),
         "team": Entry("People on this case", "/cases/{}/people"),
-        "returns": Entry("Agencies' returns", "/cases/{}/returns", Action.CASE_SEE),
+        "returns": Entry("Agencies' returns", "/cases/{}/returns#requests", Action.CASE_SEE),
         "redact": Entry("Redaction", "/cases/{}/all-documents", Action.CASE_SEE),
     },
     "Review and decide": {
@@ -99,19 +98,20 @@ def task_lists(tasks: Iterable[Task], case: str) -> list[tuple[str, list[dict[st
 
 
 def summarise_stage(rows: Sequence[dict[str, Any]]) -> str:
-    """What the heading of a stage says of its tasks, such as ``1 to do, 3 completed``."""
-    counts = Counter[str](
-        row.get("status_words") or STATUS_WORDS.get(row["status"], "") for row in rows
-    )
-    if len(counts) == 1:
-        return next(iter(counts))
-    parts = []
-    for words in dict.fromkeys(STATUS_WORDS.values()):
-        if counts[words] > 1 and words == STATUS_WORDS[Status.URGENT]:
-            parts.append(f"{counts[words]} need attention")
-        elif counts[words]:
-            parts.append(f"{counts[words]} {words.lower()}")
-    return ", ".join(parts)
+    """Return what the heading of a stage says of its tasks, such as ``3 of 5 completed``.
+
+    Tasks that nobody is asked to do are not counted.
+    """
+    statuses = [row.get("status_words") or STATUS_WORDS.get(row["status"], "") for row in rows]
+    if STATUS_WORDS[Status.URGENT] in statuses:
+        return STATUS_WORDS[Status.URGENT]
+    not_asked_for = {STATUS_WORDS[Status.IF_NEEDED], STATUS_WORDS[Status.OPTIONAL]}
+    asked_for = [words for words in statuses if words not in not_asked_for]
+    if not asked_for:
+        return next((words for words in STATUS_WORDS.values() if words in statuses), "")
+    if len(set(asked_for)) == 1:
+        return asked_for[0]
+    return f"{asked_for.count(STATUS_WORDS[Status.DONE])} of {len(asked_for)} completed"
 
 
 def _row(task: Task, case: str) -> dict[str, Any]:

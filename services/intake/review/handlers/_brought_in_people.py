@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.earlier_steps import EXISTING_CASE
-from services.intake.domain.register_people import RegisterNote
+from services.intake.domain.register_people import KINSHIP, RegisterNote
 from services.intake.handlers.case_records import Recording, holding, list_versions, values_of
 from services.intake.handlers.desk import service_actor
 from services.intake.handlers.register_people import read_register
-from services.intake.review.handlers.case_details import _read_details, _split_name
+from services.intake.review.handlers.case_details import (
+    _read_details,
+    _split_name,
+    load_case_details,
+)
 from services.intake.review.handlers.register_offer import (
     RegisterOffer,
     _build_entry,
@@ -19,6 +24,8 @@ from services.intake.review.handlers.register_offer import (
     _send_register,
 )
 from shared.sealed.sealed_text import ignore_destroyed_key
+
+_NOBODY = frozenset({"no", "none", "not", "known", "unknown", "n", "a", "or", "and", "only"})
 
 
 def send_entered_people(record: CaseRecord, at: Recording) -> None:
@@ -57,6 +64,27 @@ def list_not_on_register(at: Recording) -> list[str]:
                 *_describe_earlier_names(offer, earlier, entries),
             ]
     return []
+
+
+def list_unread_relatives(at: Recording) -> list[str]:
+    """Return a sentence for each line about the family that gave the register nobody.
+
+    The lines are the notification's, or else the referral's. One that names nobody is left out.
+    """
+    with ignore_destroyed_key():
+        details = load_case_details(at.case, uow=at.uow, desk=at.desk)
+        offer = _build_offer(details)
+        family = details.family.splitlines()
+        unread = tuple(line for line in offer.unread if line in family and _may_name_somebody(line))
+        if unread:
+            return list(_describe_unread(replace(offer, unread=unread), _load_entries(at)))
+    return []
+
+
+def _may_name_somebody(line: str) -> bool:
+    """Return False for a line such as "No siblings" or "Father: not known"."""
+    words = _split_name(line) - _NOBODY
+    return any(not KINSHIP.fullmatch(word.removesuffix("s")) for word in words)
 
 
 def _list_offers(record: CaseRecord, at: Recording) -> list[RegisterOffer]:

@@ -44,6 +44,7 @@ from services.intake.domain.documents import (
     Document,
     DocumentProgress,
     DocumentState,
+    NeedNote,
     WorkStage,
     adjust_stage,
 )
@@ -67,6 +68,7 @@ ROWS = 25
 _LATE = frozenset({ClockState.LATE, ClockState.LATE_EXPLAINED})
 _TROUBLE = (WorkStage.BLOCKED, WorkStage.QUARANTINED)
 _TO_CHOOSE = "to-choose"
+_NOT_NEEDED = "not-needed"
 _IN_HAND = (WorkStage.WAITING, WorkStage.READING, WorkStage.SUBMITTED, WorkStage.APPROVED)
 _SET_ASIDE = (DocumentState.WITHDRAWN, DocumentState.REPLACED)
 
@@ -317,7 +319,8 @@ def _stages(
 ) -> Mapping[tuple[Any, ...], int]:
     """How many documents of each case are at each stage, without those that were set aside.
 
-    One whose passages wait for an officer is also counted under ``_TO_CHOOSE``.
+    One whose passages wait for an officer is also counted under ``_TO_CHOOSE``, and one that
+    is not redacted and that nobody is to get under ``_NOT_NEEDED``.
     """
     found = Counter[tuple[Any, ...]]()
     columns = ("case", "stage", "wanted", "to_choose")
@@ -327,6 +330,12 @@ def _stages(
         found[case, adjust_stage(WorkStage(stage), wanted=wanted)] += count
         if to_choose and WorkStage(stage).is_sent_on:
             found[case, _TO_CHOOSE] += count
+    for_nobody = {key for (key,) in uow.tally(NeedNote, ("id",), case=ids, needed=False)}
+    unredacted = uow.tally(
+        DocumentProgress, ("case",), id=tuple(for_nobody - set(aside)), stage=WorkStage.PROPOSED
+    )
+    for (case,), count in unredacted.items():
+        found[case, _NOT_NEEDED] = count
     return found
 
 
@@ -356,7 +365,9 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
     signed = [one.completed_at for one in decisions if one.completed_at and not one.is_correction]
     undelivered = gathered.deliveries.get(case.id, {})
     sent_on = next((one.stopped_on for one in clocks if one.code is ClockCode.C5), None)
+    not_needed = gathered.stages.get((case.id, _NOT_NEEDED), 0)
     now = CaseNow(
+        not_needed=not_needed,
         days_since_pack=gathered.calendar.working_days(sent_on, gathered.today) if sent_on else 0,
         held_files=gathered.held_files.get((case.id,), 0),
         panel=panel,
@@ -367,7 +378,7 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         waiting=sum(one.state is RequestState.OPEN for one in asked),
         overdue=len(late),
         troubled=gathered.in_stage(case.id, *_TROUBLE),
-        to_redact=gathered.in_stage(case.id, WorkStage.PROPOSED),
+        to_redact=gathered.in_stage(case.id, WorkStage.PROPOSED) - not_needed,
         to_approve=gathered.in_stage(case.id, WorkStage.SUBMITTED),
         to_choose=gathered.stages.get((case.id, _TO_CHOOSE), 0),
         safety_due=gathered.progress.list_safety_dates(case.id),

@@ -182,6 +182,9 @@ def prepare_decision(
     check_annexes(found.case, found.annexes, uow)
     content_of(found, by=by, purpose="prepare-decision", desk=desk).check()
     _log(found, "decision-prepared", by, desk)
+    if annexes := [annex for annex in found.annexes if annex != found.review_document]:
+        body = {"annexes": annexes}
+        uow.emit("annexes.chosen", case=found.case, aggregate=found.case, body=body)
     _check(decision, uow)
     return uow.get(Decision, decision_id)
 

@@ -17,6 +17,7 @@ from services.intake.domain.documents import (
     EditionFile,
     EditionNote,
     EditionState,
+    NeedNote,
     ReleaseNote,
     WorkStage,
 )
@@ -40,6 +41,7 @@ from shared.domain._closing_reasons import IN_WORDS
 from shared.domain.errors import Unavailable
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 SIGNATURE_PREFIX = "sig-"
 _HANDED_ON = {
@@ -68,6 +70,12 @@ def document_progress(event: Event, uow: UnitOfWork) -> None:
         wanted = _WANTED.get(body["stage"])
         told = replace(known, wanted=wanted, to_choose=bool(body["total"]))
         uow.save(replace(told, wanted_told_at=event.occurred_at))
+
+
+def document_needed(event: Event, uow: UnitOfWork) -> None:
+    """``document.needed``: somebody is to get a redacted copy of it, or nobody is."""
+    body = event.body
+    keep_newest(NeedNote(body["document"], event.case, body["needed"], event.sequence), uow)
 
 
 def document_quarantined(event: Event, uow: UnitOfWork) -> None:

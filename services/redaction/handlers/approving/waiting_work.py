@@ -12,6 +12,7 @@ from services.redaction.handlers.approving.work_queue import (
     list_case_work,
     work_on,
 )
+from services.redaction.handlers.documents.recipients import announce_needed
 from services.redaction.handlers.documents.withdrawals import announce_submitted
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
@@ -33,13 +34,18 @@ def announce_sent_back(review: Review, uow: UnitOfWork) -> None:
 def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -> None:
     """Tell intake which documents began or ceased to wait for somebody since ``before``.
 
-    That is a second reader, or an officer who is to choose passages. If any began to, those people
-    are told too, once.
+    That is a second reader, or an officer who is to redact one or choose passages. If any began
+    to, those people are told too, once.
     """
     waited = {work.review.id for work in before if work.waits_for_approver}
     were_to_choose = {work.review.id: set(work.awaiting_choice) for work in before}
+    were_needed = {work.review.id for work in before if work.is_needed}
     for_approvers, for_officers = [], []
     for work in list_case_work(case, uow):
+        was_needed = work.review.id in were_needed
+        if work.is_needed != was_needed:
+            announce_needed(work.review, uow, needed=work.is_needed)
+        is_newly_to_redact = work.waits_for_officer and work.is_needed and not was_needed
         had_waited = work.review.id in waited
         relatives_before = were_to_choose.get(work.review.id, set())
         relatives = set(work.awaiting_choice)
@@ -48,7 +54,7 @@ def announce_newly_waiting(case: str, before: Sequence[Work], uow: UnitOfWork) -
             tell_intake(work, uow)
         if work.waits_for_approver and not had_waited:
             for_approvers.append(work)
-        if relatives - relatives_before:
+        if is_newly_to_redact or relatives - relatives_before:
             for_officers.append(work)
     if for_approvers:
         announce_submitted(for_approvers[0].review, uow)
@@ -59,13 +65,27 @@ def follow_recipients(consumer: Consumer) -> Consumer:
     """The consumer of an event that may change who gets a case's documents, announcing that."""
 
     def consume(event: Event, uow: UnitOfWork) -> None:
-        # A document that is held back may have been sent on before, and be released now.
-        states = (ReviewState.SUBMITTED, ReviewState.QUARANTINED)
-        is_sent_on = uow.count(Review, case=event.case, state=states)
-        before = list_case_work(event.case, uow) if is_sent_on else []
+        has_documents = bool(uow.count(Review, case=event.case))
+        before = list_case_work(event.case, uow) if has_documents else []
         consumer(event, uow)
         if before:
             announce_newly_waiting(event.case, before, uow)
+
+    return consume
+
+
+def follow_document(consumer: Consumer) -> Consumer:
+    """Return the consumer of an event that may say whom one document is for, announcing that.
+
+    Such an event can be heard after the document was read.
+    """
+
+    def consume(event: Event, uow: UnitOfWork) -> None:
+        is_read = uow.count(Review, id=event.body["document"], state=ReviewState.PROPOSED)
+        if is_read:
+            follow_recipients(consumer)(event, uow)
+        else:
+            consumer(event, uow)
 
     return consume
 

@@ -86,6 +86,8 @@ class Work:
     """The relatives for whom an officer is yet to choose passages."""
     to_check: tuple[str, ...] = ()
     """The relatives whose chosen passages wait for a second reader."""
+    is_needed: bool = True
+    """Whether somebody is to get it. If not, an officer may redact it but is not asked to."""
 
     @property
     def to_approve(self) -> tuple[str, ...]:
@@ -147,6 +149,8 @@ class Work:
             return self.officer in {"", person}  # Professionals' copies go ahead meanwhile.
         if self.stage is Stage.QUESTION:
             return role == Role.REDACTION_APPROVER and self.second_reader in {"", person}
+        if self.waits_for_officer and not (self.is_needed or self.officer or self.sent_back):
+            return False
         return self.stage is STAGE_OF.get(role) and self.given_to in {"", person}
 
 
@@ -189,6 +193,7 @@ def list_work(reviews: Sequence[Review], recipients: CaseRecipients, uow: UnitOf
             has_open_question=one.id in questioned,
             to_choose=tuple(to_choose[one.id]),
             to_check=tuple(to_check[one.id]),
+            is_needed=recipients.is_needed(one),
         )
         for one in reviews
     ]

@@ -47,6 +47,22 @@ def on_report_finished(event: Event, uow: UnitOfWork) -> None:
     uow.save(replace(require_title(event.body["document"], uow), audience=_PUBLIC))
 
 
+def on_annexes_chosen(event: Event, uow: UnitOfWork) -> None:
+    """Choose the Panel for each annex. It gets nothing until a second reader approves that."""
+    recipients = CaseRecipients(event.case, uow)
+    for document in event.body["annexes"]:
+        choice = recipients.find_choice(document)
+        given = sort_audiences({*choice.given, _PANEL})
+        not_given = sort_audiences({*choice.not_given} - {_PANEL})
+        recipients.save_choice(replace(choice, given=given, not_given=not_given))
+
+
+def announce_needed(review: Review, uow: UnitOfWork, *, needed: bool) -> None:
+    """Tell intake whether anybody is to get a document."""
+    body = {"document": review.id, "needed": needed}
+    uow.emit("document.needed", case=review.case, aggregate=review.id, body=body)
+
+
 def sort_audiences(audiences: Iterable[str]) -> tuple[str, ...]:
     """Each once: the professionals, the relatives by label, then the public."""
     rest = set(audiences)
@@ -134,6 +150,21 @@ class CaseRecipients:
         offered = {one for one in wanted - {*choice.not_given} if self.is_offered(review.id, one)}
         return sort_audiences(offered | self._holders[review.id])
 
+    def is_needed(self, review: Review) -> bool:
+        """Return whether somebody is to get a document, so that redacting it is a task.
+
+        A recipient who is only proposed does not count. That is whoever got the last approved
+        return, and the Panel's secretariat, which reads nothing but the annexes of a pack.
+        """
+        chosen = set(self.list_chosen(review))
+        if review.agency == PARTNERSHIP or self.get_title(review.id).audience:
+            return bool(chosen)
+        choice = self.find_choice(review.id)
+        meant = {*choice.given, *choice.approved, *self._holders[review.id]}
+        meant.update(self.find_choice(self.case).given)
+        meant.update(self._on_the_case - {_PANEL})
+        return not chosen.isdisjoint(meant)
+
     def is_settled(self, document: str) -> bool:
         """Whether a document without recipients is meant to have none, and not just undecided."""
         choice = self.find_choice(document)
@@ -212,6 +243,9 @@ def list_chosen(review: Review, uow: UnitOfWork) -> tuple[str, ...]:
 def note_approved(review: Review, audiences: Iterable[str], uow: UnitOfWork) -> None:
     """Count an approval as choosing its audiences. Call it before the approval is stored."""
     recipients = CaseRecipients(review.case, uow, document=review.id)
+    if not recipients.is_needed(review):
+        # If the document is opened again, redacting it is then a task.
+        announce_needed(review, uow, needed=True)
     whom = set(audiences)
     choice = recipients.find_choice(review.id)
     recipients.save_choice(

@@ -38,6 +38,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Detect
 from services.redaction.domain.workbench_records import PageViews
+from services.redaction.handlers.documents.recipients import CaseRecipients, announce_needed
 from services.redaction.handlers.documents.reviews import unreadable
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import withdraw_editions
@@ -473,6 +474,9 @@ def _finish_waiting(
     if not document.review.sent_version:
         finished = replace(finished, carried_from=earlier[-1].document if earlier else "")
     uow.save(finished)
+
+    recipients = CaseRecipients(case, uow, document=current.id)
+    announce_needed(finished, uow, needed=recipients.is_needed(finished))
 
     newest_version = uow.get(CaseRegister, case).version
     if newest_version != register_version:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 
@@ -157,7 +157,11 @@ def next_document(desk: Desk, review: Review, *, approving: bool = False) -> str
     After the last comes the first. The order is that of ``choose_next``.
     """
     with desk.units() as uow:
-        others = [one for one in list_case_work(review.case, uow) if one.review.id != review.id]
+        case_work = list_case_work(review.case, uow)
+    others = [work for work in case_work if work.review.id != review.id]
+    if any(work.review.id == review.id and not work.is_needed for work in case_work):
+        # She chose to work ahead of the choice of recipients, so she is led on to the rest.
+        others = [replace(work, is_needed=True) for work in others]
     if not approving:
         # The workbench opens the next one in place, to decide its marks.
         others = [work for work in others if work.waits_for_officer]

@@ -16,6 +16,7 @@ from services.redaction.handlers.building.schedules import list_rows
 from services.redaction.handlers.documents.recipients import list_chosen
 from services.redaction.web.pages import board
 from shared.domain.audience import Audience
+from shared.domain.policy import Role
 from tests.builders.redaction.board import COLLEAGUE, MOTHER, join, name, write
 from tests.builders.redaction.room import CASE, REGISTER
 from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, reading_site, submitted
@@ -191,6 +192,7 @@ def test_taking_off_a_recipient_who_has_a_copy_asks_first_and_withdraws_it(site:
 def test_given_work_comes_first_and_a_colleagues_is_skipped_and_warns(site: Site):
     """Opening a document does not take it; the work of somebody who leaves is free again."""
     join(site, COLLEAGUE, "redaction-officer")
+    join(site, "per-r", "reviewer")
     for document in "abcd":
         site.accept(document, write(document))
     officer = site.browser(OFFICER)
@@ -335,3 +337,36 @@ def test_an_answer_to_a_question_is_for_the_reviewer_and_sets_no_example(site: S
     assert chosen(site, "b") == ("REVIEWER",)
     site.through("b", "REVIEWER")
     assert chosen(site, "c") == ("PANEL",)
+
+
+def test_a_return_waits_for_the_officer_only_while_somebody_is_to_get_it(site: Site):
+    """An annex is for the Panel, but neither its approval nor the secretariat makes others so."""
+
+    def list_waiting() -> list[str]:
+        return re.findall(r'/documents/(\w+)">Next document', site.browser(OFFICER).get(BOARD))
+
+    for document in "ab":
+        site.accept(document, write(document))
+    join(site, "per-s", str(Role.PANEL))
+    assert list_waiting() == []
+    site.hear("annexes.chosen", annexes=["b"])
+    assert list_waiting() == ["b"]
+    assert [told["person"] for told in site.sent("review.waiting")] == [OFFICER]
+    site.through("b", "PANEL")
+    assert list_waiting() == []
+    choose(site, "a", "PARTNER")
+    assert list_waiting() == ["a"]
+    choose(site, "a", "PARTNER", give=False)
+    told = [(body["document"], body["needed"]) for body in site.sent("document.needed")]
+    assert told[-3:] == [("b", True), ("a", True), ("a", False)]
+    site.through("a", "PANEL")
+    assert site.sent("document.needed")[-1] == {"document": "a", "needed": True}
+
+
+def test_the_page_has_the_tabs_and_starts_with_the_documents(site: Site):
+    """The totals and the returns follow the list."""
+    site.accept("a", write("a"))
+    page = site.browser(OFFICER).get(BOARD)
+    assert f'href="/cases/{CASE}/clocks"' in page
+    assert ">People</a>" not in page
+    assert page.index('name="document"') < page.index("Progress") < page.index('id="requests"')

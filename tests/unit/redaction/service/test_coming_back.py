@@ -154,6 +154,8 @@ def test_the_next_document_is_named_and_at_the_end_what_is_left(bench):
     site = bench.site
     bench.another("doc-2", "Nothing happened.")
     site.through("doc-1")
+    assert bench.ask("GET", "/next").json["document"] is None
+    site.hear("annexes.chosen", annexes=["doc-2"])
     assert bench.ask("GET", "/next").json["document"] == "doc-2"
     site.submit("doc-2")
     left = "1 document waits for the second reader."

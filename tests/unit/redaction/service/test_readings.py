@@ -638,6 +638,8 @@ def test_who_joins_late_is_told_of_documents_that_wait_for_them(room: Room):
     assert join(*roles) == []
     room.accept("doc-1", TEXT)
     room.accept("doc-2", TEXT)
+    assert join(*roles) == []
+    assert join("reviewer") == ["per-redaction-officer"] * 2
     assert join(*roles) == ["per-redaction-officer"]
     for document in ("doc-1", "doc-2"):
         room.decide_all(document)
