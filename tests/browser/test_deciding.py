@@ -100,7 +100,7 @@ def _send(manager: Visitor, case: str) -> None:
         manager.page.locator(f"[name={one}-met][value=yes]").check()
         manager.page.fill(f"#{one}-reason", "As the rapid review sets out.")
     manager.press("Send for checking")
-    manager.reload_until("found in 3 places")
+    manager.reload_until("found in 2 places")
     manager.look("blocked")
     manager.follow("Change the words")
     manager.fill(rationale=WHY)

@@ -38,6 +38,7 @@ from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent
 from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
+from services.intake.views.slips import list_slips
 from shared.domain.calendar import local_date
 from shared.domain.policy import Action, Role, Target
 from shared.sealed.sealed_text import ignore_destroyed_key
@@ -136,6 +137,9 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
     differences = cases.snapshot.load(
         (find_differences, compared), lambda: find_differences(compared, cases.uow, cases.desk)
     )
+    slips = cases.snapshot.load(
+        (list_slips, managed), lambda: list_slips(managed, cases.uow, cases.desk.vault)
+    )
     for row in rows:
         if row.now is None:
             continue
@@ -147,6 +151,9 @@ def _list_own_cases(cases: CaseList) -> Iterator[CaseDuties]:
         page = f"/cases/{at.case}/notification-pack"
         first += [Duty(one, page, Status.URGENT) for one in differences.get(at.case, ())]
         first += [_describe_call(one) for one in calls if one.guest.case == at.case]
+        urgent = [slip for slip in slips if slip.case == at.case and slip.is_urgent]
+        if not row.now.destroyed:
+            first += [Duty(slip.words, slip.address, Status.URGENT) for slip in urgent]
         if first:
             duties = [*first, *(one for one in duties if one.status is not Status.WAITING)]
         yield CaseDuties(row.case, duties, clock)

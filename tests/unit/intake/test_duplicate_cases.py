@@ -224,6 +224,9 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
     assert (first.clocks()["C1"], list_children(first)) == (handed, ["Tilly Doyle", "Sam Reed"])
     assert "may be a duplicate" not in second.reads()
     assert told(site, "duplicate-reopened") == [{Role.MANAGER}]
+    question = f"/cases/{first.case}/handed-over"
+    assert question in first.reads()
+    assert question in first.browser.get("/today").text
     left = list_handed_over(first)
     assert set(left) == {"Sam Reed", "Became aware", "Notification sent"}
 
@@ -231,6 +234,7 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
         first.sends("handed-over-answer", {"to": record, "belongs": belongs})
     assert first.clocks()["C1"] == (handed if belongs == "yes" else own)
     assert ("Sam Reed" in list_children(first)) == (belongs == "yes")
+    assert question not in first.reads() + first.browser.get("/today").text
     register = Registers(site, make_database).read(first.case)
     assert [entry.names for entry in register.entries] == [("Tilly Doyle",), ("Sam Reed",)]
 

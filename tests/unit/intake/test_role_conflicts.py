@@ -111,6 +111,8 @@ def test_a_pair_from_an_earlier_release_is_found_while_both_roles_are_held(manag
         uow.add(earlier)
         (conflict,) = find_role_conflicts([manager.case], uow, site.vault)
     assert (conflict.name, set(conflict.roles)) == (f"Name of {LA}", set(list_roles(manager)))
+    for page in (manager.reads(), manager.reads("people"), manager.browser.get("/today").text):
+        assert "two roles that do not go together" in page
 
     manager.browser.send(f"/cases/{manager.case}/people/mem-1/revoke", {}, of="/cases/new")
     with site.units() as uow:

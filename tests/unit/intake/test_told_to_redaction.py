@@ -7,6 +7,7 @@ from contextlib import closing
 
 import pytest
 
+from services.intake.domain.cases import Guidance
 from services.intake.handlers import requests
 from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
@@ -53,3 +54,11 @@ def test_a_paper_brings_the_sealed_list_of_the_agencies_that_were_asked(site):
     listed = json.loads(site.vault.read(name, context, Actor("redaction", "list-agencies")))
     assert listed["agencies"] == [{"name": name, "kind": "other"} for name in names[:2]]
     assert b"Westfield" not in json.dumps(event.body).encode()
+
+
+def test_a_case_that_is_opened_on_the_page_has_exact_dates(site):
+    """The manager is not asked."""
+    form = {"guidance": Guidance.WT2026.value, "idempotency-key": "from-the-page"}
+    opened = site.manager.send("/cases/new", form)
+
+    assert [f"/cases/{case}" for case in _list_exact(site)] == [opened.location]

@@ -33,6 +33,7 @@ from services.intake.review.handlers.notification_pack import notification_pack
 from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
+from services.intake.views.slips import list_slips
 from services.intake.views.today import find_next_duty
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
@@ -97,6 +98,7 @@ def _render_tasks(cases: CaseList, case: str) -> str:
                 CaseRecord, case=case, record_kind=DUPLICATE_REFERRAL.name
             ),
             "not_on_register": list_not_on_register(at) if at.manages else [],
+            "slips": list_slips([case], uow, at.desk.vault) if at.manages else [],
             "untold": at.manages and find_untold(uow.find(AgencyRequest, case=case), uow),
             "unconfirmed": _is_confirmation_awaited(case, uow),
             "waiting": at.manages and waiting_for_confirmation(case, uow),

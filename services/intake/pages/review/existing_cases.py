@@ -48,7 +48,12 @@ def add(pages: Blueprint, front: Front) -> None:
             values = sent_values(EXISTING_FIELDS, front.desk.clock.now())
             with front.units() as uow:
                 case = bring_in_case(
-                    values, idempotency_key=typed[_KEY], by=actor(), uow=uow, desk=front.desk
+                    values,
+                    idempotency_key=typed[_KEY],
+                    by=actor(),
+                    uow=uow,
+                    desk=front.desk,
+                    exact_dates=True,
                 )
                 uow.commit()
         except WrongFields as error:

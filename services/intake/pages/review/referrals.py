@@ -61,6 +61,7 @@ def add(pages: Blueprint, front: Front) -> None:
                     by=actor(),
                     uow=uow,
                     desk=front.desk,
+                    exact_dates=True,
                 )
                 uow.commit()
         except WrongFields as error:

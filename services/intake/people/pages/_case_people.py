@@ -12,8 +12,9 @@ from services.intake.domain.cases import Case
 from services.intake.domain.national import LinkedCase
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import colleagues, directory, team, team_leavers
+from services.intake.people.handlers.role_conflicts import find_role_conflicts
 from services.intake.people.pages import guests
-from services.intake.people.pages.labels import CASE_ROLE_NAMES
+from services.intake.people.pages.labels import CASE_ROLE_NAMES, ROLES
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from shared.domain.policy import Action
@@ -43,6 +44,7 @@ def render_people(desk: Desk, case: str, form: Form, **partner_forms: Form) -> s
         }
         known = colleagues.known_to(identity().subject.person, uow=uow, vault=desk.vault)
         labels = desk.labels(case, uow)
+        role_conflicts = find_role_conflicts([case], uow, desk.vault)
         cases = uow.find(Case, id=case)
     return render_template(
         "people/members.html",
@@ -59,7 +61,8 @@ def render_people(desk: Desk, case: str, form: Form, **partner_forms: Form) -> s
         choices=[(one.id, one.called) for one in known],
         labels=[(label, label) for label in labels],
         roles=CASE_ROLE_NAMES,
-        role_names=dict(CASE_ROLE_NAMES),
+        role_names=dict(ROLES),
+        role_conflicts=role_conflicts,
         form=form,
         partner_forms=partner_forms,
         errors=errors,

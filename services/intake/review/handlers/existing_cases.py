@@ -192,7 +192,13 @@ EXISTING_FIELDS = (
 
 
 def bring_in_case(
-    untrusted: Values, *, idempotency_key: str, by: str, uow: UnitOfWork, desk: Desk
+    untrusted: Values,
+    *,
+    idempotency_key: str,
+    by: str,
+    uow: UnitOfWork,
+    desk: Desk,
+    exact_dates: bool = False,
 ) -> Case:
     """Open a case with its earlier steps, and register the family. A finished one gets no team.
 
@@ -203,7 +209,14 @@ def bring_in_case(
     check_steps(values)
     guidance = Guidance(values.pop("guidance"))
     opening = replace(desk, staff_case=None) if values["stage"] == FINISHED else desk
-    case = open_case(guidance, idempotency_key=idempotency_key, by=by, uow=uow, desk=opening)
+    case = open_case(
+        guidance,
+        idempotency_key=idempotency_key,
+        by=by,
+        uow=uow,
+        desk=opening,
+        exact_dates=exact_dates,
+    )
     known, at = answers(EXISTING_CASE, case.id, uow, desk), Recording(case.id, by, uow, desk)
     if not known:
         add_record(EARLIER_STEPS, values, at)

@@ -148,7 +148,14 @@ class Referral:
 
 
 def refer(
-    untrusted: Values, *, idempotency_key: str, agency: str, by: str, uow: UnitOfWork, desk: Desk
+    untrusted: Values,
+    *,
+    idempotency_key: str,
+    agency: str,
+    by: str,
+    uow: UnitOfWork,
+    desk: Desk,
+    exact_dates: bool = False,
 ) -> Referral:
     """Open a case that nobody manages yet, and tell every manager. No clock starts.
 
@@ -156,7 +163,9 @@ def refer(
     and Conflict ``idempotency-key-reused`` for the same key with other answers.
     """
     values = check_values(select_questions(untrusted), untrusted, desk.clock.now())
-    case, fresh = found_or_opened(Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk)
+    case, fresh = found_or_opened(
+        Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk, exact_dates=exact_dates
+    )
     if not fresh:
         return _same(case, values, uow, desk)
     at = Recording(case.id, by, uow, desk)

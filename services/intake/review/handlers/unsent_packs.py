@@ -71,7 +71,10 @@ def _list_signed(cases: tuple[str, ...], uow: UnitOfWork) -> list[UnsentPack]:
 
 def _is_due(pack: UnsentPack, facts: list[ClockFact]) -> bool:
     # A rehearsed pack has left too: nothing is lost on its way, and it waits for the manager.
-    left = any(one.kind in WITH_THE_PANEL and one.recorded_at >= pack.since for one in facts)
+    sendings = [
+        fact for fact in facts if fact.kind in WITH_THE_PANEL and not fact.is_from_elsewhere
+    ]
+    left = any(sending.recorded_at >= pack.since for sending in sendings)
     times = Timeline.of(facts)
     return not (left or pack.decision.receipt or times.withdrawal() or is_over(times))
 
