@@ -186,6 +186,7 @@ def _page(problem: Problem) -> Response:
     page = render_template(
         "lockgate/error.html",
         problem=problem,
+        is_refusal=True,
         request_id=g.get("request_id"),
         bare=problem.status == 404,  # noqa: PLR2004
     )

@@ -132,7 +132,8 @@ def _notify(days: Days) -> None:
 def _ask(days: Days) -> None:
     """The family goes on the register, and two agencies are asked about it."""
     manager = days.people("manager")
-    do_next(manager, "Add the people to the register")
+    next_is(manager, "Add the people to the register")
+    do_task(manager, "Register of people and places")
     desk_steps.list_people(manager, FAMILY)
     do_next(manager, "Ask agencies for their records")
     desk_steps.ask(manager, POLICE, HOSPITAL)

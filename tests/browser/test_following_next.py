@@ -89,7 +89,7 @@ def _notify(manager: Visitor) -> str:
 def _gather(manager: Visitor, police: Visitor, folder: Path) -> None:
     """Do the second stage, during which the police answer."""
     do_next(manager, "Add the people to the register")
-    desk_steps.list_people(manager, [("Child A", "child", CHILD)])
+    manager.press("Add to the register")  # The notification has them, so nobody is typed again.
     do_next(manager, "Ask agencies for their records")
     desk_steps.ask(manager, "West Riding Constabulary")
     calls = folder / "calls.txt"

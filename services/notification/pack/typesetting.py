@@ -28,7 +28,7 @@ _EARLIER_LABELS = (
 )
 _EARLIER_AGENCIES = "Agencies are given by sector, because a name could identify the child."
 _LABELS = "Labels such as Child A stand for names."
-_BRACKETS = "In an annex, square brackets show where words were replaced or taken out."
+_BRACKETS = "Square brackets show where words were replaced or taken out."
 
 _OUTCOMES = {
     "commission-lcspr": "Commission a local child safeguarding practice review",

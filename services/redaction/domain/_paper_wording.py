@@ -18,6 +18,7 @@ from services.redaction.domain.date_labels import DateLabels
 from services.redaction.domain.day_wording import follows_preposition, write_days
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
+from services.redaction.domain.labels import without_number
 from services.redaction.domain.policy import date_style
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
@@ -38,7 +39,6 @@ _GO_WITH_A_DAY = frozenset({"on", "next", "last", "this"})
 """These go when their day goes: "next Friday, 8 January" is not "next winter"."""
 _ARTICLE = re.compile(r"(?i)the (?=\d+ )")
 _OPEN_A_RANGE = frozenset({"between", "from"})
-_LEAD_TO_A_PLACE = frozenset({"at", "to", "from", "near", "outside"})
 _PARAGRAPH_NUMBER = re.compile(r"[\d.\s(\"'\u2018\u201c]*")
 _REACH = 400  # characters of a sentence that are looked at
 
@@ -65,6 +65,7 @@ def reword(
     """
     offers = _Offers(reading, spans, audience, register)
     reworded = Reworded([], set())
+    labels = offers.join_addresses(labels, typed)
     for_agencies = offers.word_agencies(labels, typed, agencies)
     in_names = Covered((wording.start, wording.end) for wording in for_agencies)
     for label in labels:
@@ -166,7 +167,10 @@ class _Offers:
     def _may_be_agency(self, label: Replacement) -> bool:
         """Return False for a label that a person chose, and for one of a date or a number."""
         span = self._spans.get(label.start)
-        if span is None or span.detector in {BY_HAND, BY_SENDER}:
+        if span is None or span.detector == BY_SENDER:
+            return False
+        # A numbered label was given by Lockgate, even where a person selected the words.
+        if span.detector == BY_HAND and without_number(span.label) == span.label:
             return False
         return span.category in NAMED and not self._find_report_name(span, label)
 
@@ -207,12 +211,42 @@ class _Offers:
         return self._write_period(span, label, self._text[span.start : span.end], month)
 
     def _write_address(self, label: Replacement) -> str:
-        """Return "an address" where a sentence leads to one. In a list or a field it is a label."""
+        """Return "an address" in a sentence. In a list, or after a field's name, it is a label."""
         before = _WORD_BEFORE.search(self._text, max(0, label.start - _REACH), label.start)
-        is_in_sentence = before is not None and before[1].lower() in _LEAD_TO_A_PLACE
-        return (
-            f"an {label.text[1:-1]}" if is_in_sentence and label.text.startswith("[address") else ""
-        )
+        is_in_sentence = before is not None and before[1].islower() and before[1] != "address"
+        if is_in_sentence and label.text.startswith("[address"):
+            return f"an {label.text[1:-1]}"
+        return ""
+
+    def join_addresses(
+        self, labels: Sequence[Replacement], typed: Mapping[Range, str]
+    ) -> list[Replacement]:
+        """Return the labels with each address taking in the town and postcode that follow it."""
+        typed_places = Covered(typed)
+        joined, first = [], 0
+        while first < len(labels):
+            last = self._find_address_end(labels, first)
+            if typed_places.touches(labels[first].start, labels[last].end):
+                last = first
+            joined.append(replace(labels[first], end=labels[last].end))
+            first = last + 1
+        return joined
+
+    def _find_address_end(self, labels: Sequence[Replacement], first: int) -> int:
+        """Return the index of an address's last label, or ``first`` if none begins there."""
+        if not self._write_address(labels[first]):
+            return first
+        last = first
+        for index in range(first + 1, len(labels)):
+            span = self._spans.get(labels[index].start)
+            gap = self._text[labels[index - 1].end : labels[index].start]
+            if span is None or gap not in {" ", ", "}:
+                break
+            if span.category is Category.POSTCODE:
+                return index  # Whatever was made of the words before it, they are the town.
+            if span.category in {Category.ADDRESS, Category.PLACE} and last == index - 1:
+                last = index
+        return last
 
     def _write_days(self, span: Span, label: Replacement) -> tuple[int, str]:
         place = (span.start, span.end)

@@ -10,7 +10,7 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
-from services.redaction.domain.spans import Replacement
+from services.redaction.domain.spans import Category, Reason, Replacement, Span
 from shared.domain.agency_kinds import OTHER, AgencyWords, add_indefinite_article, word_agencies
 
 _LEGAL_FORM = re.compile(
@@ -29,6 +29,7 @@ _PLURAL = re.compile(
     r"|practitioners|records|notes|guidance|policy|policies|procedures)\b"
 )
 """A name describes these too, and "a health service staff" is not English."""
+_FINDER, _SURE = "asked-agencies", 0.89
 _REACH = 40  # characters that are looked at before a name
 
 
@@ -77,6 +78,22 @@ def word_agency_names(
         wordings.append(_write(text, mention, words[mention.agency], is_first=is_first))
         introduced.add(mention.agency)
     return wordings
+
+
+def find_agency_names(text: str, asked: Sequence[Agency]) -> Iterator[Span]:
+    """Yield a proposal for each place that names one of these agencies."""
+    for mention in _search(text, asked):
+        article = _ARTICLE.match(text[mention.start : mention.end])
+        start = mention.start + (article.end() if article else 0)
+        yield Span(
+            start,
+            mention.end,
+            Category.ORGANISATION,
+            "Organisation",
+            Reason.QUASI_ID,
+            _FINDER,
+            _SURE,
+        )
 
 
 def _find_whole_names(

@@ -20,6 +20,8 @@ from shared.text.dates import PartialDate, WrittenDate
 BIRTH = "date of birth"
 BIRTHDAY = "birthday"
 DUE_DATE = "due date"
+DATE_AND_AGE = "date and age"
+"""What a copy says for a day and an age that together give a birth away."""
 UNCLEAR = "date (it may be a birth)"
 """The officer is asked. If she keeps it, it is an ordinary date and follows the rules for those."""
 UNCLEAR_IN_PAPER = "date (it may be a birth, in the partnership's own paper)"

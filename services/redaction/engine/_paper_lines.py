@@ -157,7 +157,7 @@ class PaperFile:
         if self.of_professionals.touches(mark.start, mark.end):
             return Need(
                 LineKind.MUST_CHANGE,
-                "It is hidden elsewhere in this case. It may be a professional's name or detail",
+                "It is hidden elsewhere in this case. It may name a professional or an agency",
             )
         if self.hidden.touches(mark.start, mark.end):
             return Need(LineKind.MUST_CHANGE, "It is hidden elsewhere in this case", may_pass=False)

@@ -331,7 +331,10 @@ class Workbench:
         with self._desk.units() as uow:
             review = uow.get(Review, document)
             left = _describe_left(review.case, uow)
-        return {"document": next_document(self._desk, review), "left": left}
+        following = next_document(self._desk, review)
+        with self._desk.units() as uow:
+            is_own_paper = bool(following) and is_paper(uow.get(Review, str(following)), uow)
+        return {"document": following, "is_paper": is_own_paper, "left": left}
 
     def change(self, document: str, key: object, checked: Callable[[], changes.Change]) -> Json:
         """The result of one change; one that is malformed or cannot be made has an ``error``."""

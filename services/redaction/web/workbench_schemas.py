@@ -300,6 +300,7 @@ class NextDocumentSchema(Schema):
     """The next document that waits for an officer, if any, and what is ``left`` in the case."""
 
     document = fields.String(allow_none=True)
+    is_paper = fields.Boolean()
     left = fields.String()
 
 

@@ -30,11 +30,12 @@ from services.intake.review.handlers.board import BoardRow
 from services.intake.review.handlers.case_page import CasePage, CasePageCache
 from services.intake.review.handlers.holds import _is_confirmation_awaited
 from services.intake.review.handlers.notification_pack import notification_pack
+from services.intake.review.handlers.register_offer import build_register_offer
 from services.intake.views.case_list import CaseList, open_case_list
 from services.intake.views.duplicates import find_duplicates
 from services.intake.views.held_texts import find_held_texts
 from services.intake.views.slips import list_slips
-from services.intake.views.today import find_next_duty
+from services.intake.views.today import Duty, find_next_duty
 from shared.domain.policy import Action, Target
 from shared.web.guard import guarded, may, subject
 from shared.web.layout import format_count
@@ -116,10 +117,17 @@ def _render_tasks(cases: CaseList, case: str) -> str:
         lists=task_lists(found, case),
         summarise_stage=summarise_stage,
         duty=duty,
-        next_address=duty and (duty.address or address_of(duty.task, case, duty.status)),
+        next_address=duty and _find_address(duty, at),
         unread_relatives=unread if at.manages else [],
         back="/cases",
     )
+
+
+def _find_address(duty: Duty, at: Recording) -> str:
+    """Return where a step is taken. People who are in the notification need not be typed again."""
+    if duty.task == "register" and at.manages and build_register_offer(at).people:
+        return f"/cases/{at.case}/notification-pack#register-details"
+    return duty.address or address_of(duty.task, at.case, duty.status)
 
 
 def _mark_register(task: Task, unread: int) -> Task:

@@ -15,6 +15,7 @@ from services.intake.handlers.case_records import holding
 from services.intake.handlers.desk import Desk
 from services.intake.people.records import AgencyKind
 from services.intake.review.handlers.rapid_review import SAFETY_ACTION
+from shared.domain.agency_kinds import word_agencies
 from shared.domain.calendar import local_date
 from shared.domain.document_names import sender_of
 from shared.ports.unit_of_work import UnitOfWork
@@ -91,10 +92,11 @@ def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
     requests = uow.find(
         AgencyRequest, case=case, state=tuple(_ANSWERS), question="", order_by="issued_at"
     )
-    # "Health 2" here must be the agency that the review calls "a second health service".
     agencies = {agency.id: agency for agency in list_asked_agencies(case, uow)}
     ids = tuple(agencies)
     sectors = {agency.id: _name_sector(agency.kind) for agency in agencies.values()}
+    kinds = [agency.kind for agency in agencies.values()]
+    words = dict(zip(ids, word_agencies(kinds), strict=True))
     begun = uow.tally(Document, ("request",), case=case, state=DocumentState.ACCEPTED)
     rows = []
     for one in sorted(requests, key=lambda one: (sectors[one.agency], ids.index(one.agency))):
@@ -104,7 +106,8 @@ def _list_agencies(case: str, uow: UnitOfWork) -> tuple[AskedAgency, ...]:
         rows.append(
             AskedAgency(
                 name=agencies[one.agency].name,
-                label=f"{sector} {alike.index(one.agency) + 1}" if len(alike) > 1 else sector,
+                # The review tells agencies of one kind apart in the same words.
+                label=words[one.agency].noun.capitalize() if len(alike) > 1 else sector,
                 asked_on=local_date(one.issued_at),
                 answer="Answered in part" if partial else _ANSWERS[one.state],
                 answered_on=local_date(one.answered_at) if one.answered_at else None,

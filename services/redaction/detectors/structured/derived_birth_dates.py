@@ -7,10 +7,11 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 
+from services.redaction.domain.birth_dates import DATE_AND_AGE
 from services.redaction.domain.spans import Category, Reason, Span
 
 NAME = "dates"
-LABEL = "date and age (together they reveal a birth)"
+LABEL = f"{DATE_AND_AGE} (together they reveal a birth)"
 _BORN_AROUND = "date of birth (another date reveals it)"
 _COUNT = (
     r"(?:a|an|[0-9]{1,3}|one|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|several)"

@@ -40,7 +40,7 @@ from services.redaction.handlers.reading.ambiguous_names import identify_marks
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.closing import Closings
 from services.redaction.handlers.rules.confirmations import confirm_row
-from services.redaction.handlers.rules.following import find_marks
+from services.redaction.handlers.rules.following import find_marks, list_open_papers
 from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
@@ -186,7 +186,10 @@ def _take_out(work: _Work, change: Change) -> None:
     is_new = any(is_news(one, take_out=True) for one in made if one or row.key.owner is Owner.KIND)
     if row.waits_for_officer or is_new or not row.takes_new:
         work.take_out(row)
-    doubts = [one for _, one in find_marks(row.list_unanswered(), work.deciding.uow)]
+    # Words in a paper are reworded only on its own page, where she sees the sentence.
+    papers = list_open_papers(work.case, work.deciding.uow)
+    unanswered = find_marks(row.list_unanswered(), work.deciding.uow)
+    doubts = [mark for _, mark in unanswered if mark.item not in papers]
     set_state(doubts, ProposalState.ACCEPTED, work.by.person, work.deciding.uow, work.by.clock)
 
 

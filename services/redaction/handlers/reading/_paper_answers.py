@@ -7,18 +7,24 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
+from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._paper_records import Rewording, name_rewording
+from services.redaction.domain.agency_wording import find_agency_names
+from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
 from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.overlap import resolve
 from services.redaction.domain.paper_selections import is_selection, list_whole_places
-from services.redaction.domain.records import Item, Proposal, ProposalState
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
+from services.redaction.domain.records import Item, Proposal, ProposalState, Review
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Detect, Findings, Span
 from services.redaction.domain.term_records import FOR_CASE
+from services.redaction.handlers.documents.asked_agencies import open_asked_agencies
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.rules.name_search import pass_over
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import Layout, find_sentence
 
@@ -27,6 +33,28 @@ _REACH = 2_000  # characters of a sentence on either side of a mark
 
 _Setting = tuple[str, str, str]
 """A mark's words, between what stands before and after them in their sentence."""
+
+
+def choose_detection(
+    detect: Detect, review: Review, units: UnitOfWorkFactory, vault: Vault
+) -> Detect:
+    """Return how a document is searched.
+
+    In one of the partnership's own, no guess is set aside, and the name of each agency that the
+    case has asked is found whole.
+    """
+    if review.agency != PARTNERSHIP:
+        return detect
+    with units() as uow:
+        agencies = open_asked_agencies(review.case, uow, vault)
+    find_all = _without_judge(detect)
+
+    def find_with_agencies(text: str, register: Register) -> list[Span]:
+        found = Findings.of(find_all(text, register))
+        names = list(find_agency_names(text, agencies))
+        return found.with_spans(resolve([*found, *names], text, threshold=0.0)) if names else found
+
+    return find_with_agencies
 
 
 def prepare_marks(

@@ -18,7 +18,6 @@ from datetime import datetime
 from functools import partial
 
 from services.redaction.chronology.lines import row_blocks
-from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
@@ -53,7 +52,11 @@ from services.redaction.handlers.reading._file_tree import (
     ReadItem,
     TreeReader,
 )
-from services.redaction.handlers.reading._paper_answers import carry_answers, prepare_marks
+from services.redaction.handlers.reading._paper_answers import (
+    carry_answers,
+    choose_detection,
+    prepare_marks,
+)
 from services.redaction.handlers.reading._proposing import (
     Detected,
     add_findings,
@@ -189,7 +192,7 @@ def on_document_accepted(
 
     secrets = _open_or_start_register(event, units, vault)
     added_by_hand = list_added_by_hand(review, units, vault)
-    find = _without_judge(detect) if is_partnerships else detect
+    find = choose_detection(detect, review, units, vault)
     detected = detect_in_files(files, secrets, find, added_by_hand, verifier, units, vault)
     document = _compare_with_case(review, detected, secrets, units, vault)
     document = replace(document, publisher=publisher)

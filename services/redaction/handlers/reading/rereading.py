@@ -10,8 +10,6 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.detectors.base import _without_judge
-from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered, carry_forward, span_of
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.overlap import PEOPLE
@@ -50,7 +48,7 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
 from services.redaction.handlers.documents.wrong_child import list_twin_items
-from services.redaction.handlers.reading._paper_answers import prepare_marks
+from services.redaction.handlers.reading._paper_answers import choose_detection, prepare_marks
 from services.redaction.handlers.reading.model_answers import keep_answers
 from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.reading.verifier_readings import (
@@ -118,7 +116,7 @@ def read_again(
     for review in stale:
         # A twin of a wrong child's file is searched when the manager releases it.
         open_items = [item for item in items[review.id] if item.id not in twin_items]
-        find = _without_judge(detect) if review.agency == PARTNERSHIP else detect
+        find = choose_detection(detect, review, units, vault)
         found = _search_again(open_items, secrets, vault, find, verifier, index_key)
         changed = [item for item in found.items if item not in items[review.id]]
         left = any(item.reason == _PASSING for item in found.items)

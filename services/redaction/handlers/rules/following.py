@@ -218,7 +218,7 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
     def has_copies(item_id: str) -> bool:
         return uow.count(Edition, item=item_id, state=LIVE) > 0
 
-    open_papers = _list_open_papers(loaded, uow)
+    open_papers = list_open_papers(loaded, uow)
     plan = _Plan(new_states={}, waiting_files=set())
     for term in loaded.terms.list_all():
         for marks in term.marks:
@@ -242,7 +242,7 @@ def _plan_following(loaded: CaseTerms, rules: WordRules, uow: UnitOfWork) -> _Pl
     return plan
 
 
-def _list_open_papers(loaded: CaseTerms, uow: UnitOfWork) -> set[str]:
+def list_open_papers(loaded: CaseTerms, uow: UnitOfWork) -> set[str]:
     """Return the ids of the files whose marks an officer answers on the paper's own page."""
     return {
         item.id

@@ -312,14 +312,18 @@ def _read_answers(paper: _Paper, detect: Detect, *, takes_offers: bool) -> _Answ
             state = ProposalState.ACCEPTED if answer == OFFER else ProposalState.REJECTED
             answers.states[state] += line.marks
             answers.untyped += line.marks
-        elif takes_offers and not (line.may_be_coming or (line.is_day and line.has_pass)):
-            # A day that one copy has both as written and counted would give Day 0 away.
+        elif takes_offers and not _needs_own_answer(line):
             answers.states[ProposalState.ACCEPTED] += line.list_open()
             answers.untyped += line.list_open()
     # Nobody is asked about these. A recipient who comes to get their passage gets the offer.
     for file in paper.files:
         answers.states[ProposalState.ACCEPTED] += file.list_withheld()
     return answers
+
+
+def _needs_own_answer(line: Line) -> bool:
+    # A day that one copy has both as written and counted would give Day 0 away.
+    return line.may_be_coming or line.needs_wording or (line.is_day and line.has_pass)
 
 
 def _read_wordings(

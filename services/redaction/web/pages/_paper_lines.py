@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from services.redaction.domain._paper_days import may_be_coming
 from services.redaction.domain._paper_wording import find_start
+from services.redaction.domain.birth_dates import DATE_AND_AGE
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, in_doubt, span_of
 from services.redaction.domain.file_sentences import split_paragraph
@@ -23,6 +24,7 @@ from services.redaction.domain.records import CaseRegister, Item, Proposal, Prop
 from services.redaction.domain.spans import BY_SENDER, Replacement
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.domain.terms import derive_id
+from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.engine import pipeline
 from services.redaction.engine._paper_lines import DATES, LineKind, Need
 from services.redaction.handlers.approving.edition_plans import FilePlans
@@ -123,6 +125,12 @@ class Line:
     def is_selection(self) -> bool:
         """Whether the officer selected its words. All that is on offer is then to remove them."""
         return is_selection(self.marks[0])
+
+    @property
+    def needs_wording(self) -> bool:
+        """Whether Lockgate has no words to offer, but only a note such as "[Mother or Aunt?]"."""
+        notes = (offer.strip("[]") for offer in self.offers.values())
+        return any(is_uncertain(note) or note == DATE_AND_AGE for note in notes)
 
     def list_open(self) -> list[Proposal]:
         """Return the mentions that nobody has answered."""

@@ -73,6 +73,7 @@ export class Paging {
     try {
       const { data } = await call("/next");
       const address = data.document && new URL(data.document, window.location.href);
+      if (data.is_paper) return window.location.assign(`${address}/check`);
       if (address) return (await this.#show(address, said)) || window.location.assign(address);
       left = `There is no other document for you to decide in this case. ${data.left}`;
     } catch (error) {
