@@ -18,6 +18,7 @@ from services.intake.handlers._twins import close_older_twins, on_file_access_ch
 from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.chronologies import on_chronology_read
 from services.intake.handlers.desk import Desk, Partnership, Viewers
+from services.intake.handlers.doubted_children import list_offered_labels
 from services.intake.handlers.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
 from services.intake.pages import _page_answers
@@ -26,7 +27,6 @@ from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.register_labels import labels_of
 from services.intake.review.handlers import answers, marks, projections, team_roles
 from services.intake.review.handlers._author_lists import on_author_list_sent
 from services.intake.review.handlers._questioned_copies import on_edition_questioned
@@ -108,7 +108,7 @@ def build(
         key=DirectoryKey(directory_secret),
         passwords=passwords or Passwords(),
         https=web.https,
-        labels=labels_of,
+        labels=lambda case, uow: list_offered_labels(case, uow, desk),
         texter=texter,
         sandbox=sandbox,
     )

@@ -169,6 +169,8 @@ class Kind:
     """The page of the case that holds its records and form. Its own address leads there."""
     leads_to: Callable[[CaseRecord, Recording], str] | None = None
     """The page of the case that shows what a new record caused, if its writer must read that."""
+    shows: Callable[[Values, Recording], Values] | None = None
+    """What pages and downloads show of a record's values, if that is not all of them."""
 
     def __post_init__(self) -> None:
         if self._declared_as != self.name and _KINDS.setdefault(self.name, self) is not self:
@@ -197,6 +199,10 @@ class Kind:
     def all_fields(self) -> tuple[Field, ...]:
         """The fields with the one that ``answers`` adds."""
         return (TO, *self.fields) if self.answers else self.fields
+
+    def show(self, values: Values, at: Recording) -> dict[str, Any]:
+        """Return a record's values as pages and downloads give them."""
+        return dict(self.shows(values, at) if self.shows else values)
 
     def fields_for(self, at: Recording) -> tuple[Field, ...]:
         """The questions on this case."""
@@ -390,9 +396,10 @@ def values_of(records: Sequence[CaseRecord], desk: Desk) -> list[dict[str, Any]]
 def records_at(kind: Kind, at: Recording) -> list[tuple[CaseRecord, dict[str, Any]]]:
     """The records of a kind that who asks sees on the case or request, also replaced ones."""
     found = readable(kind, within_reach(kind, at), at)
+    shown = [kind.show(values, at) for values in values_of(found, at.desk)]
     return [
         (one, values | {TO.name: one.about} if kind.answers else values)
-        for one, values in zip(found, values_of(found, at.desk), strict=True)
+        for one, values in zip(found, shown, strict=True)
     ]
 
 

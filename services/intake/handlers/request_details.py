@@ -12,6 +12,7 @@ from services.intake.handlers import text_checks
 from services.intake.handlers.agency_forms import accepted_forms
 from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.register_people import people_of
 from services.intake.register_labels import labels_of
 from shared.domain.errors import Conflict, Invalid
@@ -34,7 +35,7 @@ class Details:
 
 @dataclass(frozen=True, slots=True)
 class IdentitySheet:
-    """Who is asked about. ``gone`` are labels that the register has lost since."""
+    """Who is asked about. ``gone`` are labels that were lost or put in doubt since."""
 
     people: tuple[RegisteredPerson, ...] = ()
     gone: tuple[str, ...] = ()
@@ -49,6 +50,12 @@ def check_details(case: str, given: Details, uow: UnitOfWork) -> None:
         raise Invalid("request-contact", f"Shorten the contact to {MAX_LINE} characters.")
     if not set(given.forms) <= {one.id for one in accepted_forms(case, uow)}:
         raise Invalid("request-forms", "Choose forms that were accepted for this case.")
+
+
+def check_people_belong(case: str, given: Details, uow: UnitOfWork, desk: Desk) -> None:
+    """Raise Invalid ``request-people`` for a reopened duplicate's child who may not belong here."""
+    if list_doubted_labels(case, uow, desk).intersection(given.people):
+        raise Invalid("request-people", "Choose people who belong to this case.")
 
 
 def keep_details(
@@ -100,7 +107,8 @@ def open_identity_sheet(
         return IdentitySheet()
     note = uow.get(RegisterNote, request.case)
     everybody = people_of(request.case, Actor(by, "identity-sheet"), uow=uow, desk=desk)
-    people = tuple(one for one in everybody if one.label in asked)
+    doubted = list_doubted_labels(request.case, uow, desk)
+    people = tuple(one for one in everybody if one.label in set(asked) - doubted)
     facts: Facts = {
         "actor": by,
         "request": request.id,
@@ -109,5 +117,5 @@ def open_identity_sheet(
         "version": note.version,
     }
     desk.vault.log(LogEntry(new_id("log"), "identity-sheet-opened", request.case, facts))
-    gone = tuple(label for label in asked if label not in note.labels)
+    gone = tuple(label for label in asked if label not in note.labels or label in doubted)
     return IdentitySheet(people, gone, note.changed_at)

@@ -34,6 +34,7 @@ from services.intake.handlers.desk import Desk
 from services.intake.handlers.request_details import (
     Details,
     check_details,
+    check_people_belong,
     details_of,
     keep_details,
 )
@@ -79,6 +80,7 @@ def issue_requests(
     chosen = _check_ask(agencies, ask)
     asked = check_text(ask.asked, "asked", "what the agency is asked for")
     check_details(case, ask.details, uow)
+    check_people_belong(case, ask.details, uow, desk)
     if uow.count(Agency, id=chosen, active=False):
         raise Invalid("agencies", "Leave out the agencies that are retired.")
     already = uow.find(
@@ -175,6 +177,7 @@ def change_details(
     """
     request = open_request(request_id, uow)
     check_details(request.case, given, uow)
+    check_people_belong(request.case, given, uow, desk)
     keep_details(request, given, by=by, uow=uow, desk=desk)
     officers = officers_for(request, uow, desk)
     send_notice("request-changed", request.case, request_id, uow, people=officers)

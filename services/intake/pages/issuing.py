@@ -16,6 +16,7 @@ from services.intake.domain.requests import LEGAL_BASIS, AgencyRequest, RequestS
 from services.intake.front import Front, actor
 from services.intake.handlers import agency_forms, recipients, requests
 from services.intake.handlers.deadlines import timeline
+from services.intake.handlers.doubted_children import list_doubted_labels
 from services.intake.handlers.listing import shown_uploads
 from services.intake.handlers.register_people import people_of
 from services.intake.handlers.request_details import Details, details_of
@@ -156,7 +157,7 @@ def _report_asked(case: str, told: int, untold: Sequence[str]) -> Any:
 def _check_names(front: Front, case: str, typed: dict[str, Any]) -> list[Passage]:
     """Put labels into the typed letter if asked to; returns it marked if it still has names."""
     with front.units() as uow:
-        people = _people(front, case, uow)
+        people = people_of(case, Actor(actor(), "choose-people"), uow=uow, desk=front.desk)
     if typed.get("use_labels"):
         typed["asked"] = use_labels(mark_names(typed.get("asked", ""), people))
     marked = mark_names(typed.get("asked", ""), people)
@@ -240,7 +241,9 @@ def _offer_contact(front: Front, case: str, uow: UnitOfWork) -> str:
 
 
 def _people(front: Front, case: str, uow: UnitOfWork) -> tuple[RegisteredPerson, ...]:
-    return people_of(case, Actor(actor(), "choose-people"), uow=uow, desk=front.desk)
+    people = people_of(case, Actor(actor(), "choose-people"), uow=uow, desk=front.desk)
+    doubted = list_doubted_labels(case, uow, front.desk)
+    return tuple(person for person in people if person.label not in doubted)
 
 
 def _choices(

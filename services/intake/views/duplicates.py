@@ -5,8 +5,9 @@ from __future__ import annotations
 from itertools import combinations
 
 from services.intake.domain.cases import Case, CaseState
+from services.intake.handlers.doubted_children import split_name
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.case_details import _split_name, load_case_details
+from services.intake.review.handlers.case_details import load_case_details
 from services.intake.review.handlers.referrals import find_closed_as
 from services.intake.views.case_list import CaseList
 from shared.domain.policy import Action, Role, Target
@@ -38,9 +39,9 @@ def _list_keys(cases: CaseList, case: str) -> set[tuple[object, ...]]:
     """Any two of a child's names, birth date and incident date."""
     keys = set[tuple[object, ...]]()
     with ignore_destroyed_key():
-        details = load_case_details(case, uow=cases.uow, desk=cases.desk, is_for_matching=True)
+        details = load_case_details(case, uow=cases.uow, desk=cases.desk)
         for child in details.children:
             # An initial says too little.
-            names = sorted(word for word in _split_name(child.name) if len(word) > 1)
+            names = sorted(word for word in split_name(child.name) if len(word) > 1)
             keys.update(combinations(filter(None, (*names, child.born_on, details.incident_on)), 2))
     return keys

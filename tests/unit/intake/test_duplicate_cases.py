@@ -1,17 +1,28 @@
 """Closing a duplicate ends no deadline, and loses neither a child nor a referral."""
 
-from datetime import UTC, date, datetime
+from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
 from services.intake.domain.case_records import CaseRecord
+from services.intake.domain.requests import AgencyRequest
 from services.intake.handlers.case_records import Recording
+from services.intake.handlers.request_details import open_identity_sheet
 from services.intake.people.records import CaseMembership
 from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.starting_text import suggest_sections
 from shared.domain.policy import Role
-from tests.builders.intake.brought_in import FINISHED, Registers, bring_in, refer
+from tests.builders.intake.brought_in import (
+    FINISHED,
+    NOTIFIED,
+    REVIEWING,
+    Registers,
+    bring_in,
+    refer,
+)
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary, told
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
+from tests.builders.journeys.own_documents import text_of
 
 
 def take_on(site, **referred):
@@ -212,8 +223,8 @@ def test_reopening_follows_a_referral_through_a_second_duplicate(site, reopened,
 def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_database, belongs):
     """If they do not belong, the case's own date counts again and it has still to notify."""
     second = take_on(site, child_name="Sam Reed")
-    second.notifies()
     site.clock.move(days=2)
+    second.notifies()
     first = take_on(site, child_name="Tilly Doyle")
     own = first.clocks()["C1"]
     close_as_duplicate(second, first)
@@ -221,7 +232,7 @@ def test_a_child_and_dates_stay_until_the_other_manager_answers(site, make_datab
     reopen(second)
 
     assert handed["due_on"] < own["due_on"]
-    assert (first.clocks()["C1"], list_children(first)) == (handed, ["Tilly Doyle", "Sam Reed"])
+    assert (first.clocks()["C1"], list_children(first)) == (handed, ["Tilly Doyle"])
     assert "may be a duplicate" not in second.reads()
     assert told(site, "duplicate-reopened") == [{Role.MANAGER}]
     question = f"/cases/{first.case}/handed-over"
@@ -252,3 +263,143 @@ def test_nothing_is_asked_about_the_cases_own_child_or_after_closing_again(site)
     assert list_handed_over(first) == {}
     reopen(second)
     assert list(list_handed_over(first)) == ["Sam Doyle"]
+
+
+@pytest.mark.parametrize("stage", [NOTIFIED, REVIEWING])
+def test_an_old_case_is_not_closed_into_a_new_disclosure(site, stage):
+    """Both directions are refused, and neither refusal recommends the other."""
+    old = Manager(site, bring_in(site.browser(MANAGER, Role.MANAGER), stage).json["id"])
+    new = take_on(site)
+
+    for duplicate, continuing in ((old, new), (new, old)):
+        answer = close_as_duplicate(duplicate, continuing)
+        assert answer.status_code == 422
+        assert "Keep both" in summary(answer)["of"]
+    assert new.clocks()["C1"]["state"] == "running"
+
+
+def take_on_aware(site, days_ago, child_name):
+    """Return the manager at a case of which the local authority became aware some days ago."""
+    manager = take_on(site, child_name=child_name)
+    known = boxes("happened", manager.now - timedelta(days=days_ago))
+    manager.sends("facts/aware", known | {"reason": "It was known then"})
+    return manager
+
+
+def disown(manager, subject):
+    """Answer that a child or a date does not belong to the case."""
+    manager.sends("handed-over-answer", {"to": list_handed_over(manager)[subject], "belongs": "no"})
+
+
+@pytest.mark.parametrize("is_chain", [False, True])
+def test_a_true_duplicates_date_counts_once_a_wrong_ones_is_taken_back(site, is_chain):
+    """If the true duplicate is opened again too, its date is asked about in turn."""
+    wrong, true = take_on_aware(site, 12, "Sam Reed"), take_on_aware(site, 6, "Tilly Doyle")
+    kept = take_on(site, child_name="Tilly Doyle")
+    own_due, true_due = (case.clocks()["C1"]["due_on"] for case in (kept, true))
+    assert close_as_duplicate(wrong, true if is_chain else kept).status_code == 303
+    assert close_as_duplicate(true, kept).status_code == 303
+    reopen(wrong)
+    disown(kept, "Became aware")
+    assert kept.clocks()["C1"]["due_on"] == true_due
+
+    reopen(true)
+    disown(kept, "Became aware")
+    assert kept.clocks()["C1"]["due_on"] == own_due
+
+
+def close_into_unregistered_case(site, make_database):
+    """Return a case whose register has only another family's child, and that child's case."""
+    kept = Manager(site, refer(site, child_name="Tilly Doyle", happened_on="2026-11-20"))
+    kept.sends("take-on", boxes("aware_at", kept.now))
+    wrong = take_on(
+        site, child_name="Sam Reed", child_born_on="2020-02-01", child_address="9 Quince Row"
+    )
+    assert close_as_duplicate(wrong, kept).status_code == 303
+    Registers(site, make_database).read(kept.case)
+    return kept, wrong
+
+
+@pytest.mark.parametrize("belongs", ["", "no", "yes"])
+def test_a_handed_over_child_is_offered_only_once_she_belongs(site, make_database, belongs):
+    """Until then no form offers her, no request takes her and no section starts with her."""
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    reopen(wrong)
+    if belongs:
+        question = list_handed_over(kept)["Sam Reed"]
+        kept.sends("handed-over-answer", {"to": question, "belongs": belongs})
+
+    is_offered = belongs == "yes"
+    assert ("Sam Reed" in kept.reads("requests/new")) == is_offered
+    for page in ("people/family", "subject-access-request"):
+        assert ("Child B" in kept.reads(page)) == is_offered
+    with site.units() as uow:
+        sections = suggest_sections(Recording(kept.case, MANAGER, uow, site.desk))
+    assert ("Child B" in " ".join(sections.values())) == is_offered
+    sent = {
+        "agencies": site.agencies[0],
+        "asked": "Your records",
+        "return_types": "records",
+        "people": "Child B",
+        "contact": "The manager",
+    }
+    assert kept.tries("requests/new", sent).status_code == (303 if is_offered else 422)
+
+
+def test_an_agency_is_no_longer_told_of_a_child_whose_case_was_reopened(site, make_database):
+    """The request was made while the duplicate stood."""
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    sent = {"agencies": site.agencies[0], "asked": "Your records", "return_types": "records"}
+    kept.sends("requests/new", sent | {"people": "Child B", "contact": "The manager"})
+    reopen(wrong)
+
+    (request,) = site.find(AgencyRequest, case=kept.case)
+    with site.units() as uow:
+        sheet = open_identity_sheet(request, by=MANAGER, uow=uow, desk=site.desk)
+    assert (sheet.people, sheet.gone) == ((), ("Child B",))
+
+
+def test_a_handed_over_child_does_not_complete_the_register(site, make_database):
+    """The task is as open as it was before, whether or not the duplicate stands."""
+
+    def read_task(manager):
+        tasks = manager.reads().split("govuk-task-list__item")
+        return next(task for task in tasks if f"/cases/{manager.case}/register" in task)
+
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    assert "Completed" not in read_task(kept)
+    reopen(wrong)
+    assert "Completed" not in read_task(kept)
+
+
+def test_a_disowned_child_is_named_on_no_page_and_in_no_download(site, make_database):
+    """An earlier question about her counts too, and a mistaken answer can be corrected."""
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    reopen(wrong)
+    close_as_duplicate(wrong, kept)
+    reopen(wrong)
+    question = list_handed_over(kept)["Sam Reed"]
+    disown(kept, "Sam Reed")
+
+    shown = [
+        text_of(kept.browser.get(f"/cases/{kept.case}/whole-record.pdf").data),
+        kept.browser.api("GET", f"/cases/{kept.case}/handed-over").text,
+        kept.reads("handed-over"),
+        kept.reads("timeline"),
+    ]
+    for words in ("Sam Reed", "Quince", "February 2020", "2020-02-01"):
+        assert words not in " ".join(shown)
+    kept.sends("handed-over-answer", {"to": question, "belongs": "yes"})
+    assert "Sam Reed" in list_children(kept)
+
+
+def test_a_case_with_an_unanswered_child_is_not_closed_into_a_third(site, make_database):
+    """The third case would either lose her or take her for its own."""
+    kept, wrong = close_into_unregistered_case(site, make_database)
+    reopen(wrong)
+    third = take_on(site, child_name="Tilly Doyle")
+
+    assert "belongs" in summary(close_as_duplicate(kept, third))["of"]
+    disown(kept, "Sam Reed")
+    assert close_as_duplicate(kept, third).status_code == 303
+    assert list_children(third) == ["Tilly Doyle"]

@@ -200,3 +200,13 @@ def test_one_form_invites_a_partner_and_gives_them_a_seat(site, manager):
     )
     assert "Al Ng, DCS" in manager.get(f"/cases/{open_case(manager)}/people").text
     assert len(told(site, "invited-to-case")) == len(told(site, "invited-to-team")) == 1
+
+
+def test_the_team_page_says_why_a_reviewer_cannot_cover_for_a_signatory(site, manager, first):
+    """The manager has agreed already, so asking for her agreement would not help."""
+    leave = plan_leave(site, LA, 0, 5) | {"person": "per-reviewer"}
+    assert manager.send("/team", leave).status_code == 303
+
+    page = manager.get("/team").text
+    assert "cannot be both the reviewer and a signatory" in page
+    assert "agree to them here" not in page

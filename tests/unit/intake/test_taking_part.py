@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from services.intake.domain.documents import OwnDocument
+from services.intake.people.handlers import directory
 from shared.contracts.envelope import Event
+from tests.builders.intake.room import LA
 from tests.builders.intake.taking_part import ANN, family
 from tests.builders.intake.writers import logged, standing, word_of
 from tests.plain_words import jargon_in, said
@@ -152,3 +154,16 @@ def test_a_recall_of_the_relatives_bundle_shuts_their_advocate_out(family):
     assert not ann.is_in
     family.record("family-advocate", **ANN)
     assert "access was removed" in family.confirm(family.chosen()).text
+
+
+def test_an_advocate_is_refused_if_the_relative_gave_a_professionals_address(family):
+    """The manager leaves the address box empty."""
+    site = family.site
+    site.appoint_all(family.case)
+    with site.units() as uow:
+        (signatory,) = directory.see_some([LA], uow=uow, vault=site.vault)
+    family.choose("advocate", **ANN | {"reach": f"01632 960002 or {signatory.email.upper()}."})
+
+    answer = family.confirm(family.chosen(), email="")
+    assert (answer.status_code, "cannot be both" in answer.text) == (422, True)
+    assert logged(site, "advocate-confirmed") == []

@@ -61,7 +61,7 @@ def render_comparison(kind: Kind, values: Values, at: Recording) -> str:
 
 
 def _load_side(at: Recording) -> _Side:
-    details = load_case_details(at.case, uow=at.uow, desk=at.desk, is_for_matching=True)
+    details = load_case_details(at.case, uow=at.uow, desk=at.desk)
     described = set(map(describe_person, details.children))
     more = [line for line in details.children_text.splitlines() if line not in described]
     aware_on = timeline(at.case, at.uow).on(FactKind.AWARE)

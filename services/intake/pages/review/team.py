@@ -171,7 +171,7 @@ def _render_team(front: Front, form: Form) -> str:
         named = {who for one in members for who in (one.person, one.added_by)}
         names = front.staff.person_names(named, uow)
         uncovered = {
-            one.id: team_roles.list_uncovered_cases(one, uow, desk)
+            one.id: team_roles.group_uncovered_cases(one, uow, desk)
             for one in present
             if one.stands_in_on(today)
         }

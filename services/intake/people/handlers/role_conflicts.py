@@ -1,7 +1,8 @@
-"""Pairs of roles that would be refused today, and that an earlier release gave to one person."""
+"""Finds roles that do not go together: from an earlier release, or at an address in a text."""
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass
@@ -12,6 +13,8 @@ from services.intake.people.handlers import directory
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
+_ADDRESS = re.compile(r"\w[\w.+'-]*@[\w.-]*\w")
+
 
 @dataclass(frozen=True, slots=True)
 class RoleConflict:
@@ -21,6 +24,15 @@ class RoleConflict:
     name: str
     roles: tuple[str, str]
     reason: str
+
+
+def check_addresses_in(text: str, case: str, role: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Raise Conflict ``role-conflict`` if the roles at an address in the text rule this one out."""
+    addresses = set(map(domain.index_form, _ADDRESS.findall(text)))
+    holdings = directory.list_holdings([case], uow)
+    people = directory.see_some({held.person for held in holdings}, uow=uow, vault=vault)
+    addressed = {person.id for person in people if domain.index_form(person.email) in addresses}
+    domain.check_no_conflict(role, [held.role for held in holdings if held.person in addressed])
 
 
 def find_role_conflicts(

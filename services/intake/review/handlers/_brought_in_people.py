@@ -11,10 +11,10 @@ from services.intake.domain.earlier_steps import EXISTING_CASE
 from services.intake.domain.register_people import KINSHIP, RegisterNote
 from services.intake.handlers.case_records import Recording, holding, list_versions, values_of
 from services.intake.handlers.desk import service_actor
+from services.intake.handlers.doubted_children import split_name
 from services.intake.handlers.register_people import read_register
 from services.intake.review.handlers.case_details import (
     _read_details,
-    _split_name,
     load_case_details,
 )
 from services.intake.review.handlers.register_offer import (
@@ -83,7 +83,7 @@ def list_unread_relatives(at: Recording) -> list[str]:
 
 def _may_name_somebody(line: str) -> bool:
     """Return False for a line such as "No siblings" or "Father: not known"."""
-    words = _split_name(line) - _NOBODY
+    words = split_name(line) - _NOBODY
     return any(not KINSHIP.fullmatch(word.removesuffix("s")) for word in words)
 
 
@@ -104,7 +104,7 @@ def _describe_unread(offer: RegisterOffer, entries: Sequence[Mapping[str, Any]])
     read = {person.name for _, person in offer.people.values()}
     added = [name for entry in entries for name in entry.get("names", ()) if name not in read]
     for line in offer.unread:
-        if not any(_split_name(name) <= _split_name(line) for name in added):
+        if not any(split_name(name) <= split_name(line) for name in added):
             yield f"Lockgate could not read this: {line}"
 
 

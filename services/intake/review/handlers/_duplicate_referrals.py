@@ -10,8 +10,8 @@ from string import ascii_uppercase
 
 from services.intake.domain.case_records import Field, Values
 from services.intake.handlers.case_records import Kind, Recording, add_record, holding, values_of
+from services.intake.handlers.doubted_children import COPIED_REFERRAL
 from services.intake.review.handlers.case_details import (
-    _DUPLICATE_REFERRAL,
     PersonDetails,
     _is_same_child,
     _load_first_answers,
@@ -22,7 +22,7 @@ from services.intake.review.handlers.register_offer import _build_entry, _send_r
 from shared.domain.policy import Action
 
 DUPLICATE_REFERRAL = Kind(
-    _DUPLICATE_REFERRAL,
+    COPIED_REFERRAL,
     "Referrals and children from duplicate cases",
     "These came from cases that were closed as duplicates of this one. A child who was not on "
     "this case has been added to the register. Add the child to the notification too, and add "
@@ -70,7 +70,7 @@ def _letter(place: int) -> str:
 def _list_entries(duplicate: Recording, children: tuple[PersonDetails, ...]) -> dict[str, Values]:
     """Return what is to be copied. The keys are the same if the duplicate is closed again."""
     uow, desk = duplicate.uow, duplicate.desk
-    inherited = holding(_DUPLICATE_REFERRAL, duplicate.case, uow)
+    inherited = holding(COPIED_REFERRAL, duplicate.case, uow)
     entries: dict[str, Values] = {
         record.about: values
         for record, values in zip(inherited, values_of(inherited, desk), strict=True)

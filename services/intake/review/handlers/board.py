@@ -290,7 +290,7 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
             case: tuple(open_body(one, desk) for one in seats) if case in signing else seats
             for case, seats in seats_by_case(ids, uow).items()
         },
-        progress=Progress.of(ids, set(aside), uow),
+        progress=Progress.of(ids, set(aside), uow).discount_handed_children(uow, desk),
         unapproved=_unapproved(decisions, versions, facts, uow),
         held_files=uow.tally(WrongFile, ("case",), case=ids, access=FileAccess.HELD),
     )

@@ -6,17 +6,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from services.intake.domain.case_records import CaseRecord, Values
+from services.intake.domain.case_records import Values
 from services.intake.domain.earlier_steps import EXISTING_CASE
-from services.intake.handlers.case_records import values_of
-from services.intake.handlers.desk import Desk
+from services.intake.handlers.desk import Desk, service_actor
+from services.intake.handlers.doubted_children import HandedChild, list_handed_children, split_name
+from services.intake.handlers.register_people import people_of
 from services.intake.review.handlers.notification_pack import answers, children
 from shared.ports.unit_of_work import UnitOfWork
-from shared.text.folding import fold_case
-from shared.text.words import split_words
 
-_DUPLICATE_REFERRAL = "duplicate-referral"
-_HANDED_OVER, _HANDED_OVER_ANSWER = "handed-over", "handed-over-answer"
 _FROM_REFERRAL = {
     "child": {"name": "child_name", "born_on": "child_born_on", "address": "child_address"},
     "incident": {"happened_on": "happened_on", "description": "what"},
@@ -61,26 +58,24 @@ def offer_from_referral(kind: str, referral: Values) -> dict[str, str]:
     return {name: referral[source] for name, source in asked.items() if referral.get(source)}
 
 
-def load_case_details(
-    case: str, *, uow: UnitOfWork, desk: Desk, is_for_matching: bool = False
-) -> CaseDetails:
+def load_case_details(case: str, *, uow: UnitOfWork, desk: Desk) -> CaseDetails:
     """Each part as the notification has it or, until that part is saved, as the referral does.
 
     What happened is also the referral's if the notification leaves it empty. The children of
-    duplicate cases come after the case's own. If a duplicate is opened again, its children stay
-    until this case's manager says that they do not belong. ``is_for_matching`` leaves them out
-    until she says that they do, or the slip itself would make the two cases look alike.
+    duplicate cases come after the case's own. If a duplicate is opened again, its children are
+    left out until this case's manager says that they belong, even if the notification has them.
     """
+    handed = list_handed_children(case, uow, desk)
     details = _read_details(
         _load_first_answers(case, uow, desk),
         incident=answers("incident", case, uow, desk),
         around=answers("circumstances", case, uow, desk),
-        notified=list(children(case, uow, desk).values()),
+        notified=_leave_out_doubted(list(children(case, uow, desk).values()), handed),
     )
-    handed_over = _list_handed_over(case, uow, needs_answer=is_for_matching)
-    for referral in values_of(handed_over, desk):
-        child = _read_child(offer_from_referral("child", referral))
-        if child.name and not any(_is_same_child(child, known) for known in details.children):
+    for handed_child in handed:
+        child = PersonDetails(handed_child.name, handed_child.born_on, handed_child.address)
+        is_known = any(_is_same_child(child, known) for known in details.children)
+        if handed_child.belongs == "yes" and not is_known:
             lines = filter(None, (details.children_text, describe_person(child)))
             details = replace(
                 details, children=(*details.children, child), children_text="\n".join(lines)
@@ -88,18 +83,42 @@ def load_case_details(
     return details
 
 
-def _list_handed_over(case: str, uow: UnitOfWork, *, needs_answer: bool) -> list[CaseRecord]:
-    """Return the entries from duplicate cases, without those that the manager has disowned."""
-    kinds = (_DUPLICATE_REFERRAL, _HANDED_OVER, _HANDED_OVER_ANSWER)
-    records = uow.find(CaseRecord, case=case, record_kind=kinds, holds=True, order_by="recorded_at")
-    belongs = {
-        record.about: record.outcome == "yes"
-        for record in records
-        if record.record_kind == _HANDED_OVER_ANSWER
-    }
-    referrals = [record for record in records if record.record_kind == _DUPLICATE_REFERRAL]
-    left = [record for record in records if record.record_kind == _HANDED_OVER]
-    return referrals + [record for record in left if belongs.get(record.id, not needs_answer)]
+def list_notified_children(case: str, uow: UnitOfWork, desk: Desk) -> list[Values]:
+    """Return the notification's children, without those who are unanswered or disowned."""
+    notified = list(children(case, uow, desk).values())
+    return _leave_out_doubted(notified, list_handed_children(case, uow, desk))
+
+
+def _leave_out_doubted(notified: Sequence[Values], handed: Sequence[HandedChild]) -> list[Values]:
+    doubted = [child for child in handed if child.belongs != "yes"]
+    return [
+        values
+        for values, person in zip(notified, map(_read_child, notified), strict=True)
+        if not any(child.fits([person.name], person.born_on) for child in doubted)
+    ]
+
+
+def has_own_register(case: str, uow: UnitOfWork, desk: Desk) -> bool:
+    """Return whether the register has somebody whom no duplicate put there.
+
+    A duplicate's child is enough if the case knows her as its own, or names no other child.
+    """
+    referred = _read_child(offer_from_referral("child", _load_first_answers(case, uow, desk)))
+    notified = map(_read_child, list_notified_children(case, uow, desk))
+    first_child = next((child for child in (referred, *notified) if child.name), None)
+    others = [
+        child
+        for child in list_handed_children(case, uow, desk)
+        if child.belongs != "yes"
+        or (
+            first_child
+            and not _is_same_child(first_child, PersonDetails(child.name, child.born_on))
+        )
+    ]
+    people = people_of(case, service_actor("list-people"), uow=uow, desk=desk) if others else ()
+    return not others or any(
+        not any(child.is_registered_as(person) for child in others) for person in people
+    )
 
 
 def _load_first_answers(case: str, uow: UnitOfWork, desk: Desk) -> Values:
@@ -135,13 +154,8 @@ def _is_same_child(child: PersonDetails, other: PersonDetails) -> bool:
     """Return whether one name is the other, or part of it, and no birth date tells them apart."""
     if child.born_on and other.born_on and child.born_on != other.born_on:
         return False
-    words, other_words = _split_name(child.name), _split_name(other.name)
+    words, other_words = split_name(child.name), split_name(other.name)
     return bool(words and other_words) and (words <= other_words or other_words <= words)
-
-
-def _split_name(name: str) -> set[str]:
-    """Return the words of a name. "O'Neill" and "ONeill" are one word."""
-    return set(split_words(fold_case(name).replace("'", "")))
 
 
 def _read_child(child: Values) -> PersonDetails:

@@ -32,18 +32,32 @@ from services.intake.handlers.deadlines import (
     take_back_fact,
     timeline,
 )
-from services.intake.review.handlers.case_details import (
-    _HANDED_OVER,
-    _HANDED_OVER_ANSWER,
-    PersonDetails,
+from services.intake.handlers.doubted_children import (
+    ANSWER,
+    QUESTION,
+    list_handed_children,
+    read_handed_child,
 )
+from services.intake.review.handlers.case_details import PersonDetails
+from services.intake.review.handlers.handed_dates import hand_over_again
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Action
 from shared.domain.typed_text import SIN_REFERENCE
 from shared.ports.unit_of_work import UnitOfWork
 
+
+def _hide_disowned_child(values: Values, at: Recording) -> Values:
+    """The sealed entry keeps her name, because that is how her entry in the register is known."""
+    asked = read_handed_child(values)
+    for child in list_handed_children(at.case, at.uow, at.desk) if asked.name else ():
+        if child.belongs == "no" and asked.fits([child.name], child.born_on):
+            unnamed = "A child who does not belong to this case"
+            return {**values, "child_name": unnamed, "child_born_on": "", "child_address": ""}
+    return values
+
+
 HANDED_OVER = Kind(
-    _HANDED_OVER,
+    QUESTION,
     "Children and dates from a case that was opened again",
     "A case was closed as a duplicate of this one, and has been opened again. These came from it. "
     "Each stays on this case until you say whether it belongs here. A notification that stays "
@@ -58,6 +72,7 @@ HANDED_OVER = Kind(
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
     barred=lambda _: "These entries are made when a duplicate is opened again.",
+    shows=_hide_disowned_child,
 )
 
 
@@ -86,10 +101,10 @@ def _ask(values: Values, subject: str, duplicate: Recording, holder: Recording) 
 
 def list_open_questions(cases: Collection[str], uow: UnitOfWork) -> list[CaseRecord]:
     """Return the children and dates on these cases for which no manager has answered."""
-    kinds = (_HANDED_OVER, _HANDED_OVER_ANSWER)
+    kinds = (QUESTION, ANSWER)
     records = uow.find(CaseRecord, case=tuple(cases), record_kind=kinds, holds=True)
-    answered = {record.about for record in records if record.record_kind == _HANDED_OVER_ANSWER}
-    questions = [record for record in records if record.record_kind == _HANDED_OVER]
+    answered = {record.about for record in records if record.record_kind == ANSWER}
+    questions = [record for record in records if record.record_kind == QUESTION]
     return [question for question in questions if question.id not in answered]
 
 
@@ -117,7 +132,10 @@ def _take_date_back(_record: CaseRecord, values: Values, at: Recording) -> None:
     if fact is None or values["belongs"] == "yes":
         return
     reason = "It came from a case that was not a duplicate of this one."
+    same_kind = [known for known in load_facts(at.case, at.uow) if known.kind is fact.kind]
     take_back_fact(fact, reason, by=at.by, uow=at.uow, desk=at.desk)
+    if fact == same_kind[-1]:  # Otherwise a later correction holds, and must not be undone.
+        hand_over_again(fact.kind, at)
     refresh(at.case, f"fact-{FactKind.TAKEN_BACK}", uow=at.uow, desk=at.desk)
     own = timeline(at.case, at.uow).fact(FactKind.SIN_SENT)
     if own and fact.kind is FactKind.SIN_SENT:
@@ -129,12 +147,12 @@ def _take_date_back(_record: CaseRecord, values: Values, at: Recording) -> None:
 
 
 HANDED_OVER_ANSWER = Kind(
-    _HANDED_OVER_ANSWER,
+    ANSWER,
     "Whether it belongs to this case",
-    "If a date does not belong here, the deadlines are counted from this case's own dates again. "
-    "If a child does not, Lockgate stops offering the child in forms and letters. Take the child "
-    "off the notification yourself. The child stays on the register, and hidden in copies, until "
-    "you remove them there.",
+    "If a date does not belong here, the deadlines are counted from the dates of this case and "
+    "its other duplicates. Forms and letters offer a child only once you say that the child "
+    "belongs. Take a child who does not off the notification yourself. The child stays on the "
+    "register, and hidden in copies, until you remove them there.",
     (
         Field(
             "belongs",
@@ -146,7 +164,7 @@ HANDED_OVER_ANSWER = Kind(
     ),
     writes=Action.CASE_MANAGE,
     reads=Action.CASE_MANAGE,
-    answers=_HANDED_OVER,
+    answers=QUESTION,
     outcome="belongs",
     check=_check_answer,
     then=_take_date_back,

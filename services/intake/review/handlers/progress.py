@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, TypeVar
 
@@ -18,10 +18,14 @@ from services.intake.domain.facts import FactKind, Timeline
 from services.intake.domain.messages import Message, MessageState
 from services.intake.domain.register_people import RegisterNote
 from services.intake.domain.uploads import Upload, UploadState
+from services.intake.handlers.desk import Desk
+from services.intake.handlers.doubted_children import COPIED_REFERRAL, QUESTION
 from services.intake.people.records import CaseMembership, Person
+from services.intake.review.handlers.case_details import has_own_register
 from shared.domain.document_names import FAMILY_LETTER, RAPID_REVIEW
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
+from shared.sealed.sealed_text import ignore_destroyed_key
 
 _T = TypeVar("_T")
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
@@ -107,6 +111,16 @@ class Progress:
             registered={one.id for one in uow.find(RegisterNote, id=cases) if one.labels},
             owed=owed_answers([one for one in read if one.record_kind == "question"], uow),
         )
+
+    def discount_handed_children(self, uow: UnitOfWork, desk: Desk) -> Progress:
+        """Return this with a register counted as not done if it has only duplicates' children."""
+        registered = set(self.registered)
+        for case in self.registered:
+            if (case, COPIED_REFERRAL) in self.recorded or (case, QUESTION) in self.recorded:
+                with ignore_destroyed_key():
+                    if not has_own_register(case, uow, desk):
+                        registered.remove(case)
+        return replace(self, registered=registered)
 
     def lacks(self, case: str, times: Timeline, seats: Sequence[CaseSeat]) -> set[str]:
         """The tasks of a case that are not done, by their names in ``next_step``."""

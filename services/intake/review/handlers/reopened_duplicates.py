@@ -60,7 +60,14 @@ def take_back_referral(reopening: CaseRecord, duplicate: Recording) -> None:
     origins = {duplicate.case, *map(_find_origin, inherited)}
     giver, dates = duplicate, None
     for holder in _follow_closings(duplicate):
-        dates = _list_handed_dates(giver, holder, dates)
+        passed_on = _list_handed_dates(giver, holder, dates)
+        # A date comes straight from a duplicate's duplicate when a wrong one is taken back.
+        direct = [
+            fact
+            for origin in sorted(origins - {giver.case})
+            for fact in _list_handed_dates(replace(duplicate, case=origin), holder, None)
+        ]
+        dates = passed_on + direct
         entries = holder.uow.find(
             CaseRecord,
             case=holder.case,

@@ -24,10 +24,11 @@ from services.intake.domain.starting_sentences import (
 from services.intake.handlers.asked_agencies import list_asked_agencies
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.desk import service_actor
+from services.intake.handlers.doubted_children import list_offered_labels
 from services.intake.handlers.register_people import read_register
-from services.intake.review.handlers.case_details import load_case_details
+from services.intake.review.handlers.case_details import list_notified_children, load_case_details
 from services.intake.review.handlers.drafts import Part
-from services.intake.review.handlers.notification_pack import answers, children
+from services.intake.review.handlers.notification_pack import answers
 from shared.domain.agency_kinds import describe_agencies
 from shared.text.folding import fold_case
 from shared.text.words import split_words
@@ -49,7 +50,7 @@ def suggest_sections(at: Recording) -> dict[str, str]:
     register = _load_register(at)
     people = register.get("entries", [])
     incident_on = _find_incident_day(register, at)
-    subjects = _label_children(people, list(children(at.case, at.uow, at.desk).values()))
+    subjects = _label_children(people, list_notified_children(at.case, at.uow, at.desk))
     relatives = [
         _label(entry, {}) for role in _RELATIVES for entry in people if entry.get("role") == role
     ]
@@ -89,7 +90,7 @@ def list_typed_details(at: Recording) -> dict[str, str]:
     details = load_case_details(at.case, uow=at.uow, desk=at.desk)
     about_children = [
         f"{child['name'] or 'Not named'}. {question}: {child[field]}"
-        for child in children(at.case, at.uow, at.desk).values()
+        for child in list_notified_children(at.case, at.uow, at.desk)
         for field, question in _TYPED_ABOUT_A_CHILD.items()
         if child.get(field)
     ]
@@ -104,13 +105,14 @@ def list_typed_details(at: Recording) -> dict[str, str]:
 
 
 def _load_register(at: Recording) -> dict[str, Any]:
-    """Return the case's register, with only the people whom redaction has listed for intake."""
+    """Return the case's register, with only the people whom a form may offer."""
     notes = at.uow.find(RegisterNote, id=at.case)
     if not notes:
         return {}
     # The writer gets labels and ages, so the log must not say that she read the names.
     register = read_register(notes[0], service_actor("list-people"), at.desk)
-    listed = [entry for entry in register["entries"] if entry["label"] in notes[0].labels]
+    offered = list_offered_labels(at.case, at.uow, at.desk)
+    listed = [entry for entry in register["entries"] if entry["label"] in offered]
     return {**register, "entries": listed}
 
 

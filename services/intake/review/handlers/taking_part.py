@@ -19,7 +19,7 @@ from services.intake.domain.uploads import UploadState
 from services.intake.handlers.case_records import Recording, holding, values_of
 from services.intake.handlers.deadlines import open_case_record
 from services.intake.notices import send_notice
-from services.intake.people.handlers import access_sources, directory, guest_links
+from services.intake.people.handlers import access_sources, directory, guest_links, role_conflicts
 from services.intake.people.handlers.guest_links import Details, MadeLink
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import CaseMembership
@@ -175,8 +175,8 @@ def let_advocate_in(
 ) -> MadeLink:
     """Make the link of the advocate whom the record ``chosen`` names.
 
-    Raises Conflict ``advocate-changed``, ``release-recalled`` or ``case-destroyed``, and what a
-    relative's link raises.
+    Raises Conflict ``advocate-changed``, ``release-recalled``, ``role-conflict`` or
+    ``case-destroyed``, and what a relative's link raises.
     """
     open_case_record(at.case, at.uow)
     choices = {one.said[ADVOCATE][0].id: one for one in participants(at) if ADVOCATE in one.said}
@@ -189,6 +189,8 @@ def let_advocate_in(
         )
     if relative is None or not relative.advocate_waits:
         raise Conflict("advocate-changed", "The choice of advocate has changed. Read it again.")
+    reach = relative.said[ADVOCATE][1].get("reach", "")
+    role_conflicts.check_addresses_in(reach, at.case, Role.FAMILY.value, at.uow, desk.vault)
     who = Details(relative.advocate_name, email, mobile)
     made = guest_links.for_relative(
         at.case, relative.label, who, by=at.by, uow=at.uow, desk=desk, advocate_of=relative.person

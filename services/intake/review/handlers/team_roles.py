@@ -74,6 +74,19 @@ def list_uncovered_cases(deputy: TeamMember, uow: UnitOfWork, desk: Desk) -> lis
     ]
 
 
+def group_uncovered_cases(deputy: TeamMember, uow: UnitOfWork, desk: Desk) -> dict[str, list[Case]]:
+    """Return the uncovered cases by the role conflict that bars the deputy, or by "" if none."""
+    grouped: dict[str, list[Case]] = {}
+    for case in list_uncovered_cases(deputy, uow, desk):
+        try:
+            directory.check_roles_at_address(case.id, deputy.person, deputy.role, uow, desk.vault)
+        except Conflict as conflict:
+            grouped.setdefault(conflict.message, []).append(case)
+        else:
+            grouped.setdefault("", []).append(case)
+    return grouped
+
+
 def _copy_seats(case: str, by: str, uow: UnitOfWork, desk: Desk) -> dict[str, CaseSeat]:
     """The case's seat for the code of each standing one. A case that has set its own keeps them."""
     standing = standing_team.list_seats(uow, desk)

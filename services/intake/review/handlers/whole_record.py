@@ -326,7 +326,7 @@ class _Reader:
             else:
                 place = replace(at, request=one.about if one.about in agencies else "")
                 fields = (kind.asks(place) if kind.asks else kind.fields) if kind else ()
-                rows += self._answers(fields, values, called)
+                rows += self._answers(fields, kind.show(values, at) if kind else values, called)
             yield _Entry(title + ("" if one.holds else " (replaced since)"), rows)
 
     def _answers(

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 from functools import partial
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
@@ -11,37 +11,31 @@ from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.clocks import ClockCode, ClockState, ClockView, is_over
 from services.intake.domain.facts import WITH_THE_PANEL, FactKind
 from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import (
-    NewFact,
     all_clocks_of,
-    open_reference,
-    record_fact,
     timeline,
 )
+from services.intake.handlers.doubted_children import list_handed_children
 from services.intake.review.handlers._duplicate_referrals import (
     DUPLICATE_REFERRAL,
-    describe_hand_over,
     hand_over_referral,
 )
+from services.intake.review.handlers.handed_dates import hand_over_dates
 from services.intake.review.handlers.handed_over import (
     HANDED_OVER,
     HANDED_OVER_ANSWER,
     drop_open_questions,
 )
-from services.intake.review.handlers.notification_pack import answers
 from services.intake.review.handlers.referrals import (
     DUPLICATE,
     PASSED_ON,
-    REFERRAL,
     find_closed_as,
     tell_referrer,
 )
 from services.intake.review.handlers.reopened_duplicates import REFERRAL_TAKEN_BACK
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Action, Role
-from shared.domain.typed_text import SIN_REFERENCE
 
 _F = FactKind
 _DUTIES = (ClockCode.C1, ClockCode.C3, ClockCode.C5)
@@ -80,32 +74,59 @@ def _refuse_closed(at: Recording) -> str:
 
 def _check_duties(values: Values, at: Recording) -> None:
     """Refuse while closing would end a deadline that the other case does not keep."""
-    other_case = values["of"]
-    own, other = timeline(at.case, at.uow), timeline(other_case, at.uow)
-    if own.first((*WITH_THE_PANEL, _F.LCSPR_DECIDED)):
-        wrong = "This case is past its rapid review. Close the other one as the duplicate"
-    elif find_closed_as(other_case, at.uow) or other.fact(_F.NATIONAL_REVIEW):
+    other = replace(at, case=values["of"])
+    if early := _list_duties_done_too_early(at, other) | _list_duties_done_too_early(other, at):
+        wrong = (
+            f"One case met the deadline \u2018{min(early).called}\u2019 before the other's "
+            "harm was known, so that is a new incident. Keep both cases. If it is the same one, "
+            "correct the date on which the local authority became aware of it"
+        )
+    elif _is_past_rapid_review(at):
+        wrong = f"This case is past its rapid review. {_advise_keeping(at, other)}"
+    elif not _can_continue(other):
         wrong = "That case is a duplicate, was passed on or is a national review. Choose another"
-    elif lost := _list_duties(at.case, at) - _list_kept_duties(other_case, at):
+    elif lost := _list_lost_duties(at, other):
         wrong = (
             f"Closing this case would end its deadline \u2018{min(lost).called}\u2019, and the "
-            "other case has no such deadline. Keep this case, and close the other one instead. "
+            f"other case has no such deadline. {_advise_keeping(at, other)}. "
             "If this referral does not meet the threshold, record that first"
         )
-    elif early := _list_duties(at.case, at) & _list_duties_done_too_early(other_case, at):
-        wrong = (
-            f"The other case met the deadline \u2018{min(early).called}\u2019 before this incident "
-            "was known, so this is a new incident and needs its own case. If it is the same "
-            "incident, correct the date on which the local authority became aware of it"
-        )
-    elif _list_awaited_agencies(at.case, at) - _list_asked_agencies(other_case, at):
+    elif _list_awaited_agencies(at.case, at) - _list_asked_agencies(other.case, at):
         wrong = (
             "This case is waiting for an agency that the other case has not asked. Ask that "
             "agency in the other case, or cancel the request here"
         )
+    elif any(not child.belongs for child in list_handed_children(at.case, at.uow, at.desk)):
+        wrong = (
+            "This case has a child from a reopened duplicate. First say whether the child belongs"
+        )
     else:
         return
     raise WrongFields({"of": wrong})
+
+
+def _advise_keeping(kept: Recording, other: Recording) -> str:
+    """Recommend the opposite direction only if the other case's duties allow it."""
+    is_barred = (
+        _refuse_closed(other)
+        or _is_past_rapid_review(other)
+        or not _can_continue(kept)
+        or _list_lost_duties(other, kept)
+    )
+    return "Keep both cases" if is_barred else "Keep this case, and close the other one instead"
+
+
+def _is_past_rapid_review(at: Recording) -> bool:
+    return timeline(at.case, at.uow).first((*WITH_THE_PANEL, _F.LCSPR_DECIDED)) is not None
+
+
+def _can_continue(at: Recording) -> bool:
+    is_national = timeline(at.case, at.uow).fact(_F.NATIONAL_REVIEW)
+    return not (find_closed_as(at.case, at.uow) or is_national)
+
+
+def _list_lost_duties(closing: Recording, continuing: Recording) -> set[ClockCode]:
+    return _list_duties(closing.case, closing) - _list_kept_duties(continuing.case, continuing)
 
 
 def _list_duty_clocks(case: str, at: Recording) -> list[ClockView]:
@@ -131,14 +152,17 @@ def _list_kept_duties(case: str, at: Recording) -> set[ClockCode]:
     return done | _list_duties(case, at)
 
 
-def _list_duties_done_too_early(other_case: str, at: Recording) -> set[ClockCode]:
-    """Return what the other case had done before this harm was known: it was about something else.
+def _list_duties_done_too_early(earlier: Recording, later: Recording) -> set[ClockCode]:
+    """Return what one case had done before the other's harm was known. It was about something else.
 
     The day of the harm does not count. A child can tell today of abuse from before an old review.
     """
-    learnt_on = _find_day_learnt(at)
-    clocks = _list_duty_clocks(other_case, at)
-    return {clock.code for clock in clocks if clock.stopped_on and clock.stopped_on < learnt_on}
+    learnt_on = _find_day_learnt(later)
+    return {
+        clock.code
+        for clock in _list_duty_clocks(earlier.case, earlier)
+        if clock.stopped_on and clock.stopped_on < learnt_on and not clock.needless
+    }
 
 
 def _find_day_learnt(at: Recording) -> date:
@@ -163,34 +187,11 @@ def _list_asked_agencies(case: str, at: Recording) -> set[str]:
 
 
 def _hand_over(record: CaseRecord, values: Values, at: Recording) -> None:
-    _hand_over_dates(values["of"], at)
     continuing = replace(at, case=values["of"], changes="")
+    hand_over_dates(at, continuing)
     hand_over_referral(at, continuing)
     drop_open_questions(at, continuing)
     _tell_referrer(record, values, at)
-
-
-def _hand_over_dates(case: str, at: Recording) -> None:
-    """Awareness and the notification, where they are earlier and the pack has not gone."""
-    uow, desk = at.uow, at.desk
-    own, other = timeline(at.case, uow), timeline(case, uow)
-    reason, dates = describe_hand_over(at.reference), []
-    if aware := own.fact(_F.AWARE):
-        dates.append(NewFact(_F.AWARE, aware.happened_at, reason))
-    elif told := answers(REFERRAL.name, at.case, uow, desk).get("aware_at"):
-        dates.append(NewFact(_F.AWARE, datetime.fromisoformat(told), reason))
-    if (sent := own.fact(_F.SIN_SENT)) and not (own.withdrawal() or other.first(WITH_THE_PANEL)):
-        dates.append(
-            NewFact(sent.kind, sent.happened_at, reason, open_reference(sent, desk).evidence)
-        )
-    for fact in dates:
-        known = other.fact(fact.kind)
-        if known is None or fact.happened_at < known.happened_at:
-            record_fact(case, fact, by=at.by, uow=uow, desk=desk)
-            if fact.evidence:
-                text_checks.submit_text(
-                    SIN_REFERENCE, case, case, fact.evidence, by=at.by, uow=uow, desk=desk
-                )
 
 
 def _tell_referrer(record: CaseRecord, _values: Values, at: Recording) -> None:

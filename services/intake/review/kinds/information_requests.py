@@ -11,9 +11,9 @@ from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.facts import FactKind
-from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
 from services.intake.handlers.deadlines import NewFact, record_fact
+from services.intake.handlers.doubted_children import list_offered_labels
 from services.intake.review.handlers.information_answers import (
     NEITHER,
     NOT_AUTHORITY,
@@ -74,7 +74,7 @@ _SAR_DAY = _ask_day("When was it received?", "Or when proof of identity came, if
 
 
 def _ask_subject_access(at: Recording) -> tuple[Field, ...]:
-    labels = [label for one in at.uow.find(RegisterNote, id=at.case) for label in one.labels]
+    labels = list_offered_labels(at.case, at.uow, at.desk)
     people = [(f"FAMILY:{one}", one) for one in labels if re.fullmatch(RELATIVE_LABEL, one)]
     return (_WHO, replace(_WHOSE, options=(*people, *_WHOSE.options)), _WHAT, _SAR_DAY)
 
