@@ -245,7 +245,7 @@ def _found(text: str, register: Register, detectors: Sequence[Detector]) -> list
     found += stamped("postcode", list(find_named_homes(text, found)))
     found = list(split_nominals(text, found))
     found += stamped("later", later(text, found))
-    return adopt(parted(text, found))
+    return adopt(parted(text, found), text)
 
 
 @contextmanager

@@ -51,6 +51,7 @@ class _LabelIndex:
         self.highest_numbers: dict[str, int] = {}
         self.labels_by_last_word: dict[tuple[str, str], set[str]] = {}
         self.ends_of_full_names: set[tuple[str, str]] = set()
+        self.people_by_last_word: dict[str, set[tuple[str, ...]]] = {}
         for key, label in assigned.items():
             self.add(key, label)
 
@@ -61,6 +62,8 @@ class _LabelIndex:
             role = label[: number.start()]
             self.highest_numbers[role] = max(self.highest_numbers.get(role, 0), int(number.group()))
         base, _, value = key.partition("|")
+        if base[:1] in {"@", "?", "="} and (name := value.partition("|")[0].split()):
+            self.people_by_last_word.setdefault(name[-1], set()).add(tuple(name))
         if value:
             last_word = value.split()[-1]
             self.labels_by_last_word.setdefault((base, last_word), set()).add(label)
@@ -104,6 +107,10 @@ class Labeller:
         if key not in self.assigned:
             self.keep(key, known)
         return known
+
+    def list_names(self, like: Sequence[str]) -> Collection[tuple[str, ...]]:
+        """Return the words of each person's name that has a label, and ends as this one does."""
+        return self._open_index().people_by_last_word.get(like[-1], ()) if like else ()
 
     def avoid(self, labels: Iterable[str]) -> None:
         """Hand out none of these: the register, or a person, gave them to somebody."""

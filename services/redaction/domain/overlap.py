@@ -10,6 +10,7 @@ own, so the union of all proposals is covered afterwards.
 
 from __future__ import annotations
 
+import re
 from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable, Iterator
 from functools import partial
@@ -32,6 +33,9 @@ DROP_BELOW = 0.3
 LISTED = 0.1
 """The confidence of words that may be a name, and are listed for a person but not proposed."""
 _PREFIX = 2  # "O'" before a surname, no more
+# A comma or capitals show which is the surname. Without either, a third word may be the surname.
+_SURNAME_FIRST = re.compile(r"[^,]+, ?[^,]+|[^a-z,]{2,} [^,]*[a-z][^,]*")
+_MIDDLE_NAMES = re.compile(r"(?: [^\s,]+){1,3}")
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 DETAILS = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.POSSIBLE_NAME))
 """The kinds that professionals read as written."""
@@ -76,22 +80,32 @@ def registered_people(spans: Iterable[Span]) -> tuple[dict[int, Span], dict[int,
     return {s.start: s for s in held}, {s.end: s for s in held}
 
 
-def adopt(spans: Iterable[Span]) -> list[Span]:
+def adopt(spans: Iterable[Span], text: str = "") -> list[Span]:
     """Gives a rule's longer name to the registered person who holds both of its ends.
 
     "Mary-Anne MacDonald", found by rule, is the registered Mary Ann McDonald when the register
     claims its first and its last word for her. A surname alone proves nothing: that may be kin.
     A doubtful match of the register is as sure as the rule that finds a person in the same place.
+    Where ``text`` has the surname first, middle names come after the two ends.
     """
     every = list(spans)
     starts, ends = registered_people(every)
-    return [
-        _adopted(span, starts.get(span.start), ends[span.end])
-        if span.end in ends and span.category in PEOPLE
-        else span
-        for span in every
-        if not _is_guessed_owner(span, starts.get(span.start))
-    ]
+    adopted = []
+    for span in every:
+        first, last = starts.get(span.start), ends.get(span.end)
+        if _is_guessed_owner(span, first):
+            continue
+        if last is None and first is not None and _has_middle_names_last(text, span, first):
+            last = first._replace(start=first.end)
+        adopted.append(_adopted(span, first, last) if last and span.category in PEOPLE else span)
+    return adopted
+
+
+def _has_middle_names_last(text: str, span: Span, match: Span) -> bool:
+    """Whether a name is a registered "SURNAME, Given", and then more words on the same line."""
+    if not match.entry or not _MIDDLE_NAMES.fullmatch(text, match.end, span.end):
+        return False
+    return _SURNAME_FIRST.fullmatch(text, match.start, match.end) is not None
 
 
 def _is_guessed_owner(span: Span, person: Span | None) -> bool:

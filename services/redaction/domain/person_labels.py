@@ -68,7 +68,7 @@ def split_words(text: str) -> list[str]:
 
 def list_name_words(form: str) -> set[str]:
     """The words of the form with this key that tell who it is: no initials, numbers or roles."""
-    words = NameForm.from_key(form).words
+    words = NameForm.from_key(form).pieces
     folded = (fold_case(word) for word in words if len(word) > 1)
     # Recognition may have read a name's first letter as a digit.
     return {word for word in folded if word[1:].isalpha() or LETTER_WORD.fullmatch(word)} - GENERIC
@@ -101,8 +101,8 @@ class _Known:
         for key, label in labeller.assigned.items():
             if key.startswith("@|"):
                 form = NameForm.from_key(key[2:])
-                self._by_surname.setdefault(form.words[-1], []).append((form, label))
-        self._rivals = Counter(NameForm.from_key(key[2:]).words[-1] for key in here)
+                self._by_surname.setdefault(form.pieces[-1], []).append((form, label))
+        self._rivals = Counter(NameForm.from_key(key[2:]).pieces[-1] for key in here)
 
     def meet(self, key: str, own: Sequence[Mention]) -> str:
         """The label of somebody whose fullest form is new to the case."""
@@ -113,7 +113,8 @@ class _Known:
         told = form._replace(sex=min(sexes, default=""))
         met = [self._elsewhere(told)] if key.startswith("@") else []
         # Release 0.1.0 kept a label for each role of a name.
-        met += [self._labeller.assigned.get(f"{base}|{' '.join(form.words)}", "") for base in bases]
+        name = " ".join(form.pieces)
+        met += [self._labeller.assigned.get(f"{base}|{name}", "") for base in bases]
         free = (label for label in met if label and label not in self._present)
         label = next(free, "") or self._labeller.unused(bases[0])
         self._present.add(label)
@@ -124,7 +125,7 @@ class _Known:
 
     def _elsewhere(self, form: NameForm) -> str:
         """The label of the one person of other texts who can be meant, or nothing."""
-        surname = form.words[-1]
+        surname = form.pieces[-1]
         namesakes = self._by_surname.get(surname, []) if len(surname) > 1 else []
         fuller = {label for other, label in namesakes if shortens(form, other)}
         shorter = {
@@ -153,7 +154,8 @@ def suggest_people(
     by_word: dict[str, list[tuple[NameForm, str]]] = {}
     for form, label in people:
         if len(form.words) > 1:
-            for word in {form.words[0], form.words[-1], *nicknames.get(form.words[0], ())}:
+            first, last = form.pieces[0], form.pieces[-1]
+            for word in {form.words[0], form.words[-1], first, last, *nicknames.get(first, ())}:
                 by_word.setdefault(word, []).append((form, label))
     named = {label for form, label in people if len(form.words) > 1}
     found: dict[str, dict[str, str]] = {}

@@ -15,6 +15,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
 
 from services.redaction.detectors.entities.posts import find_role
+from services.redaction.detectors.ner.words import is_given_name
 from services.redaction.detectors.people.everybody import (
     Everybody,
     describe_stranger,
@@ -219,7 +220,18 @@ def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: se
     if home == mention.form and not mention.is_full:
         # Labelling cannot join "Nadia" to a name whose halves stand apart: "Rehman, Nadia".
         return not shortens(home, NameForm.from_key(people[0].form))
-    return home is not None and (home.key == people[0].form or home == mention.form)
+    is_home = home is not None and (home.key == people[0].form or home == mention.form)
+    return is_home and not _is_turned(mention, people[0])
+
+
+def _is_turned(mention: Mention, person: Person) -> bool:
+    """Return whether a mention is a stranger's name in another order: "RIGGS Chantelle".
+
+    "James Thomas" and "Thomas James" may be two people, so one word must be no first name.
+    """
+    written, known = mention.form.pieces, NameForm.from_key(person.form).pieces
+    is_reordered = written != known and sorted(written) == sorted(known)
+    return is_reordered and not all(map(is_given_name, written))
 
 
 def _prepare_labels(

@@ -161,12 +161,12 @@ def _list_shared_initials(text: str, people: Sequence[Span], register: Register)
 
 
 def _list_initials(text: str, person: Span) -> list[str]:
-    return [word[:1].upper() for word in name_form(text[person.start : person.end]).words]
+    return [word[:1].upper() for word in name_form(text[person.start : person.end]).pieces]
 
 
 def _identify(text: str, person: Span) -> str:
     """Return what two mentions of one person share: the register's label, or the surname."""
-    return person.entry or name_form(text[person.start : person.end]).words[-1]
+    return person.entry or name_form(text[person.start : person.end]).pieces[-1]
 
 
 def _is_no_name(text: str, found: re.Match[str]) -> bool:

@@ -11,6 +11,7 @@ from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Person, describe_entry
 from services.redaction.domain.labels import without_number
 from services.redaction.domain.name_forms import NameForm, owners, shortens
+from services.redaction.domain.person_names import list_pieces
 from services.redaction.domain.register import Entry, EntryKind
 from services.redaction.domain.spans import Category
 from services.redaction.domain.uncertain_labels import is_uncertain
@@ -63,7 +64,7 @@ def describe_stranger(form: NameForm, own: Sequence[Mention]) -> Person:
 
 def list_keys(words: tuple[str, ...]) -> set[str]:
     """The words under which whoever a name may mean is found."""
-    return {*words, " ".join(words), "".join(words)}
+    return {*words, *list_pieces(words), " ".join(words), "".join(words)}
 
 
 def select_connected(strangers: Sequence[Person], names: Iterable[tuple[str, ...]]) -> list[Person]:

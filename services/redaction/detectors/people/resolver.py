@@ -83,14 +83,20 @@ def _list_fits(
         fits = dict.fromkeys(everybody.list_near(words[0]), Fit.POSSIBLE)
     titled = {one: min(fit, one.judge_title(title)) for one, fit in fits.items()}
     # A first name or an initial says more than a title, unless it leaves several.
-    if len(words) == 1 or (any(titled.values()) and sum(map(bool, fits.values())) > 1):
+    is_surname = any(one.has_surname(words) for one in fits)
+    if (
+        len(words) == 1
+        or is_surname
+        or (any(titled.values()) and sum(map(bool, fits.values())) > 1)
+    ):
         fits = titled
     if mention.is_full and any(one.entry and words in one.names for one in fits):
-        # A registered name, written whole, is not the beginning of a stranger's longer one.
+        # A registered name, written whole, is not the beginning of a stranger's longer one. Nor is
+        # it another registered name in a different order, or with a middle name added.
         fits = {
             one: fit
             for one, fit in fits.items()
-            if one.entry or any(name[-1] == words[-1] for name in one.names)
+            if (fit is Fit.TYPED if one.entry else any(name[-1] == words[-1] for name in one.names))
         }
     return {one: fit for one, fit in fits.items() if fit}
 

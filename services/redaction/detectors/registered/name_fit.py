@@ -7,12 +7,15 @@ from enum import IntEnum
 from functools import lru_cache
 from typing import NamedTuple
 
+from rapidfuzz.distance import OSA
+
 from services.redaction.detectors.scoring.names import parse_name, parts
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.domain.kinship import name_kin
 from services.redaction.domain.labels import without_number
 from services.redaction.domain.name_forms import NameForm, shortens
+from services.redaction.domain.person_names import join_like, list_pieces, tidy_mention
 from services.redaction.domain.register import Entry
 from services.redaction.domain.roles import is_professional
 
@@ -26,17 +29,14 @@ _GROWN = frozenset({"mr", "mrs"})
 _WHOSE = re.compile(r"[a-z]+(?: [a-z0-9])?['\u2019]s\b|\b(?:of|to|for)\b[^;]*")
 _HOUSEHOLD = frozenset({"child", "baby", "sibling", "parent", "mother", "father", "carer"})
 
-_POSSESSIVE = re.compile(r"['\u2019][sS]?\Z")
-_INITIAL = re.compile(r"(?<=\b[A-Z])\.(?=[A-Z])")
-
 
 @lru_cache(8192)
 def split_name(written: str) -> tuple[str, tuple[str, ...]]:
     """The title and the words of a name, folded, with the surname last."""
     if re.fullmatch("[A-Z]{2}", written):
         return "", tuple(written.lower())
-    name = parse_name(_INITIAL.sub(" ", _POSSESSIVE.sub("", " ".join(written.split()))))
-    return name.title, tuple(filter(None, (name.given, *name.middle, name.surname)))
+    name = parse_name(tidy_mention(written))
+    return name.title, name.words
 
 
 class Fit(IntEnum):
@@ -79,6 +79,10 @@ class Person(NamedTuple):
         """How well some words fit their names."""
         return max((_judge(words, title, name) for name in self.names), default=Fit.NONE)
 
+    def has_surname(self, words: tuple[str, ...]) -> bool:
+        """Whether some words are their surname and no more: "Haigh Wood" of Stacey Haigh-Wood."""
+        return any(join_like(words, name) == name[-1:] for name in self.names)
+
     def judge_title(self, title: str) -> Fit:
         """The best that a surname with this title can fit: "Mr Okafor" is no mother or child."""
         if title in self.cues or title not in _SEXES:
@@ -107,18 +111,35 @@ def _list_words(names: tuple[tuple[str, ...], ...]) -> frozenset[str]:
 
 
 def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:
+    words = join_like(words, name)
     said = " ".join(words)
     if said == name[-1] or said in parts(name[-1]):
         return Fit.TYPED
     if words[1:]:
-        turned = [(*words[1:], words[0])] if words[0][1:] else []
-        fits = any(shortens(NameForm(one), NameForm(name)) for one in (words, *turned))
-        return Fit.TYPED if fits or words == name[: len(words)] else Fit.NONE
+        return _judge_several(words, name)
+    name = join_like(name, words)
+    if said == name[-1]:
+        return Fit.TYPED
     if said == name[0]:
         return Fit.POSSIBLE if title in cues.PLAIN_TITLES else Fit.TYPED
     if said in parts(name[0]) or said in NICKNAMES.get(name[0], ()):
         return Fit.GENERATED
     return Fit.POSSIBLE if said in name else Fit.NONE
+
+
+def _judge_several(words: tuple[str, ...], name: tuple[str, ...]) -> Fit:
+    """Return how well two or more words fit one name."""
+    turned = [(*words[1:], words[0])] if words[0][1:] else []
+    is_shorter = any(shortens(NameForm(order), NameForm(name)) for order in (words, *turned))
+    if is_shorter or words == name[: len(words)]:
+        return Fit.TYPED
+    has_same_pieces = sorted(list_pieces(words)) == sorted(list_pieces(name))
+    # A register often lacks the middle names that police and hospital systems print.
+    adds_middle_name = len(name) > 1 and (words[0], words[-1]) == name
+    if has_same_pieces or adds_middle_name:
+        return Fit.GENERATED
+    is_misspelt = "-" in name[0] and OSA.distance("-".join(words), name[0]) == 1  # "Ellie May"
+    return Fit.POSSIBLE if is_misspelt else Fit.NONE
 
 
 def describe_entry(entry: Entry) -> Person:

@@ -83,7 +83,10 @@ class Naming:
         title, said = split_name(text[hit.start : hit.end])
         fits = {n: describe_entry(self.entries[n]).judge_title(title) for n in hit.entries}
         best = frozenset(n for n, fit in fits.items() if fit and fit == max(fits.values()))
-        return best if best or (hit.kind is FormKind.SURNAME and not said[1:]) else hit.entries
+        is_surname = (hit.kind is FormKind.SURNAME and not said[1:]) or any(
+            describe_entry(self.entries[n]).has_surname(said) for n in hit.entries
+        )
+        return best if best or is_surname else hit.entries
 
     def _named(self, numbers: frozenset[int], kind: FormKind) -> tuple[Category, str, Reason, str]:
         first = self.entries[min(numbers)]

@@ -10,12 +10,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from enum import IntEnum
-from itertools import chain, pairwise, product
+from itertools import chain, pairwise, permutations, product
 from typing import NamedTuple
 
 from services.redaction.detectors.registered.other_scripts import list_chinese_forms
 from services.redaction.detectors.scoring import names as nm
 from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import Entry, EntryKind
@@ -64,6 +65,9 @@ _GENERIC = words(
     sixth form upper lower middle park road street town village city new old north south east
     west first girls boys all saints our lady holy foster agency team court farm hall lodge view"""
 )
+_KINDS_OF_BODY = heads.SCHOOLS | heads.HEALTH | heads.BODIES
+_FEWEST_PIECES = 3  # two words are turned with each of their spellings
+_MOST_PIECES = 5  # six words have 720 orders, and are found by their parts
 _USER = 6  # letters of the name of a letter box that is somebody's
 _TELLING = 5  # letters; a longer first word tells a school by itself
 _PIECE = 3  # letters on either side of a gap that a scanner saw
@@ -107,9 +111,22 @@ def forms_of(entry: Entry, number: int) -> Iterator[Form]:
 def _name_forms(entry: Entry) -> Iterator[tuple[str, FormKind]]:
     person = entry.kind is EntryKind.PERSON
     for name in entry.names:
-        yield from person_forms(name) if person or nm.parse_name(name).title else body_forms(name)
+        is_personal = person or _is_practitioner(entry, name)
+        yield from person_forms(name) if is_personal else body_forms(name)
     if person:
         yield from ((text, FormKind.FULL) for text in _crossed(entry))
+
+
+def _is_practitioner(entry: Entry, name: str) -> bool:
+    """Whether an entry that is no person's gives a person's name: "Dr Patel" for a surgery.
+
+    A school, a place or a name that says what it is has no title: "Lady Jane Grey Primary School".
+    """
+    if entry.kind in {EntryKind.SCHOOL, EntryKind.PLACE}:
+        return False
+    parsed = nm.parse_name(name)
+    says_what_it_is = not _KINDS_OF_BODY.isdisjoint(parsed.words[1:])
+    return bool(parsed.title) and not says_what_it_is
 
 
 def _contact_forms(entry: Entry) -> Iterator[tuple[str, FormKind]]:
@@ -144,8 +161,21 @@ def person_forms(value: str) -> Iterator[tuple[str, FormKind]]:
         # "Ali" is what Ali Li is called, before it is an initial joined to the surname.
         own = {text for text, kind in forms if kind in {FormKind.GIVEN, FormKind.MIDDLE}}
         yield from (one for one in forms if one[1] is not FormKind.JOINED or one[0] not in own)
+        yield from ((form, FormKind.FULL) for form in _reordered(nm.parse_name(spelling)))
         whole = nm.plain(spelling)
         yield whole, FormKind.FULL if " " in whole else FormKind.GIVEN
+
+
+def _reordered(name: nm.PersonName) -> Iterator[str]:
+    """A name of three words or more in each order, with a space or a hyphen between neighbours."""
+    pieces = " ".join(name.words).replace("-", " ").split()
+    if not _FEWEST_PIECES <= len(pieces) <= _MOST_PIECES:
+        return
+    for order in permutations(range(len(pieces))):
+        glues = [" -" if after == before + 1 else " " for before, after in pairwise(order)]
+        for chosen in product(*glues):
+            rest = (glue + pieces[at] for glue, at in zip(chosen, order[1:], strict=True))
+            yield pieces[order[0]] + "".join(rest)
 
 
 def _person_forms(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:

@@ -1,28 +1,20 @@
-"""What the parts of a person's name are, and the forms in which each part is written."""
+"""The forms in which each part of a person's name is written."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
 from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
-from services.redaction.detectors.wordlist import words
+from services.redaction.domain.person_names import NAMES_TOO, PARTICLES, PersonName, read_name
 from shared.text.folding import fold
 
 TITLES = cues.TITLES
 TITLE = re.compile(rf"(?i:{cues.any_of(cues.PLAIN_TITLES)})\b")
 """The titles that are nothing else."""
-PARTICLES = words(
-    """de del della der den di da dos das do du la le les van von zu af av al el ul ur bin ibn
-    ben bint binti binte abu abd umm st saint ter ten te y e i ap ab ferch verch o d l mac mc mag ni
-    nic ui"""
-)
-_POST = words("""jr snr sr junior senior ii iii obe mbe qc kc phd md ba bsc msc esq""")
-# Titles and letters after a name that are names as well: "Major Shepherd", "Di Lee", "John Senior".
-_NAMES_TOO = cues.NAME_TITLES | words("senior junior ba")
 _UMLAUTS = str.maketrans(
     {"ä": "ae", "ö": "oe", "ü": "ue", "Ä": "Ae", "Ö": "Oe", "Ü": "Ue", "å": "aa", "Å": "Aa",
      "ø": "oe", "Ø": "Oe"}
@@ -34,25 +26,6 @@ _ENDINGS = (
 )  # fmt: skip
 
 
-@dataclass(frozen=True, slots=True)
-class PersonName:
-    """A name in parts, lower case and folded: ``given``, ``middle`` names, ``surname``."""
-
-    given: str = ""
-    middle: tuple[str, ...] = ()
-    surname: str = ""
-    title: str = ""
-
-
-_GAELIC = frozenset(
-    (first, "an") for first in ("mac", "mhic", "nic", "mag", "o", "ui")
-)  # "Mac an Bhaird"
-
-
-# "Uncle Sunday", "Baby Warsame": how somebody is called at home, no given name
-_KIN_FIRST = re.compile(rf"^ ?(?:{cues.any_of(cues.KIN_TITLES)}|big|little|lil)(?= [a-z]{{3,}})")
-
-
 def plain(value: str) -> str:
     """Folded, lower case, single spaces."""
     return re.sub(r"\s+", " ", fold(value).text.lower()).strip()
@@ -61,7 +34,7 @@ def plain(value: str) -> str:
 def readings(value: str) -> set[PersonName]:
     """The parts of a name, also if a title in it is a name, or the surname begins sooner."""
     ranks = set() if value.isupper() else {word.lower() for word in value.split() if word.isupper()}
-    read = {parse_name(value), parse_name(value, _NAMES_TOO - ranks)}
+    read = {parse_name(value), parse_name(value, NAMES_TOO - ranks)}
     return read | {longer for name in read for longer in _from_a_particle(name)}
 
 
@@ -75,29 +48,8 @@ def _from_a_particle(name: PersonName) -> Iterator[PersonName]:
 
 
 def parse_name(value: str, names: frozenset[str] = frozenset()) -> PersonName:
-    """The parts of a full name; "Surname, Given" and titles but for ``names`` are understood."""
-    titles, post = TITLES - names, _POST - names
-    text = _KIN_FIRST.sub("", re.sub(r"\([^)]*\)|\"[^\"]*\"", " ", plain(value)))
-    if "," in text:
-        last, _, first = text.partition(",")
-        if first.strip() and first.strip().rstrip(".") not in post:
-            text = f"{first} {last}"
-    words = [w.strip(".,;:") for w in text.replace(",", " ").split()]
-    words = [w for w in words if w]
-    title = ""
-    while len(words) > 1 and words[0] in titles:
-        first = words.pop(0)
-        title = title or first
-    while len(words) > 1 and words[-1] in post:
-        words.pop()
-    if not words:
-        return PersonName()
-    if len(words) == 1:
-        return PersonName(surname=words[0], title=title) if title else PersonName(given=words[0])
-    cut = len(words) - 1
-    while cut > 1 and (words[cut - 1] in PARTICLES or tuple(words[cut - 2 : cut]) in _GAELIC):
-        cut -= 1
-    return PersonName(words[0], tuple(words[1:cut]), " ".join(words[cut:]), title)
+    """The parts of a name in lower case and folded. ``names`` are never titles."""
+    return read_name(plain(value), names)
 
 
 def umlaut_form(value: str) -> str:

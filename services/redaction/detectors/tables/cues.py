@@ -12,6 +12,7 @@ from collections.abc import Iterable
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.wordlist import WordFile
 from services.redaction.domain.kinship import select_kin
+from services.redaction.domain.titles import select_titles
 
 _FILE = WordFile("cues")
 
@@ -41,15 +42,15 @@ KIN_TITLES = select_kin("address")
 RELATIONS = KIN | heads.RELATIONS
 """Kin, and whatever else one person is to another: "lodger", "witness"."""
 
-TITLES = _tagged("titles")
-POLITE_TITLES = _tagged("titles", "polite")
-PLAIN_TITLES = _tagged("titles", "plain")
+TITLES = select_titles()
+POLITE_TITLES = select_titles("polite")
+PLAIN_TITLES = select_titles("plain")
 """The titles that are nothing else."""
 TITLE_AS_WRITTEN = any_of(title.capitalize() for title in PLAIN_TITLES)
 """A regular expression for those, with their capital."""
-FORMAL_TITLES = _tagged("titles", "formal")
+FORMAL_TITLES = select_titles("formal")
 """Those that are taken out together with a registered name; a rank or an office stays."""
-NAME_TITLES = _tagged("titles", "name")
+NAME_TITLES = select_titles("name")
 """Those that are names as well: "Major Shepherd", "Di Lee"."""
 
 SPEECH = _tagged("speech")

@@ -1,0 +1,219 @@
+"""Order, capitals and hyphens do not change whom a name means."""
+
+import json
+import random
+
+import pytest
+
+from services.redaction.detectors.base import detect
+from services.redaction.detectors.registered.name_fit import split_name
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.name_forms import name_form
+from services.redaction.domain.policy import replacements
+from services.redaction.domain.register import load_register
+from services.redaction.engine.identifying import identify_names, list_named
+from shared.domain.audience import Audience
+
+FAMILY = [
+    {"label": "Child A", "kind": "person", "role": "child", "names": ["Ellie-Mae Brannigan"]},
+    {"label": "Sibling 1", "kind": "person", "role": "sibling", "names": ["Jayden Brannigan"]},
+    {"label": "Mother", "kind": "person", "role": "parent", "names": ["Stacey Haigh-Wood"]},
+    {"label": "Father", "kind": "person", "role": "parent", "names": ["Darren Brannigan"]},
+]
+
+
+def write_copies(*texts, entries=FAMILY, stored=None):
+    """Return the reviewer's copy of each text of one case."""
+    register, labeller = load_register(json.dumps({"entries": entries})), Labeller(stored)
+    found = [detect(text, register) for text in texts]
+    people = [
+        person
+        for text, spans in zip(texts, found, strict=True)
+        for person, _ in list_named(text, spans, labeller)
+    ]
+    copies = []
+    for text, spans in zip(texts, found, strict=True):
+        named = identify_names(text, spans, register, people, labeller)
+        final = [named[span][0] if span in named else span for span in spans]
+        copy = text
+        changes = replacements(text, final, Audience.parse("REVIEWER"), register, labeller)
+        for change in reversed(list(changes)):
+            copy = copy[: change.start] + change.text + copy[change.end :]
+        copies.append(copy)
+    return copies
+
+
+@pytest.mark.parametrize(
+    ("text", "copy"),
+    [
+        (
+            "Victim: BRANNIGAN, Jayden Thomas\nJayden has a broken rib.",
+            "Victim: [Sibling 1]\n[Sibling 1] has a broken rib.",
+        ),
+        ("Suspect: BRANNIGAN Darren Paul", "Suspect: [Father]"),
+        ("It names Ellie-Mae Louise Brannigan.", "It names [Child A]."),
+        ("Ellie May was quiet.", "[Child A or Person 1?] was quiet."),
+        ("Darren Jayden Brannigan came.", "[Father or Person 1?] came."),
+        ("Mrs Haigh Wood left.", "[Mother] left."),
+        ("Mr Haigh Wood left.", "[Person 1] left."),
+        ("Jayden Brannigan Smith rang.", "[Person 1] rang."),
+    ],
+)
+def test_a_registered_name_is_read_with_the_parts_that_the_register_lacks(text, copy):
+    """A middle name is theirs. Another surname, or another sex, is somebody else."""
+    assert write_copies(text) == [copy]
+
+
+@pytest.mark.parametrize(
+    ("full", "short"),
+    [
+        ("Mrs Joanne Firth-Naylor", "Mrs Firth-Naylor"),
+        ("Mrs Joanne Firth Naylor", "Mrs Firth-Naylor"),
+        ("Mrs Joanne Firth-Naylor", "Mrs Firth Naylor"),
+        ("Mrs Joanne Firth-Naylor", "Mrs Naylor"),
+        ("Mr Piet van der Berg", "Mr van der Berg"),
+        ("Mrs Siobhan O'Rourke", "Mrs O'Rourke"),
+        ("Insp Jane Hallworth", "Inspector Hallworth"),
+    ],
+)
+def test_an_unregistered_person_has_one_label_in_a_file_and_across_files(full, short):
+    """A surname of several words is one surname."""
+    first, second = f"{full} rang at nine.", f"{short} rang at nine."
+
+    [together] = write_copies(f"{first}\n{second}")
+    apart = write_copies(first, second)
+
+    for copies in (together.splitlines(), apart):
+        assert copies[0] == copies[1]
+        assert copies[0].endswith(" 1] rang at nine.")
+
+
+def test_an_unregistered_name_with_its_surname_first_keeps_its_label():
+    """As a table prints it."""
+    [copy] = write_copies("Chantelle Riggs rang.\nRIGGS Chantelle\tseen")
+
+    assert copy == "[Person 1] rang.\n[Person 1]\tseen"
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        ("Mr Omar Hussein Ali", "Mr Hussein Ali"),
+        ("Mr John D Pickersgill", "Mr Dennis Pickersgill"),
+        ("Mr Tom Ben Pickersgill", "Mr Ben Pickersgill"),
+        ("Mr James Thomas", "Mr Thomas James"),
+        ("Mrs Joanne Firth-Naylor", "Mr Firth-Naylor"),
+    ],
+)
+def test_two_people_who_share_some_words_keep_two_labels(first, second):
+    """The last two of three names are no surname unless a hyphen says so."""
+    [copy] = write_copies(f"{first} rang. {second} came.")
+
+    assert copy == "[Person 1] rang. [Person 2] came."
+
+
+@pytest.mark.parametrize(
+    "written",
+    ["Dr Banerjee-Cole", "BANERJEE-COLE, Sunita", "Insp Jane Hall", "Jo Smith OBE", "J.R. Hartley"],
+)
+def test_labels_and_matching_read_the_same_parts(written):
+    """Both start from one parser."""
+    assert name_form(written).words == split_name(written)[1]
+
+
+def test_two_labels_that_an_earlier_release_gave_stay_two():
+    """Copies that went out have both."""
+    stored = {"@|joanne firth naylor|f": "Person 1", "@|firth naylor|f": "Person 2"}
+    text = "Mrs Joanne Firth-Naylor rang. Mrs Firth-Naylor came."
+
+    assert write_copies(text, stored=stored) == ["[Person 1] rang. [Person 2] came."]
+
+
+def test_a_name_that_an_earlier_release_labelled_keeps_its_label():
+    """Its key has the rank as a first name."""
+    stored = {"@|insp jane hallworth|": "Officer 4", "@|tom hallworth|": "Person 2"}
+    text = "Insp Jane Hallworth rang Tom Hallworth."
+
+    assert write_copies(text, stored=stored) == ["[Officer 4] rang [Person 2]."]
+
+
+@pytest.mark.parametrize("title", ["Lady", "Lord", "Sir", "Dr"])
+def test_a_school_has_no_title(title):
+    """So its last word is no surname."""
+    name = f"{title} Jane Grey Primary School"
+    entries = [*FAMILY, {"label": "School 1", "kind": "school", "names": [name]}]
+
+    [copy] = write_copies(f"She attends {name}. Emailed school nurse.", entries=entries)
+
+    assert copy == "She attends [School 1]. Emailed school nurse."
+
+
+def test_a_surgery_that_is_registered_by_its_doctor_is_found_by_the_surname():
+    """The entry gives a person's name, although its kind is another."""
+    entries = [{"label": "GP 1", "kind": "gp", "names": ["Dr Anil Patankar"]}]
+
+    assert write_copies("Patankar saw her.", entries=entries) == ["[GP 1] saw her."]
+
+
+GIVEN = ["Jayden", "Aisha", "Ellie Mae", "Mary Anne", "Tariq", "Niamh", "Kwame", "Sophie"]
+MIDDLE = ["", "", "Thomas", "Louise", "Imran"]
+SURNAMES = ["Brannigan", "Haigh Wood", "Okafor", "Firth Naylor", "Kowalczyk", "Begum"]
+
+
+def join_somehow(draw, part):
+    """Return a double-barrelled part with a hyphen or a space."""
+    return part.replace(" ", draw.choice(" -"))
+
+
+def write_somehow(draw, given, middle, surname):
+    """Return a name in any order and capitals."""
+    first = f"{join_somehow(draw, given)} {middle}".strip()
+    last = join_somehow(draw, surname)
+    first_case, last_case = draw.choice(
+        [(str, str), (str, str.upper), (str.upper, str.upper), (str.lower, str.lower)]
+    )
+    first, last = first_case(first), last_case(last)
+    shuffled = [*first.split(), last]
+    draw.shuffle(shuffled)
+    return draw.choice(
+        [f"{first} {last}", f"{last}, {first}", f"{last} {first}", " ".join(shuffled)]
+    )
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_a_registered_name_gets_its_label_however_it_is_written(seed):
+    """In a family whose members share surnames and middle names."""
+    draw = random.Random(seed)
+    surnames = draw.sample(SURNAMES, 2)
+    people = {
+        f"Sibling {number}": (given, draw.choice(MIDDLE), draw.choice(surnames))
+        for number, given in enumerate(draw.sample(GIVEN, 4), 1)
+    }
+    entries = [
+        {
+            "label": label,
+            "kind": "person",
+            "role": "sibling",
+            "names": [" ".join(join_somehow(draw, part) for part in parts if part)],
+        }
+        for label, parts in people.items()
+    ]
+    labels = [label for label in people for _ in range(8)]
+    texts = [f"Seen today: {write_somehow(draw, *people[label])}." for label in labels]
+
+    copies = write_copies(*texts, entries=entries)
+
+    expected = [f"Seen today: [{label}]." for label in labels]
+    assert dict(zip(texts, copies, strict=True)) == dict(zip(texts, expected, strict=True))
+
+
+def test_two_registered_people_with_the_same_parts_are_never_taken_for_each_other():
+    """The written order decides."""
+    entries = [
+        {"label": "Father", "kind": "person", "role": "parent", "names": ["Hussein Ali Omar"]},
+        {"label": "Uncle", "kind": "person", "role": "relative", "names": ["Omar Ali Hussein"]},
+    ]
+
+    [copy] = write_copies("Hussein Ali Omar rang. Omar Ali Hussein came.", entries=entries)
+
+    assert copy == "[Father] rang. [Uncle] came."
