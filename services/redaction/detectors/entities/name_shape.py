@@ -14,7 +14,7 @@ from services.redaction.detectors.entities.cued import NOBODY
 from services.redaction.detectors.entities.runs import LINKING, head
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.tables import cues, heads
@@ -25,6 +25,7 @@ from services.redaction.detectors.tables.things import THINGS
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.overlap import DROP_BELOW, moved
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Span
 
 PARTICLE = (

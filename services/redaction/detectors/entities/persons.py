@@ -12,7 +12,7 @@ from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import LINKING, Token, head, is_word_name
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import (
     MONTH_NAMES,
@@ -26,6 +26,7 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.nations import FAITHS, HOME, HOME_PEOPLES, PEOPLES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category
 
 _SURNAME_HEADS = words(

@@ -11,13 +11,14 @@ from functools import lru_cache
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span
 
 NAME = "proper-names"

@@ -16,7 +16,7 @@ from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.entities.small_surnames import small_surnames
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import VERBS, before, opens_sentence
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.ocr_repair import mended
@@ -25,6 +25,7 @@ from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.overlap import moved
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span, stamped
 
 _LINE_END = re.compile(

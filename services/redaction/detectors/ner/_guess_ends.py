@@ -30,7 +30,7 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.scoring.context import before
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured import labelled
 from services.redaction.detectors.tables.care_words import CARE_WORDS
@@ -38,6 +38,7 @@ from services.redaction.detectors.tables.form_words import FORM_WORDS
 from services.redaction.detectors.tables.heads import FIELDS, PLAIN
 from services.redaction.detectors.text._gaps import Gap, Gaps
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, moved
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -14,10 +14,11 @@ from collections.abc import Mapping
 from services.redaction.detectors.registered.mentions import Hit
 from services.redaction.detectors.registered.misspelt import Neighbours
 from services.redaction.detectors.registered.variants import FormKind
-from services.redaction.detectors.scoring.names import PARTICLES, TITLE
+from services.redaction.detectors.scoring.names import TITLE
 from services.redaction.detectors.scoring.never_names import is_when
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.phonetics import LOOKS_LIKE
+from services.redaction.domain.person_names import PARTICLES
 
 _NOBODY: frozenset[int] = frozenset()
 _PARTS = frozenset((FormKind.GIVEN, FormKind.SURNAME, FormKind.NICK, FormKind.MIDDLE))

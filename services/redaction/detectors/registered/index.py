@@ -11,10 +11,11 @@ from services.redaction.detectors.registered.mentions import PERSONAL
 from services.redaction.detectors.registered.other_scripts import list_chinese_forms
 from services.redaction.detectors.registered.short_forms import clips, ends
 from services.redaction.detectors.registered.variants import SHORT_NAME, FormKind, forms_of
-from services.redaction.detectors.scoring.names import PARTICLES, parse_name
+from services.redaction.detectors.scoring.names import parse_name
 from services.redaction.detectors.scoring.vocabulary import ordinary, wordy
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.folding import squash
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.register import Entry, EntryKind
 
 _LONG_JOINED = 8

@@ -19,6 +19,7 @@ from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.detectors.wordlist import words
+from services.redaction.domain.person_names import PersonName
 from services.redaction.domain.register import Entry, EntryKind
 
 
@@ -166,7 +167,7 @@ def person_forms(value: str) -> Iterator[tuple[str, FormKind]]:
         yield whole, FormKind.FULL if " " in whole else FormKind.GIVEN
 
 
-def _reordered(name: nm.PersonName) -> Iterator[str]:
+def _reordered(name: PersonName) -> Iterator[str]:
     """A name of three words or more in each order, with a space or a hyphen between neighbours."""
     pieces = " ".join(name.words).replace("-", " ").split()
     if not _FEWEST_PIECES <= len(pieces) <= _MOST_PIECES:
@@ -178,7 +179,7 @@ def _reordered(name: nm.PersonName) -> Iterator[str]:
             yield pieces[order[0]] + "".join(rest)
 
 
-def _person_forms(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
+def _person_forms(name: PersonName) -> Iterator[tuple[str, FormKind]]:
     firsts = nm.given_forms(name.given) if name.given else set()
     lasts = nm.surname_forms(name.surname) if name.surname else set()
     yield from _alone(name, firsts, lasts)
@@ -207,7 +208,7 @@ def _person_forms(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
             yield from ((f"{last}{gap}{name.given} {link}", FormKind.FULL) for gap in (" ", ", "))
 
 
-def _two_part(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
+def _two_part(name: PersonName) -> Iterator[tuple[str, FormKind]]:
     """Names whose given name or surname may be two words ("Wing Yan Cheung", "Omar Hussein Ali")."""
     first, last = f"{name.given} {name.middle[0]}", f"{name.middle[-1]} {name.surname}"
     yield first, FormKind.FULL
@@ -225,9 +226,7 @@ def _two_part(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
         yield f"{name.middle[-1]}{name.surname}{glue}{name.given}", FormKind.JOINED
 
 
-def _alone(
-    name: nm.PersonName, firsts: set[str], lasts: set[str]
-) -> Iterator[tuple[str, FormKind]]:
+def _alone(name: PersonName, firsts: set[str], lasts: set[str]) -> Iterator[tuple[str, FormKind]]:
     for text in firsts:
         yield text, FormKind.GIVEN
     for text in lasts:
@@ -245,7 +244,7 @@ def _alone(
         yield from _parted(text)
 
 
-def _on_scans(name: nm.PersonName) -> Iterator[tuple[str, FormKind]]:
+def _on_scans(name: PersonName) -> Iterator[tuple[str, FormKind]]:
     """Each misread part by itself, and beside the other, which may be a word ("5am Child")."""
     for part in {name.given, name.surname, *name.middle}:
         yield from ((read, FormKind.MISREAD) for read in _misread_part(part))
@@ -268,7 +267,7 @@ def _parted(text: str) -> Iterator[tuple[str, FormKind]]:
             yield f"{text[:at]} {text[at:]}", FormKind.PARTED
 
 
-def _initialled(name: nm.PersonName, lasts: set[str]) -> Iterator[tuple[str, FormKind]]:
+def _initialled(name: PersonName, lasts: set[str]) -> Iterator[tuple[str, FormKind]]:
     first = name.given[0]
     for last in lasts:
         bare = re.sub(r"[^a-z]", "", last)

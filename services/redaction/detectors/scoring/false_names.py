@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.function_names import is_function_word
 from services.redaction.detectors.scoring.language import WORD, foreign_sentences
-from services.redaction.detectors.scoring.names import PARTICLES, TITLES
+from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
@@ -21,6 +21,7 @@ from services.redaction.detectors.tables.function_words import POLITE_YOU, WELSH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
 from services.redaction.domain.overlap import PEOPLE, moved
+from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import SHORT_MONTH
 from shared.text.folding import fold
