@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 
-from services.redaction.detectors.ner.spreading import FIRM, find_mentions
+from services.redaction.detectors.ner.spreading import FIRM, find_mentions, list_ways_written
 from services.redaction.detectors.structured._same_numbers import (
     find_hidden,
     fold_number,
@@ -53,11 +53,11 @@ def locate_names(reading: Reading, found: Findings) -> dict[str, list[int]]:
     for span in filter(_is_stranger, found if found.names else ()):
         written = LETTER_WORD.finditer(reading.text, span.start, span.end)
         words = {low: one for one in written if (low := fold_word(one[0])) in found.names}
-        for name in _add_pairs(list(words)):
+        for name in [*_add_pairs(list(words)), *found.names & _list_ways_written(words)]:
             starts.setdefault(name, []).append(span.start)
         if span.confidence >= FIRM:
             clear = [low for low in words if not overlaps(reading.doubtful, *words[low].span())]
-            sure.update(_add_pairs(clear))
+            sure.update(_add_pairs(clear), found.names & _list_ways_written(clear))
     for span in found:
         for number in found.names.intersection(list_forms(reading.text, span)):
             starts.setdefault(number, []).append(span.start)
@@ -75,7 +75,12 @@ def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
         words.update(one[0] for one in LETTER_WORD.finditer(text, done, start))
         done = max(done, end)
     words.update(one[0] for one in LETTER_WORD.finditer(text, done))
-    return numbers.union(map(fold_word, words))
+    folded = set(map(fold_word, words))
+    return numbers | folded | _list_ways_written(folded)
+
+
+def _list_ways_written(words: Iterable[str]) -> set[str]:
+    return {way for word in words for way in list_ways_written(word)}
 
 
 def find_case_mentions(reading: Reading, names: Collection[str]) -> list[Span]:

@@ -16,6 +16,7 @@ from functools import lru_cache
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.allow_list import Ranges
+from services.redaction.detectors.scoring.name_starts import is_called_by_kin, is_only_a_verb
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.tables import cues, heads
@@ -500,6 +501,12 @@ def _fits_kin(text: str, start: int, found: re.Match[str]) -> bool:  # noqa: ARG
     return _WORK_OR_PEOPLE.isdisjoint(parts)
 
 
+def _fits_relative(text: str, start: int, found: re.Match[str]) -> bool:
+    if found.group("v").lower() in _PEOPLES:
+        return is_called_by_kin(text, *found.span("v"))
+    return _fits_kin(text, start, found)
+
+
 def _fits_work(text: str, start: int, found: re.Match[str]) -> bool:  # noqa: ARG001 - as the others
     parts = _parts(found)
     if len(parts) == 1:
@@ -540,6 +547,8 @@ def _fits_rank(text: str, start: int, found: re.Match[str]) -> bool:
         return False
     if first == "major":
         return False  # "the Sergeant Major"
+    if found.group("v").isupper() and is_only_a_verb(found.group("v")):
+        return False  # "DOCTOR CALLED"
     numbered = text[found.start("v") - 2].isdigit()
     bare = found.group("v").islower() or text[start : start + 2] in {"PS", "DS", "ps", "ds"}
     bare = bare and not text.endswith(("T/", "A/"), 0, start)  # temporary, acting
@@ -629,7 +638,7 @@ _FITS = {
     "nick": _fits_person,
     "called": _fits_called,
     "called-small": _fits_called_small,
-    "kin": _fits_kin,
+    "kin": _fits_relative,
     "nick-small": _fits_small,
     "patron": _fits_capital,
     "our lady": _fits_capital,

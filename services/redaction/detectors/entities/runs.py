@@ -11,6 +11,7 @@ from functools import lru_cache
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
+from services.redaction.detectors.scoring.name_starts import is_only_a_verb
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
 from services.redaction.detectors.tables import cues, heads
@@ -321,6 +322,8 @@ class Run:
                 self.memory.people.setdefault(low, category)
 
     def _person(self, at: int, stop: int, sure: float, least: int = 1) -> None:
+        while stop - at > least and is_only_a_verb(self.tokens[at].text):
+            at += 1
         while (
             stop - at > least
             and self._plain(self.tokens[stop - 1])

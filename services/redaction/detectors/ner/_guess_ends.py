@@ -60,6 +60,9 @@ _AFTER_TITLE = re.compile(
     r"\b(?:Mrs?|Ms|Miss|Dr)\.?[ \t]+(?:[A-Z]\.?[ \t]+){0,3}"
     r"(?P<surname>[A-Z][A-Za-z]+)(?=[\t\n]|   |\Z)"
 )
+_LINE_HEADING = re.compile(r"(?<=\n)(?P<first>[A-Z][a-z]+)(?: [a-z]+){1,2}:")
+_MEASURE = re.compile(r"(?:(?<![\w/:.-])\d+(?:\.\d+)?(?: ?[a-z%/]+)?\s+|/ ?)\Z")  # not a date
+_PAGE = 3_000  # characters
 _OWN_GUESSES = frozenset((RULES, LEARNED, MODEL))
 _TITLED = "run.titled"
 _CLOSED = "\n~_\n"  # no rule reads across it
@@ -109,6 +112,8 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
         pieces = [_make_piece(text, gaps, start, end, found) for start, end in ranges]
         if span.detector == REGISTER:
             ended += _end_registered_name(span, pieces)
+        elif _heads_many_lines(text, pieces[-1]):
+            ended.append(moved(span, span.start, pieces[-2].end))
         else:
             ended += _end_guessed_name(text, span, pieces, crossed)
     return ended
@@ -221,7 +226,8 @@ def _end_guessed_name(
     joined = set()  # to the piece before
     halves = set()  # of one person's name, which keep the guess's label
     for index, (left, right) in enumerate(pairwise(pieces)):
-        if index in answers or not _are_halves(text, span, left, right):
+        is_apart = index in answers or _is_only_a_mark(text, span, left, gaps[index], right)
+        if is_apart or not _are_halves(text, span, left, right):
             continue
         kept |= {index, index + 1} if span.category in PEOPLE else {index}
         if all(map(_is_forename, left.words)):
@@ -253,6 +259,36 @@ def _answers_a_field(text: str, span: Span, piece: _Piece) -> bool:
         return False
     field, marks = before(text, piece.start)
     return marks.strip(" \t") == "" and field.istitle() and _asks_for_a_thing(fold_word(field))
+
+
+def _heads_many_lines(text: str, piece: _Piece) -> bool:
+    """Return whether a word begins what stands before a colon in several lines: "Call handler:"."""
+    heading = _LINE_HEADING.match(text, piece.start)
+    if heading is None or heading.end("first") != piece.end or is_cued(text, *piece[:2]):
+        return False
+    if not ordinary(piece.words[0]) or is_given_name(piece.words[0]):
+        return False
+    near = text[max(0, piece.start - _PAGE) : piece.end + _PAGE]
+    return f"\n{near}".count(f"\n{heading[0]}") > 1
+
+
+def _is_only_a_mark(text: str, span: Span, letter: _Piece, gap: Gap, name: _Piece) -> bool:
+    """Return whether a bare letter is a cross, a flag or a unit, and no initial of what follows.
+
+    A whole name needs no initial, and a unit or a flag follows its figure.
+    """
+    if letter.end - letter.start > 1 or not name.words or span.category not in PEOPLE:
+        return False
+    previous, _ = before(text, letter.start)
+    if of_people(previous) or fold_word(previous).rstrip(".") in _TITLES:
+        return False
+    cover = _find_cover(name, registered=False)
+    if cover is not None and " " in text[cover.start : cover.end]:
+        return gap.ends_line or is_given_name(name.words[0])
+    is_by_look = span.rule in {LEARNED, MODEL} and span.confidence < _FIRM
+    may_be_surname = _may_be_a_name(text, span, name) or any(map(is_listed_name, name.words))
+    measure = _MEASURE.search(text, max(0, letter.start - _CONTEXT), letter.start)
+    return is_by_look and not may_be_surname and measure is not None
 
 
 def _asks_for_a_thing(word: str) -> bool:

@@ -1,7 +1,11 @@
 """A name or an identifier that was found once, at its other mentions, in any letter case.
 
 A name that is also an everyday word ("Hope", "will") is judged in its sentence. One that is a
-function word ("In", "No") is a mention only where that sentence itself shows a name.
+function word ("In", "No") is a mention only where that sentence itself shows a name. Initials are
+mentions only in capitals.
+
+A short name is listed with the way it was written: "al" with "AL" if it was initials, and with "Al"
+if it was a word. One that an earlier release stored has neither, and is sought in any case.
 """
 
 from __future__ import annotations
@@ -9,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator
 
-from services.redaction.detectors.entities.name_shape import OPENERS
+from services.redaction.detectors.entities.name_shape import OPENERS, SHORT
 from services.redaction.detectors.entities.runs import LINKING
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
@@ -32,6 +36,7 @@ from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word
@@ -47,6 +52,8 @@ _OF_A_SENTENCE = LINKING | OPENERS  # words far more often than the surnames tha
 _ONLY_SOMEBODY_DOES = cues.SPEAKS | {"is", "was", "has"}
 _ENDS_A_LABEL = re.compile(r"\.? ?[:\t#\d]")  # "Crime No: 123"
 _SHORTEST = 3  # letters; anything shorter is judged in its sentence
+_MOST_INITIALS = 3
+_VOWEL = re.compile(r"[aeiouy]")
 
 
 def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -> set[str]:
@@ -68,9 +75,48 @@ def list_names(text: str, spans: Iterable[Span], scores: Scores | None = None) -
 
     spans = list(spans)
     numbers = {form for span in spans for form in list_forms(text, span)}
-    people = (s for s in spans if s.category in PEOPLE and not s.entry and s.confidence >= FIRM)
-    words = ((word, span) for span in people for word in LETTER_WORD.finditer(text, *span[:2]))
-    return numbers | {low for word, span in words if is_name(word, low := fold_word(word[0]), span)}
+    people = [span for span in spans if span.category in PEOPLE]
+    firm = [span for span in people if not span.entry and span.confidence >= FIRM]
+    words = ((word, span) for span in firm for word in LETTER_WORD.finditer(text, *span[:2]))
+    names = [(low, span) for word, span in words if is_name(word, low := fold_word(word[0]), span)]
+    return numbers | {low for low, _ in names} | set(_say_how_written(text, names, people))
+
+
+def _say_how_written(
+    text: str, names: Iterable[tuple[str, Span]], people: Iterable[Span]
+) -> Iterator[str]:
+    """Yield each short name in capitals where it is initials, and else as a word."""
+    short_names = [(low, span) for low, span in names if list_ways_written(low)]
+    known_initials = _list_initials(text, people) if short_names else set()
+    for low, span in short_names:
+        yield low.upper() if _is_initials(text, span, known_initials) else low.title()
+
+
+def list_ways_written(low: str) -> tuple[str, ...]:
+    """Return what ``list_names`` may hold beside a folded word, to say how it was written."""
+    return (low.upper(), low.title()) if 1 < len(low) <= _MOST_INITIALS else ()
+
+
+def _list_initials(text: str, people: Iterable[Span]) -> set[str]:
+    """Return the folded initials of the people, with and without their middle names."""
+    initials: set[str] = set()
+    for name in {text[span.start : span.end] for span in people}:
+        letters = "".join(word[:1] for word in name_form(name).pieces)
+        if len(letters) > 1 and len(name) > _MOST_INITIALS:
+            initials.update((letters, letters[0] + letters[-1]))
+    return initials
+
+
+def _is_initials(text: str, span: Span, known_initials: Collection[str]) -> bool:
+    """Return whether a span is initials, and no short name in capitals such as "JO" or "OBI"."""
+    written = text[span.start : span.end]
+    if len(written) > _MOST_INITIALS or not written.isupper():
+        return False
+    low = fold_word(written)
+    may_be_a_name = low in SHORT or _VOWEL.search(low) is not None
+    if not may_be_a_name:
+        return True
+    return low in known_initials and not is_shouted(text, span.start, span.end)
 
 
 def find_mentions(
@@ -87,10 +133,13 @@ def find_mentions(
         low, (start, end) = fold_word(word[0]), word.span()
         if low not in names or taken.touches(start, end):
             continue
+        is_only_initials = low.upper() in names and low.title() not in names
+        if is_only_initials and not word[0].isupper():
+            continue
         if low in FUNCTION_WORDS and not is_given_name(low):
             is_name = _is_believed(word, scores) or _stands_for_a_person(text, start, end)
         else:
-            is_name = _is_name(text, word, low, scores)
+            is_name = _is_name(text, word, low, scores) and not _opens_as_grammar(text, word)
         if is_name:
             yield made_by(NAME)(
                 start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
@@ -112,6 +161,11 @@ def _is_name(text: str, word: re.Match[str], low: str, scores: Scores | None) ->
     believed = _is_believed(word, scores)
     read = lowered(text) if is_shouted(text, start, end) else text
     return believed or is_alone(text, start, end) or _reads_as_name(read, start, end, low)
+
+
+def _opens_as_grammar(text: str, word: re.Match[str]) -> bool:
+    """Return whether a first name is the verb that leads its sentence: "Can mum come?"."""
+    return word[0].istitle() and function_names.is_function_word(text, *word.span())
 
 
 def _is_believed(word: re.Match[str], scores: Scores | None) -> bool:
@@ -138,7 +192,15 @@ def _stands_for_a_person(text: str, start: int, end: int) -> bool:
     is_in_title = gap == " " and following.istitle() and is_everyday(fold_word(following))
     ends_a_label = previous[:1].isupper() and _ENDS_A_LABEL.match(text, end)
     is_quoted = previous.lower() in cues.SPEAKS
-    return not (is_in_title or ends_a_label or is_quoted)
+    is_an_answer = _follows_a_choice(previous, marks) and (gap != " " or not following.islower())
+    return not (is_in_title or ends_a_label or is_quoted or is_an_answer)
+
+
+def _follows_a_choice(previous: str, marks: str) -> bool:
+    """Return whether a form's box, its stroke or its own small word comes first: "If No,"."""
+    if not previous[-1:].isalnum() or "/" in marks:
+        return not previous.endswith(".")
+    return previous.istitle() and previous.lower() in _OF_A_SENTENCE | {"if"}
 
 
 def _reads_as_name(text: str, start: int, end: int, low: str) -> bool:

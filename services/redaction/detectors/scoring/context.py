@@ -13,6 +13,7 @@ from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS, never_name
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
 from services.redaction.detectors.tables import cues
+from services.redaction.detectors.tables.function_words import MODALS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.places import TOWNS
 from services.redaction.detectors.tables.word_uses import AFTER
@@ -256,6 +257,9 @@ def opens_sentence(word: str, marks: str) -> bool:
     return word[-1] == "." and ended and word.rstrip(".").lower() not in TITLES
 
 
+_ASKING = MODALS | {"will"}
+_ITEM_LETTER = re.compile(r"[a-z]\.")
+_QUESTION = re.compile(r" [a-z][^.!?\n]{0,120}\?")
 _DID = re.compile(r" (?:also|still) (?:[a-z]{3,}ed|said|told|knew|went|came|was|had)(?![a-z])")
 
 
@@ -299,6 +303,7 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     if (
         many
         or numbered
+        or _opens_lettered_question(text, end, form, previous, then)
         or (
             never_name(form, "" if opened and previous.endswith(".") else prior, then, acts=acts)
             and not _with_another(text, end)
@@ -319,6 +324,14 @@ def judge(text: str, start: int, end: int, form: str, base: float, *, wordy: boo
     if then in _WORD_USE.get(form, ()) and marks_after.isspace() and not did:
         return _before_own_word(text, start, end, form, base)
     return _capital(text, start, end, form, base)
+
+
+def _opens_lettered_question(text: str, end: int, form: str, previous: str, then: str) -> bool:
+    """Return whether a verb opens a question of a list: "c. Will a medical be needed?"."""
+    if form not in _ASKING or not _ITEM_LETTER.fullmatch(previous):
+        return False
+    is_subject = then in VERBS or is_deed(then) or then in {"and", "or", "to"}
+    return not is_subject and _QUESTION.match(text, end) is not None
 
 
 def is_deed(word: str) -> bool:

@@ -123,6 +123,8 @@ class Gaps:
         if self._is_in_row(last.start):
             # The reader knows where a cell ends, and has given its short lines a line break.
             return False
+        if _ends_with_a_cell(last.line, lines):
+            return True
         _, *later_lines = lines.values()
         if any(self._text[line[0].start].islower() for line in later_lines):
             # Running text shows how wide its own column is.
@@ -148,6 +150,12 @@ def _is_wide(width: float, line: Sequence[Word]) -> bool:
     if not spaces:
         return width > _WIDE_IN_LETTERS * letter
     return width > _WIDE_IN_SPACES * median_low(spaces)
+
+
+def _ends_with_a_cell(number: int, lines: dict[int, list[Word]]) -> bool:
+    """Return whether a line's last word stands apart, as it does in a row and not in prose."""
+    spaces = _measure_spaces(lines[number])
+    return bool(spaces) and _is_wide(spaces[-1], lines[number]) and not _is_justified(number, lines)
 
 
 def _is_justified(number: int, lines: dict[int, list[Word]]) -> bool:

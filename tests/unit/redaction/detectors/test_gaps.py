@@ -170,3 +170,42 @@ def test_words_in_capitals_that_point_at_a_street_name_none():
 def test_a_post_where_a_form_is_signed_is_nobody():
     """Its place speaks for a name, so the judge is not asked."""
     assert list_hidden(print_page("Signed by Chairman            Date")) == []
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ["Serum folate     3.1 ug/L      Borderline", "Serum ferritin     40 ug/L      Normal"],
+        ["Vitamin D 40 nmol/L", "Borderline", "Sodium 140 mmol/L", "Normal"],
+    ],
+)
+def test_a_unit_or_a_flag_is_no_initial_of_the_next_cell(rows):
+    """The result stays."""
+    assert list_hidden(print_page(*rows)) == []
+
+
+def test_a_cross_is_no_initial_of_the_name_in_the_next_row():
+    """Each row keeps its person and its cross."""
+    text = print_page("Darren Pettifer      X", "Helen Ashworth      X", "Martina Pettifer      X")
+    assert list_hidden(text) == ["Darren Pettifer", "Helen Ashworth", "Martina Pettifer"]
+
+
+@in_every_layout
+@pytest.mark.parametrize(
+    "fields", [["J", "Trim"], ["J", "Sparrow"], ["J", "Thomas"], ["J", "Garcia Lopez"]]
+)
+def test_an_initial_in_its_own_cell_goes_with_its_surname(lay_out, fields):
+    """That holds for a surname that is a word or a forename."""
+    hidden = " ".join(list_hidden(lay_out(*fields)))
+    assert " ".join(fields[-2:]) in " ".join(hidden.split())
+
+
+def test_an_initial_after_a_rows_number_is_no_unit():
+    """Its surname is a listed one."""
+    assert "J Sparrow" in " ".join(list_hidden(print_page("12      J      Sparrow")))
+
+
+def test_a_row_ends_with_its_last_cell_though_that_reaches_the_margin():
+    """It is no full line of running text, so its cross is not the next person's initial."""
+    page = print_page("Darren Pettifer".ljust(97) + "X", "Helen Ashworth".ljust(60) + "X")
+    assert list_hidden(page) == ["Darren Pettifer", "Helen Ashworth"]

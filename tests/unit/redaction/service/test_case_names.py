@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 
 import pytest
 
+from services.redaction.detectors.ner.spreading import list_names
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.spans import Category, Findings, Reason, Span
 from services.redaction.engine.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.documents import reviews
@@ -269,3 +272,19 @@ def test_a_file_is_held_back_while_the_model_fails_on_a_new_register(make_databa
     assert not site.editions("a", EditionState.PROVED)
     site.hear("register.changed", version=2)
     assert [one.state for one in site.items("a")] == ["read"]
+
+
+def test_initials_reach_other_documents_only_in_capitals(make_database, clock):
+    """Once a third document has the word as a name, it is sought in any case."""
+
+    def detect_firmly(text, _register):
+        found = re.search(r"(?<=Signed )\w+", text)
+        person = Category.PERSON, "Person", Reason.THIRD_PARTY, "learned", 0.85
+        spans = [Span(*found.span(), *person)] if found else []
+        return Findings(spans, (), list_names(text, spans), by_model=True)
+
+    site = open_site(make_database, clock, detect_firmly)
+    upload(site, a="Then KJS rang, and later Kjs rang.", b="Signed KJS")
+    assert list_spread(site, "a") == {"KJS": "open"}
+    upload(site, c="Signed Kjs")
+    assert list_spread(site, "a") == {"KJS": "open", "Kjs": "open"}
