@@ -32,7 +32,7 @@ from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.structured import labelled
+from services.redaction.detectors.structured.number_ends import end_numbers
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.form_words import FORM_WORDS
 from services.redaction.detectors.tables.heads import FIELDS, PLAIN
@@ -49,13 +49,8 @@ _BODIES = frozenset(
     (Category.ORGANISATION, Category.SCHOOL, Category.HEALTH_PROVIDER, Category.PLACEMENT)
 )
 _NAMES = PEOPLE | _BODIES | {Category.PLACE}
-_NUMBERS = frozenset(
-    (Category.COURT_NUMBER, Category.CASE_NUMBER, Category.POLICE_NUMBER, Category.PHONE)
-)
 _TITLES = TITLES | {"doctor"}
 _OF_FORMS = CARE_WORDS | FIELDS | FORM_WORDS
-_FIGURE = re.compile(r"\d{1,4}|\d+[.,:]\d+|\d\d?/\d\d?")
-_DATE = re.compile(r"\d{1,4}([/.-])\d\d?\1\d{2,4}")
 _AFTER_TITLE = re.compile(
     r"\b(?:Mrs?|Ms|Miss|Dr)\.?[ \t]+(?:[A-Z]\.?[ \t]+){0,3}"
     r"(?P<surname>[A-Z][A-Za-z]+)(?=[\t\n]|   |\Z)"
@@ -93,18 +88,15 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
     gaps = Gaps(text, get_pages(text), rows_of(text))
     ended: list[Span] = []
     crossing: list[tuple[Span, list[Gap]]] = []
-    for span in spans:
+    for span in end_numbers(text, spans, gaps):
         is_name = span.category in (PEOPLE if span.detector == REGISTER else _NAMES)
-        is_number = span.category in _NUMBERS and span.detector != REGISTER
-        crossed = gaps.find(span.start, span.end) if is_name or is_number else []
+        crossed = gaps.find(span.start, span.end) if is_name else []
         ranges = _cut(span.start, span.end, crossed)
         is_in_boxes = all(end - start == 1 for start, end in ranges)
         if not crossed or is_in_boxes:
             ended.append(span)
-        elif is_name:
+        else:
             crossing.append((span, crossed))
-        elif not _is_made_of_figures(text, span, ranges):
-            ended.append(span)
 
     alone = _read_apart(text, [span for span, _ in crossing], gaps, read)
     for (span, crossed), found in zip(crossing, alone, strict=True):
@@ -135,20 +127,6 @@ def _cut(start: int, end: int, gaps: Sequence[Gap]) -> list[Range]:
     starts = [start, *(gap.end for gap in gaps)]
     ends = [*(gap.start for gap in gaps), end]
     return list(zip(starts, ends, strict=True))
-
-
-def _is_made_of_figures(text: str, span: Span, ranges: Sequence[Range]) -> bool:
-    """Return whether a number is only figures or dates side by side, which nothing announces.
-
-    A check digit proves nothing here, since one row of figures in ten has the right one.
-    """
-    if labelled.before(text, span.start) or labelled.named_before(text, span.start):
-        return False
-    values = [text[start:end] for start, end in ranges]
-    if not all(_FIGURE.fullmatch(value) or _DATE.fullmatch(value) for value in values):
-        return False
-    # People do write a telephone number in short groups, but never with a date among them.
-    return span.category is not Category.PHONE or any(map(_DATE.fullmatch, values))
 
 
 def _read_apart(
