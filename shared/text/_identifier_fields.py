@@ -41,6 +41,8 @@ class Shape:
         as_word: Returns the everyday word that the value may be instead, or None. The value is
             left alone if the detectors' dictionary has that word.
         wary: The value is left alone after words such as "version", "Regulation" or "batch".
+        unmistakable: Nothing else is written so, given that ``check`` holds. Any other shape is
+            labelled "number" or "reference", unless a cue or a heading says what it is.
     """
 
     pattern: str
@@ -50,6 +52,7 @@ class Shape:
     fits: Callable[[str], bool] | None = None
     as_word: Callable[[str], str | None] | None = None
     wary: bool = False
+    unmistakable: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

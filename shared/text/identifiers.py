@@ -278,10 +278,14 @@ def _take_last_letters(value: str) -> str:
 
 # -- The table
 
-# "log 212 of 8 Jan": calls are numbered anew each day
+# "log 212 of 8 Jan": calls are numbered anew each day. The detector marks the day as a date.
 _OF_DAY = r"\d{1,5} of (?:\d{2}[A-Z]{3}\d{2,4}|\d{1,2}(?:st|nd|rd|th)(?! [A-Za-z]{3})|\d{1,2}[/.]\d{1,2}(?:[/.]\d{2,4})?|\d{1,2}(?:st|nd|rd|th)? [A-Za-z][a-z]{2,8}(?: \d{4})?)"
 # A local number has no area code: "555965", "555965 or 555966".
 _TELEPHONE = r"[+(]?\d[\d \-().]{5,16}\d|\d{6}(?:(?: or |/|, )\d{6})*"
+_REFERENCE = r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})"
+
+ACCESS_CODE = Kind(label="password or code", category="device")
+"""Its value may be any word, so the detector ``access_codes`` has its cues."""
 
 # Where two rows fit equally well, the earlier one wins: a register's "crime URN" is a crime
 # reference, and not a police reference.
@@ -348,7 +352,7 @@ KINDS: tuple[Kind, ...] = (
         category="education-number",
         register_types=("upn",),
         page_name="Unique pupil number",
-        shapes=(Shape(r"[Aa][ \-]?999[ \-]?9999[ \-]?99[ \-]?99[ \-]?[9Aa]", 0.85, check=passes_upn_check, passed=0.98),),
+        shapes=(Shape(r"[Aa][ \-]?999[ \-]?9999[ \-]?99[ \-]?99[ \-]?[9Aa]", 0.85, check=passes_upn_check, passed=0.98, unmistakable=True),),
         cues=(
             Cue(
                 clear_words=("upn",),
@@ -423,7 +427,7 @@ KINDS: tuple[Kind, ...] = (
         category="state-number",
         register_types=("driving",),
         plug_in_entities=("UK_DRIVING_LICENCE",),
-        shapes=(Shape(r"[Aa9]{5}[ \-]?9{6}[ \-]?[Aa9]{2}[ \-]?[9A][Aa]{2}(?: ?99)?", 0.95, fits=_starts_with_letter),),
+        shapes=(Shape(r"[Aa9]{5}[ \-]?9{6}[ \-]?[Aa9]{2}[ \-]?[9A][Aa]{2}(?: ?99)?", 0.95, fits=_starts_with_letter, unmistakable=True),),
         cues=(
             Cue(
                 words=(
@@ -453,7 +457,7 @@ KINDS: tuple[Kind, ...] = (
         category="police-number",
         register_types=("pnc",),
         page_name="Police National Computer number",
-        shapes=(Shape(r"(?:99)?99/9{1,7}[Aa]", 0.85, check=passes_pnc_check, passed=0.97, fits=_has_police_serial),),
+        shapes=(Shape(r"(?:99)?99/9{1,7}[Aa]", 0.85, check=passes_pnc_check, passed=0.97, fits=_has_police_serial, unmistakable=True),),
         cues=(
             Cue(
                 clear_words=("pnc", "pncid"),
@@ -553,7 +557,7 @@ KINDS: tuple[Kind, ...] = (
         category="court-number",
         register_types=("court",),
         shapes=(
-            Shape(r"AA99A9{5}", 0.95),
+            Shape(r"AA99A9{5}", 0.95, unmistakable=True),
             Shape(r"[Aa]{2}99[Aa]9{5}", 0.8),
             Shape(r"AA99AA9{4}|A999A9{5}", 0.7, fits=_is_misread_court_number),
             Shape(r"9{4}[ \-\n]9{4}[ \-\n]9{4}[ \-\n]9{4}", 0.9, check=passes_luhn_check, passed=0.96),
@@ -598,16 +602,13 @@ KINDS: tuple[Kind, ...] = (
         category="case-number",
         cues=(
             Cue(
-                clear_words=("our ref", "your ref"),
                 words=(
                     "sin", "cdop", "steis", "strategic executive", "lado", "marac", "mappa",
                     "datix", "ulysses", "psirf", "lscp", "cscpr", "cspr", "lcspr", "dhr", "sar",
-                    "ncmd", "ecdop", "ehcp", "mash", "camhs", "ref", "reference", "complaint",
-                    "referral", "safeguarding", "notification", "leder", "learning review", "id",
-                    "identifier", "code", "booking", "voucher", "ticket", "invoice", "receipt",
-                    "membership", "parcel", "tracking",
+                    "ncmd", "ecdop", "ehcp", "mash", "camhs", "complaint", "referral",
+                    "safeguarding", "notification", "leder", "learning review",
                 ),
-                value=r"(?:[A-Z]{1,8}[/\- ]?)?[A-Z0-9]*\d[A-Z0-9]*(?:[/\-][A-Z0-9]+){0,4}(?<=[A-Z0-9]{2})",
+                value=_REFERENCE,
                 confidence=0.88,
             ),
         ),
@@ -627,6 +628,15 @@ KINDS: tuple[Kind, ...] = (
         label="reference",
         category="case-number",
         cues=(
+            Cue(
+                clear_words=("our ref", "your ref"),
+                words=(
+                    "ref", "reference", "id", "identifier", "code", "booking", "voucher", "ticket",
+                    "invoice", "receipt", "membership", "parcel", "tracking",
+                ),
+                value=_REFERENCE,
+                confidence=0.88,
+            ),
             Cue(
                 words=(
                     "job", "repair", "works order", "work order", "order", "prf", "epcr", "crew",
@@ -708,7 +718,7 @@ KINDS: tuple[Kind, ...] = (
         register_types=("vrm", "vehicle"),
         plug_in_entities=("UK_VEHICLE_REGISTRATION",),
         shapes=(
-            Shape(r"AA99[ \-\n]?AAA", 0.93, fits=_may_be_plate),
+            Shape(r"AA99[ \-\n]?AAA", 0.93, fits=_may_be_plate, unmistakable=True),
             Shape(r"aa99 ?aaa", 0.6, fits=_starts_with_no_word, as_word=_take_last_letters),
             Shape(r"AA99[ \-\n]?(?:A9A|AA9)", 0.6, fits=_is_misread_plate),
             Shape(r"AA(?:9a|a9)[ \-\n]?AAA", 0.6, fits=_is_misread_plate),
@@ -736,7 +746,7 @@ KINDS: tuple[Kind, ...] = (
         category="financial",
         register_types=("iban", "account"),
         plug_in_entities=("IBAN_CODE", "CRYPTO"),
-        shapes=(Shape(r"[Aa]{2}99[ \n]?(?:[A9]{4}[ \n]?){2,7}[A9]{1,4}", 0.6, check=passes_iban_check, passed=0.98),),
+        shapes=(Shape(r"[Aa]{2}99[ \n]?(?:[A9]{4}[ \n]?){2,7}[A9]{1,4}", 0.6, check=passes_iban_check, passed=0.98, unmistakable=True),),
         cues=(
             Cue(
                 words=("account", "acc", "acct", "a/c", "bank", "iban", "roll", "building society"),
@@ -760,7 +770,7 @@ KINDS: tuple[Kind, ...] = (
     Kind(
         label="sort code and account",
         category="financial",
-        shapes=(Shape(r"99-99-99[ /]{1,3}9{8}", 0.93),),
+        shapes=(Shape(r"99-99-99[ /]{1,3}9{8}", 0.93, unmistakable=True),),
     ),
     Kind(
         label="card number",
@@ -780,6 +790,7 @@ KINDS: tuple[Kind, ...] = (
         ),
     ),
     # -- Devices and telephones
+    ACCESS_CODE,
     Kind(
         label="device number",
         category="device",
@@ -797,7 +808,7 @@ KINDS: tuple[Kind, ...] = (
         label="network address",
         category="device",
         plug_in_entities=("IP_ADDRESS",),
-        shapes=(Shape(r"(?<!9\.)9{1,3}\.9{1,3}\.9{1,3}\.9{1,3}(?!\.9)", 0.9, fits=_is_network_address, wary=True),),
+        shapes=(Shape(r"(?<!9\.)9{1,3}\.9{1,3}\.9{1,3}\.9{1,3}(?!\.9)", 0.9, fits=_is_network_address, wary=True, unmistakable=True),),
     ),
     Kind(
         label="telephone number",
@@ -870,14 +881,14 @@ KINDS: tuple[Kind, ...] = (
         category="postcode",
         plug_in_entities=("UK_POSTCODE",),
         shapes=(
-            Shape(r"A{1,2}9[A9]?[ \n]{0,2}9AA", 0.96, fits=_has_postcode_area, as_word=_read_as_word),
-            Shape(r"A{1,2}9[A9]?-9AA", 0.8, fits=_has_postcode_area, as_word=_read_as_word),
-            Shape(r"A{1,2}9[A9]?[ ]{0,2}9AA", 0.6),
-            Shape(r"[Aa]{1,2}9[Aa9]?[ ]{1,2}9[Aa]{2}", 0.82, fits=_ends_in_no_unit),
-            Shape(r"a{1,2}9{1,2}a?9aa", 0.75, fits=_has_postcode_area, as_word=_read_as_word),
-            Shape(r"AAA ?9AA", 0.96, fits=_is_girobank),
-            Shape(r"[Aa]{1,2}[Aa9]{1,2} ?[9Aa][Aa]{2}", 0.75, fits=_is_misread_postcode, as_word=_read_as_word),
-            Shape(r"9A9{1,2} ?9AA", 0.75, fits=_has_misread_area),
+            Shape(r"A{1,2}9[A9]?[ \n]{0,2}9AA", 0.96, fits=_has_postcode_area, as_word=_read_as_word, unmistakable=True),
+            Shape(r"A{1,2}9[A9]?-9AA", 0.8, fits=_has_postcode_area, as_word=_read_as_word, unmistakable=True),
+            Shape(r"A{1,2}9[A9]?[ ]{0,2}9AA", 0.6, unmistakable=True),
+            Shape(r"[Aa]{1,2}9[Aa9]?[ ]{1,2}9[Aa]{2}", 0.82, fits=_ends_in_no_unit, unmistakable=True),
+            Shape(r"a{1,2}9{1,2}a?9aa", 0.75, fits=_has_postcode_area, as_word=_read_as_word, unmistakable=True),
+            Shape(r"AAA ?9AA", 0.96, fits=_is_girobank, unmistakable=True),
+            Shape(r"[Aa]{1,2}[Aa9]{1,2} ?[9Aa][Aa]{2}", 0.75, fits=_is_misread_postcode, as_word=_read_as_word, unmistakable=True),
+            Shape(r"9A9{1,2} ?9AA", 0.75, fits=_has_misread_area, unmistakable=True),
         ),
         cues=(
             Cue(

@@ -28,7 +28,7 @@ identifiers.KINDS += (
         register_types=("ferry",),
         page_name="Ferry pass number",
         plug_in_entities=("FERRY_PASS",),
-        shapes=(Shape(r"999/A/999", 0.2, check=lambda value: value[0] == value[-1], passed=0.9),),
+        shapes=(Shape(r"999/A/999", 0.2, check=lambda value: value[0] == value[-1], passed=0.9, unmistakable=True),),
         cues=(Cue(clear_words=("ferry pass",), value=r"\\d{4}", confidence=0.9),),
     ),
 )
@@ -57,7 +57,7 @@ print(json.dumps([copies, number_called("ferry"), plugged.KINDS["FERRY_PASS"].la
 """
 COPIES = {
     "She showed 412/K/884 there.": "She showed [ferry pass] there.",  # its shape and check digit
-    "She showed 412/K/885 there.": "She showed [reference number] there.",  # a wrong check digit
+    "She showed 412/K/885 there.": "She showed [reference] there.",  # a wrong check digit
     "Her ferry pass 5521 was lost.": "Her ferry pass [ferry pass] was lost.",  # the words before it
     "Her ferry pass: 5?2l": "Her ferry pass: [ferry pass]",  # illegible
     "She showed 7319 there.": "She showed [ferry pass] there.",  # in the register

@@ -39,9 +39,9 @@ _KEYS = frozenset({"key", "login", "user"})
 _LINKS = frozenset({"of", "for", "at", "on"})
 _MEASURES = frozenset({
     "amount", "arrears", "balance", "budget", "cost", "costs", "count", "date", "debt", "distance",
-    "dose", "fee", "fees", "income", "level", "mileage", "paid", "pay", "payment", "population",
-    "price", "quantity", "rate", "rent", "result", "salary", "score", "spend", "sum", "time",
-    "total", "value", "volume", "weight", "year",
+    "dose", "fee", "fees", "income", "level", "mileage", "minutes", "paid", "pay", "payment",
+    "population", "price", "quantity", "rate", "rent", "result", "salary", "score", "spend",
+    "sum", "time", "total", "value", "volume", "weight", "year",
 })  # fmt: skip
 _NAMES = frozenset({Holds.NAME, Holds.PART_OF_NAME})
 _MOST = 0.6  # of a column's values
@@ -138,7 +138,7 @@ class Column:
         title_words = words_of(self.title)
         if self.announced and self.announced.holds in _NAMES:
             return _FIGURES_IF_ANNOUNCED
-        if not _MEASURES.isdisjoint(title_words) or "£" in self.title:
+        if names_a_measure(self.title):
             return 0
         if self._asks_for_people() and not _CODE_WORDS.isdisjoint(title_words):
             return _FIGURES_OF_A_PERSONS_CODE
@@ -194,6 +194,11 @@ def names_a_class(title: str) -> bool:
     while title_words[1:] and title_words[-1] in _AFTER_A_CLASS:
         title_words.pop()
     return title_words[-1] in _CLASSES
+
+
+def names_a_measure(title: str) -> bool:
+    """Return whether a heading asks for an amount, a count or a time: "Cost", "Total (£)"."""
+    return not _MEASURES.isdisjoint(words_of(title)) or "£" in title
 
 
 def names_a_thing(title: str) -> bool:

@@ -19,6 +19,9 @@ _FEWEST_FIGURES = 5  # of a whole reference
 _NUMBER_WORDS = frozenset(("number", "reference", "identifier"))
 _ABBREVIATION = 3  # letters at most, as in "no", "ref" and "URN"
 _BY_FIGURES = frozenset((Holds.BIRTH, Holds.NUMBER))
+_COUNT = re.compile(r"[0-9]{1,2}")
+_FEWEST_IN_A_COUNT = 5  # cells
+_OF_BOXES = re.compile(r"(?i)box|digit|figure|character|position")
 _TICKS = frozenset("YNX")
 _SCALES = ("01234567890123456789", "9876543210", ascii_uppercase, "SMTWTFSS", "MTWTF" * 6)
 _SAID = re.compile(r"[AEIOUY0-9]|[^\W\x00-\x7f]")
@@ -39,9 +42,34 @@ def boxed(row: Row, cells: Sequence[str], said: Callable[[str], Heading | None])
         if len(places) >= _FEWEST:
             value = " ".join("".join(c or " " for c in cells[places[0] : places[-1] + 1]).split())
             heading = label or row.speaking.get(places[0])
+            if _is_row_of_counts(row, cells, places, heading):
+                continue
             if _is_value(value, heading, [row.over[at] for at in places if at < len(row.over)]):
                 spread = row.block.cells
                 yield Boxed(spread[places[0]][0], spread[places[-1]][1], value, heading)
+
+
+def _is_row_of_counts(
+    row: Row, cells: Sequence[str], places: Sequence[int], heading: Heading | None
+) -> bool:
+    """Return whether cells number the columns of a table, or are counts under such numbers."""
+    if heading and heading.holds is Holds.BIRTH:
+        return False
+    if _counts_up([cells[place] for place in places]):
+        return True
+    over = [row.over[place] for place in places if place < len(row.over)]
+    if heading or not _counts_up(over):
+        return False
+    # A form may number its boxes too, but does not call them weeks or visits.
+    return row.over[0][:1].isalpha() and not _OF_BOXES.search(row.over[0])
+
+
+def _counts_up(cells: Sequence[str]) -> bool:
+    """Return whether cells count up by one into two figures. "123456" may be a reference."""
+    if len(cells) < _FEWEST_IN_A_COUNT or not all(map(_COUNT.fullmatch, cells)):
+        return False
+    first = int(cells[0])
+    return len(cells[-1]) > 1 and list(map(int, cells)) == list(range(first, first + len(cells)))
 
 
 def _is_reference(boxes: Boxed) -> bool:

@@ -29,6 +29,8 @@ from services.redaction.detectors.cells.headings import Heading, Holds
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
 from services.redaction.detectors.scoring.allow_list import is_whole_name
+from services.redaction.detectors.structured.access_codes import is_secret_under, make_access_code
+from services.redaction.detectors.structured.identifiers import name_by_heading
 from services.redaction.detectors.structured.illegible import covered
 from services.redaction.domain.birth_dates import BIRTH, UNCLEAR, list_days
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
@@ -178,6 +180,7 @@ class _Table:
         self._births = bytearray(len(text))
         self._month_first = _MONTH_FIRST.search(text) is not None
         self._asked: dict[tuple[Heading, str], list[int]] = {}
+        self._numbers: dict[Range, Heading] = {}
         self._boxes: list[Boxed] = []
         self._more: list[Span] = []
         self._top: tuple[int, Sequence[str]] = (-1, ())  # the last table, and its top row
@@ -218,6 +221,7 @@ class _Table:
     def look_down(self, column: Column) -> None:
         """Note what the kind of a column says about each of its cells."""
         kind = column.judge()
+        self._add_secrets(column)
         for start, end in column.list_identifiers(kind):
             self._add_identifier(start, end, column.announced)
         for place in column.list_codes(kind):
@@ -232,6 +236,14 @@ class _Table:
                 self._more.append(_span(*place, _C.PERSON, "Person", Reason.THIRD_PARTY, _LIKELY))
             elif column.has_sure_title:
                 self._look_under_title(column.title, kind, place, cell)
+
+    def _add_secrets(self, column: Column) -> None:
+        """Propose the passwords and codes under a heading that asks for them."""
+        for (start, end), cell in column.cells.items():
+            # Under a form's first label stand its other labels, which are words too.
+            is_label = cell.replace(" ", "").isalpha() and self._text[start - 1] == "\n"
+            if (column.has_sure_title or not is_label) and is_secret_under(column.title, cell):
+                self._more.append(make_access_code(start, end))
 
     def _look_under_title(self, title: str, kind: Kind, place: Range, cell: str) -> None:
         """Find a name that no rule took for one, or excuse a word or a count that one did."""
@@ -318,6 +330,8 @@ class _Table:
             self._births[start:end] = b"\x01" * len(cell)
         if len(cell) > _LONGEST:
             return
+        if said.holds is Holds.NUMBER:
+            self._numbers[start, end] = said
         if self._taken.find(0, start, end) < 0:
             if said.holds in {Holds.NAME, Holds.PART_OF_NAME} and self._people[start]:
                 # It loses to what is there, and stands if that is a guess which is not proposed.
@@ -364,6 +378,8 @@ class _Table:
         for at, span in enumerate(spans):
             if span.category in {_C.DATE, _C.DATE_OF_BIRTH} and span.start < span.end:
                 spans[at] = self._born(span) if self._births[span.end - 1] else span
+            elif said := self._numbers.get(span[:2]):
+                spans[at] = name_by_heading(span, self._text[span.start : span.end], said.label)
         return spans
 
     def _is_excused(self, span: Span, excused: Sequence[Range]) -> bool:

@@ -15,6 +15,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.cells.headings import of_people
+from services.redaction.detectors.cells.number_ends import end_numbers
 from services.redaction.detectors.cells.rows import Range, get_pages, rows_of
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import NAME as RULES
@@ -32,7 +33,6 @@ from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.structured.number_ends import end_numbers
 from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.form_words import FORM_WORDS
 from services.redaction.detectors.tables.heads import FIELDS, PLAIN

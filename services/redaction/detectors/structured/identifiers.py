@@ -3,6 +3,7 @@
 The text is read once for groups of digits. What a group looks like (``shapes``) and the word that
 stands before it (``labelled``) say what it is; telephone numbers are read from the digits
 themselves. A checksum that holds raises the confidence; one that fails never drops the span.
+A shape alone seldom says whose number it is, so its label is then "number" or "reference".
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
@@ -15,8 +16,10 @@ from typing import NamedTuple
 
 from services.redaction.detectors.scoring.case_citations import cited
 from services.redaction.detectors.structured import labelled
+from services.redaction.detectors.structured.access_codes import find_access_codes
 from services.redaction.detectors.structured.contacts import contacts
 from services.redaction.detectors.structured.decimals import is_computed
+from services.redaction.detectors.structured.local_numbers import find_local_numbers
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.shapes import Row, rows_in, shape
 from services.redaction.detectors.tables.helplines import HELPLINES
@@ -59,6 +62,15 @@ _SETS_APART = frozenset(":,;.([+#=|'\"") | {""}
 _SHORTEST = 9  # digits of a telephone number
 _LONGEST = 17
 _FULL = 10
+_DIALLED = 11  # with fewer, an account's number may begin with a nought too
+_PLAIN_LABELS = ("number", "reference")
+_HAVE_DAYS = frozenset(
+    (Category.POLICE_NUMBER, Category.CASE_NUMBER, Category.COURT_NUMBER, Category.PHONE)
+)
+_DAY_OF_A_LOG = re.compile(r"(?<=\d)(?: of (?=\d)| (?=\d{1,2}[A-Za-z]{3}\d{2,4}\Z))(?P<day>.+)")
+_DATE_BESIDE = re.compile(
+    r"(?<=\w)\s{1,2}(?:0?[1-9]|[12]\d|3[01])(?:/(?:0?[1-9]|1[0-2])/(?:19|20)?|([.-])(?:0?[1-9]|1[0-2])\1(?:19|20))\d\d(?![\w/-])"
+)
 _KEPT_BEFORE = re.compile(
     r"(?:\b(?:v|ver|version|release|build|SI|S\.I\.|S\.I|Directive|Regulation|Regulations|Regulation \((?:EU|EC)\)|Decision|Order|Act|No|Law|Statutory Instrument|batch|lot|Batch|Lot)\.? ?(?:No\.? ?)?|[£$€])$"
 )
@@ -84,6 +96,7 @@ class Kind:
     label: str
     category: Category
     reason: Reason = Reason.DIRECT_ID
+    unmistakable: bool = True
 
 
 class Reading(NamedTuple):
@@ -114,10 +127,52 @@ class IdentifierDetector:
         for match in _GROUP.finditer(text):
             start, end = match.span()
             if end - start > _YEAR or _worth(text, start, end):
-                found.extend([reading.span() for reading in _of_group(text, start, end)])
+                found.extend([_name(text, reading) for reading in _of_group(text, start, end)])
         found.extend(_as_thousands(text))
-        found.extend(contacts(text, lowered(text)))
+        low = lowered(text)
+        found.extend(contacts(text, low))
+        found.extend(find_access_codes(text, low))
+        found.extend(Reading(*place, _TELEPHONE, 0.7).span() for place in find_local_numbers(text))
         return found
+
+
+def name_by_heading(span: Span, value: str, heading: str) -> Span:
+    """Return a number of no known kind under the label that its heading gives it, if any."""
+    if span.detector != NAME or span.label not in _PLAIN_LABELS:
+        return span
+    line = f"{heading}: {value}"
+    place = len(line) - len(value), len(line)
+    named = [found for found in IdentifierDetector().find(line, Register()) if found[:2] == place]
+    surest = max(named, key=lambda found: found.confidence, default=span)
+    return span._replace(label=surest.label)
+
+
+def _name(text: str, reading: Reading) -> Span:
+    """Return a reading's proposal, under a label that says only what is known.
+
+    Its category stays that of the surest reading, since stored decisions are known by it.
+    """
+    start, end, kind, _ = reading
+    if isinstance(kind, labelled.Rule):
+        return reading.span()
+    value = text[start:end]
+    check = kind.check if isinstance(kind, Row) else None
+    has_check_digit = check is not None and check(value)
+    if kind.unmistakable and (check is None or has_check_digit):
+        return reading.span()
+    label = "reference" if any(map(str.isalpha, value)) else "number"
+    if cue := labelled.before(text, start):
+        if any(rule.label == kind.label for rule in cue.rules) and kind.label not in _PLAIN_LABELS:
+            return reading.span()
+        # An everyday word, such as "patient", does not overrule another kind's check digit.
+        fitting = [
+            rule
+            for rule, stop in labelled.values_at(text, start, cue)
+            if stop == end and (rule.is_clear or not has_check_digit)
+        ]
+        if fitting:
+            label = max(fitting, key=lambda rule: rule.confidence).label
+    return reading.span()._replace(label=label)
 
 
 def _as_thousands(text: str) -> Iterator[Span]:
@@ -125,7 +180,7 @@ def _as_thousands(text: str) -> Iterator[Span]:
     for rest in _THOUSANDS.finditer(text):
         start = rest.start() - 1
         if passes_nhs_check(text[start : rest.end()]):
-            yield Reading(start, rest.end(), _NHS).span()
+            yield _name(text, Reading(start, rest.end(), _NHS))
 
 
 def _worth(text: str, start: int, end: int) -> bool:
@@ -153,7 +208,31 @@ def _of_group(text: str, first: int, end: int) -> Iterable[Reading]:
         _by_shape(text, whole, end, best)
     elif size and in_postcode_area(text[start:end]) and _in_area(text, start, end):
         best[start, end] = Reading(start, end, _OUTWARD)
-    return [r for r in best.values() if not _anybodys(text, r)]
+    return [r for r in _part_from_dates(text, best) if not _anybodys(text, r)]
+
+
+def _part_from_dates(text: str, best: dict[tuple[int, int], Reading]) -> Iterator[Reading]:
+    """Yield the readings, each ended before a date that a space sets apart from its number."""
+    for reading in best.values():
+        start, end, kind, _ = reading
+        if kind.category not in _HAVE_DAYS or " " not in text[start:end]:
+            yield reading
+        elif day := _DAY_OF_A_LOG.search(text, start, end):
+            yield reading._replace(end=day.start())
+            # The rules for dates miss some of these, such as "12th", which not everybody may read.
+            yield Reading(*day.span("day"), _DAY, 0.5)
+        elif not (date := _find_date_within(text, start, end)):
+            yield reading
+        elif (start, date.start()) not in best:
+            # Without a cue, nothing shows that the figures before the date are a number at all.
+            is_cued = isinstance(kind, labelled.Rule)
+            yield reading._replace(end=date.start()) if is_cued else reading
+
+
+def _find_date_within(text: str, start: int, end: int) -> re.Match[str] | None:
+    """Return the first whole date that begins after a space in a range, with that space."""
+    date = _DATE_BESIDE.search(text, start, end + len("  30/08/2025 "))
+    return date if date and date.start() < end else None
 
 
 def _in_area(text: str, start: int, end: int) -> bool:
@@ -220,13 +299,17 @@ def _by_shape(text: str, start: int, end: int, best: dict[tuple[int, int], Readi
 def _phones(text: str, start: int, end: int) -> Iterator[Reading]:
     """Telephone numbers that begin in this group, brackets and country code before it included."""
     first, stop = max(0, start - 8), min(len(text), end + 24)
-    for found in _PHONE.finditer(text, first, stop):
-        match = _on_its_line(text, found)
-        size = sum(map(str.isdigit, match.group()))
-        if _DATED.match(text, match.start()):
+    position = first
+    while found := _PHONE.search(text, position, stop):
+        if dated := _DATED.match(text, found.start()):
+            position = dated.end()  # A number may follow the date.
             continue
+        match = _on_its_line(text, found)
+        position = match.end()
+        size = sum(map(str.isdigit, match.group()))
         if match.start() < end and _SHORTEST <= size <= _LONGEST:
-            yield Reading(*match.span(), _TELEPHONE, 0.95 if size >= _FULL else 0.7)
+            kind = _TELEPHONE if size >= _DIALLED else _SHORT_TELEPHONE
+            yield Reading(*match.span(), kind, 0.95 if size >= _FULL else 0.7)
     if "+" not in text[first:end] and "00" not in text[start:end]:
         return
     for match in _ABROAD.finditer(text, first, stop):
@@ -235,12 +318,17 @@ def _phones(text: str, start: int, end: int) -> Iterator[Reading]:
 
 
 def _on_its_line(text: str, found: re.Match[str]) -> re.Match[str]:
-    """A number that is whole before a line end, without the date or number on the next line."""
-    end = text.find("\n", found.start(), found.end())
-    short = _PHONE.match(text, found.start(), end) if end > 0 else None
-    return short if short and sum(map(str.isdigit, short.group())) >= _FULL else found
+    """A number that is whole before a date or a line end, without what follows there."""
+    date = _find_date_within(text, *found.span())
+    for end in (text.find("\n", *found.span()), date.start() if date else -1):
+        short = _PHONE.match(text, found.start(), end) if end > 0 else None
+        if short and sum(map(str.isdigit, short.group())) >= _FULL:
+            return short
+    return found
 
 
 _TELEPHONE = Kind("telephone number", Category.PHONE)
-_NHS = Kind("NHS number", Category.HEALTH_NUMBER)
+_SHORT_TELEPHONE = Kind("telephone number", Category.PHONE, unmistakable=False)
+_DAY = Kind("date", Category.DATE, Reason.QUASI_ID)
+_NHS = Kind("NHS number", Category.HEALTH_NUMBER, unmistakable=False)
 _OUTWARD = Kind("postcode", Category.POSTCODE)

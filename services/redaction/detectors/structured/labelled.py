@@ -11,7 +11,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -28,7 +28,10 @@ AHEAD = 64  # characters a value may have
 
 @dataclass(frozen=True, slots=True)
 class Rule:
-    """What a label calls the value after it. ``short`` takes two or three digits as they are."""
+    """What a label calls the value after it. ``short`` takes two or three digits as they are.
+
+    A label ``is_clear`` if it is no everyday word, and says by itself what follows.
+    """
 
     label: str
     category: Category
@@ -37,6 +40,7 @@ class Rule:
     reason: Reason = Reason.DIRECT_ID
     short: bool = False
     may_be_time: bool = False
+    is_clear: bool = False
 
     def match(self, text: str, start: int) -> re.Match[str] | None:
         """The value at ``start``; where a scan misread it, the longer reading."""
@@ -112,7 +116,7 @@ def _rules() -> dict[str, tuple[Rule, ...]]:
                 may_be_time=cue.may_be_time,
             )
             for name in (*cue.clear_words, *cue.words):
-                made.setdefault(name, []).append(rule)
+                made.setdefault(name, []).append(replace(rule, is_clear=name in cue.clear_words))
     return {name: tuple(rules) for name, rules in made.items()}
 
 
@@ -270,6 +274,11 @@ def values_at(text: str, start: int, label: Label) -> Iterator[tuple[Rule, int]]
         yield label.rules[0], code.end()
 
 
+def is_counted(text: str, end: int) -> bool:
+    """Return whether a unit or a fraction follows the figures that end here."""
+    return _COUNTED.match(text, end) is not None
+
+
 def _reads_as_value(text: str, match: re.Match[str], rule: Rule, *, joined: bool) -> bool:
     value = match.group()
     if _ISO_DAY.fullmatch(value) or _CLOCK.match(text, match.end()):
@@ -279,7 +288,7 @@ def _reads_as_value(text: str, match: re.Match[str], rule: Rule, *, joined: bool
     if len(value) > 4:  # noqa: PLR2004 - longer than a year
         return True
     hour = rule.may_be_time and not joined and _HOUR.fullmatch(value)
-    if hour or _COUNTED.match(text, match.end()) or _MONTH_NEXT.match(text, match.end()):
+    if hour or is_counted(text, match.end()) or _MONTH_NEXT.match(text, match.end()):
         return False  # "SCENE 1411   HOSP 1449"
     if rule.short or joined:
         return len(value) > 1

@@ -39,6 +39,7 @@ class Row:
     fits: Callable[[str], bool] | None = None
     reason: Reason = Reason.DIRECT_ID
     wary: bool = False
+    unmistakable: bool = False
 
     def surest(self) -> float:
         """The most confidence a value can give."""
@@ -77,6 +78,7 @@ def _make_row(kind: Kind, declared: Shape) -> Row:
         fits=fits if declared.fits or declared.as_word else None,
         reason=choose_reason(category),
         wary=declared.wary,
+        unmistakable=declared.unmistakable,
     )
 
 

@@ -60,6 +60,10 @@ def list_hidden(text):
         (["Amelia Okafor", "Amelia Okafor"], ["Amelia Okafor", "Amelia Okafor"]),
         (["Paid", "2437", "2486", "2600", "2400"], []),
         (["Totals", "07/49", "12/03/2024"], []),
+        (["01/06/20", "21 22", "Shouting heard"], []),
+        (["Checks", "0930", "1045", "1200"], []),
+        (["Spent", "1200", "1350", "1400", "95"], []),
+        (["Waited in for the repair", "185"], []),
     ],
 )
 def test_a_guess_ends_with_its_field(lay_out, fields, hidden):
@@ -105,6 +109,12 @@ def test_figures_that_a_word_announces_are_one_reference():
     """Their gaps may be those of a form's boxes."""
     page = print_page("Case number:   2437     2486     2600     2400")
     assert "2437 2486 2600 2400" in list_hidden(page)
+
+
+def test_a_telephone_number_in_short_groups_goes():
+    """Each group may be a time or a count, and so may the figures after it."""
+    page = print_page("Aunt      0113      496      0231      12")
+    assert "0113 496 0231" in " ".join(list_hidden(page))
 
 
 def test_the_post_under_a_signature_is_no_part_of_the_name():

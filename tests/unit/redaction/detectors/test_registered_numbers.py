@@ -65,7 +65,7 @@ def test_a_raised_number_is_no_part_of_what_nobody_registered():
 
 def test_an_unregistered_nhs_number_with_thousands_separators_is_known_by_its_check_digit():
     """A sum of money stays."""
-    assert found("Seen: 9,990,000,026 today", EMPTY) == [("9,990,000,026", "NHS number")]
+    assert found("Seen: 9,990,000,026 today", EMPTY) == [("9,990,000,026", "number")]
     assert not found("It cost £9,990,000,026 or 9,990,000,027 in all", EMPTY)
 
 

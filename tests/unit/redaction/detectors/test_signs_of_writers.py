@@ -43,7 +43,7 @@ GONE = [
     ("he said come to 12b canning st tonight", "12b canning st"),
     ("living at 3 Lock Cotts with his nan", "3 Lock Cotts"),
     ("guards took the van. fx19 kzu no insurance", "fx19 kzu"),
-    ("misper 1127 of 19 Sept, came back wet", "1127 of 19 Sept"),
+    ("misper 1127 of 19 Sept, came back wet", "1127"),
     ("Lab number: H25.118204", "H25.118204"),
     ("crn 88/1407, pub fight", "88/1407"),
     ("PNB 2873", "2873"),
