@@ -227,9 +227,11 @@ def test_it_is_refused_everywhere_else(reviewer):
     assert {asked: reviewer.program.open(*asked).status_code for asked in expected} == expected
 
 
-def test_it_has_none_of_her_other_roles(reviewer):
+def test_it_has_none_of_her_other_roles(reviewer, monkeypatch):
     """As a partner and a manager of the same case, she gives her token nothing more."""
     story = reviewer.story
+    # Releases up to 0.6.0 let a reviewer be a signatory too, and an upgrade removes no role.
+    monkeypatch.setattr("services.intake.people.domain.explain_conflict", lambda *_roles: "")
     for role in ("delegated-safeguarding-partner", "partnership-manager"):
         granted = story.manager.post(f"{story.first.api}/members", person=reviewer.id, role=role)
     (as_partner,) = [

@@ -28,6 +28,7 @@ from services.redaction.domain.spans import (
     Category,
     Span,
 )
+from shared.text.identifiers import ACCESS_CODE
 
 DROP_BELOW = 0.3
 LISTED = 0.1
@@ -215,21 +216,23 @@ def _settle_around_sender(group: list[Span], text: str) -> list[Span]:
     return sorted(kept, key=_START)
 
 
-def _rank(span: Span) -> tuple[int, bool, float, int]:
+def _rank(span: Span) -> tuple[int, bool, bool, float, int]:
     return (
         span.start - span.end,
+        # A password that is somebody's name would be given away by that person's label.
+        span.label != ACCESS_CODE.label,
         span.detector != "register" or span.confidence < SURE,
         -span.confidence,
         span.start,
     )
 
 
-def _held_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
+def _held_first(span: Span) -> tuple[bool, tuple[int, bool, bool, float, int]]:
     """A longer finding that most recipients may read never hides a registered value."""
     return span.category in _READABLE, _rank(span)
 
 
-def _added_first(span: Span) -> tuple[bool, tuple[int, bool, float, int]]:
+def _added_first(span: Span) -> tuple[bool, tuple[int, bool, bool, float, int]]:
     """Nor does one that anybody may read hide what a person or the verifier added, or a number."""
     return span.category in READ_BY_SOME and span.detector != BY_HAND, _rank(span)
 

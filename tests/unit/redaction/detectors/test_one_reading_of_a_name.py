@@ -155,6 +155,13 @@ def test_a_surgery_that_is_registered_by_its_doctor_is_found_by_the_surname():
     assert write_copies("Patankar saw her.", entries=entries) == ["[GP 1] saw her."]
 
 
+def test_a_password_that_is_a_registered_name_does_not_say_whose():
+    """Whoever knows the family would read the password from the label."""
+    [copy] = write_copies("The collection password is Jayden.")
+
+    assert copy == "The collection password is [password or code]."
+
+
 GIVEN = ["Jayden", "Aisha", "Ellie Mae", "Mary Anne", "Tariq", "Niamh", "Kwame", "Sophie"]
 MIDDLE = ["", "", "Thomas", "Louise", "Imran"]
 SURNAMES = ["Brannigan", "Haigh Wood", "Okafor", "Firth Naylor", "Kowalczyk", "Begum"]

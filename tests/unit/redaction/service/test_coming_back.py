@@ -159,4 +159,4 @@ def test_the_next_document_is_named_and_at_the_end_what_is_left(bench):
     assert bench.ask("GET", "/next").json["document"] == "doc-2"
     site.submit("doc-2")
     left = "1 document waits for the second reader."
-    assert bench.ask("GET", "/next").json == {"document": None, "left": left}
+    assert bench.ask("GET", "/next").json == {"document": None, "left": left, "is_paper": False}

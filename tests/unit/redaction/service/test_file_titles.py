@@ -103,7 +103,7 @@ def test_a_title_that_somebody_may_not_read_is_refused_with_the_reason(site: Sit
     type_title(site, "")
     withhold_secret(site)
     for title, reason in {
-        "Notes about Amelia": "on the register",
+        "Notes about Amelia": "it matches the register",
         "Letter from Dr Okonkwo": "could identify somebody",
         "Visit of 14 March 2025": "too exact",
         SECRET: "withheld in this case",
