@@ -100,7 +100,8 @@ def posts_of(appointments: Sequence[Appointment], desk: Desk) -> dict[str, str]:
 
 def signatures_on(decision: Decision, uow: UnitOfWork) -> list[Signature]:
     """The signatures on the current version, in order of signing."""
-    return uow.find(Signature, decision=decision.id, version=decision.version, order_by="signed_at")
+    order = ("signed_at", "log_index")  # the log orders two that share a time
+    return uow.find(Signature, decision=decision.id, version=decision.version, order_by=order)
 
 
 def last_signatures(signatures: Sequence[Signature]) -> dict[str, Signature]:
