@@ -98,12 +98,14 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
         else:
             crossing.append((span, crossed))
 
+    matched = {(span.start, span.end) for span in spans if span.detector == REGISTER}
     alone = _read_apart(text, [span for span, _ in crossing], gaps, read)
     for (span, crossed), found in zip(crossing, alone, strict=True):
         ranges = _cut(span.start, span.end, crossed)
         pieces = [_make_piece(text, gaps, start, end, found) for start, end in ranges]
         if span.detector == REGISTER:
-            ended += _end_registered_name(span, pieces)
+            if not _adds_only_words(text, span, pieces, matched):
+                ended += _end_registered_name(span, pieces)
         elif _heads_many_lines(text, pieces[-1]):
             ended.append(moved(span, span.start, pieces[-2].end))
         else:
@@ -178,6 +180,21 @@ def _is_registered_in_full(piece: _Piece) -> bool:
 def _is_firm_alone(piece: _Piece) -> bool:
     cover = _find_cover(piece, registered=False)
     return cover is not None and cover.confidence >= _FIRM
+
+
+def _adds_only_words(text: str, span: Span, pieces: Sequence[_Piece], matched: set[Range]) -> bool:
+    """Return whether a rule took everyday words beyond a gap for middle names.
+
+    ``matched`` are the ranges of the register's spans. Its own match then ends at the gap.
+    """
+    first, *others = pieces
+    if (first.start, first.end) not in matched or not _is_registered_in_full(first):
+        return False
+    guess = span._replace(detector=RULES)
+    return not any(
+        _find_cover(piece, registered=True) or _may_be_a_name(text, guess, piece)
+        for piece in others
+    )
 
 
 def _end_registered_name(span: Span, pieces: Sequence[_Piece]) -> list[Span]:

@@ -219,3 +219,34 @@ def test_a_row_ends_with_its_last_cell_though_that_reaches_the_margin():
     """It is no full line of running text, so its cross is not the next person's initial."""
     page = print_page("Darren Pettifer".ljust(97) + "X", "Helen Ashworth".ljust(60) + "X")
     assert list_hidden(page) == ["Darren Pettifer", "Helen Ashworth"]
+
+
+@pytest.mark.parametrize(
+    ("below", "name"),
+    [
+        ("Item          Dose          Route", "BRANNIGAN, Jayden"),
+        ("Thomas", "BRANNIGAN, Jayden Thomas"),
+    ],
+)
+def test_a_registered_name_takes_a_middle_name_from_the_next_line_but_no_heading(below, name):
+    """With the surname first, any word after the first name looks like a middle name."""
+    register = Register(
+        entries=(Entry("Sibling 1", EntryKind.PERSON, names=("Jayden Brannigan",)),)
+    )
+    text = print_page("Name: BRANNIGAN, Jayden", below)
+
+    found = [(text[span.start : span.end], span.label) for span in detect(text, register)]
+
+    assert found == [(name, "Sibling 1")]
+
+
+@pytest.mark.parametrize("below", ["{}", "{}          Dose          Route", "{} 4"])
+@pytest.mark.parametrize("surname", ["Ward", "Page", "Child", "Day", "Item", "May", "To"])
+def test_a_registered_surname_on_the_next_line_goes_though_it_is_a_word(surname, below):
+    """Two first names are a whole name to the matcher."""
+    entry = Entry("Mother", EntryKind.PERSON, names=(f"Mary Anne {surname}",))
+    text = print_page("Name: Mary Anne", below.format(surname))
+
+    spans = detect(text, Register(entries=(entry,)))
+
+    assert surname in " ".join(text[span.start : span.end] for span in spans if span.entry)
