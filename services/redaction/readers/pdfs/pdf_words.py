@@ -8,7 +8,7 @@ import re
 import struct
 import sys
 from bisect import bisect_left
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
 from itertools import repeat
@@ -41,6 +41,8 @@ _CHROMA = 48  # levels between red, green and blue from which print is seen to h
 _NEARLY_WHITE = 245
 _FAINT, _OPAQUE = 10, 255  # a watermark of a twentieth can be read
 _TINY = 2.5
+_UNREADABLE = 1.2  # points: type of one point is hidden text
+_OTHER_SIZE = 3.0  # times as large; small capitals and raised letters differ far less
 _TALL = 4.0
 _SHORT, _BELOW, _ABOVE = 0.85, 0.22, 0.75
 _BOLD = 600
@@ -98,7 +100,7 @@ class _Style(NamedTuple):
     ``low`` and ``high`` say how far its line reaches where it runs level; else they are equal.
     ``signs`` are letters that show something else than they say. ``way`` is its direction where
     that is not level. ``moved`` is its box where pdfium tells wrong ones for its letters. ``edge``
-    is where it is cut off at the right.
+    is where it is cut off at the right. ``points`` is its type size on the page.
     """
 
     items: frozenset[int]
@@ -112,6 +114,7 @@ class _Style(NamedTuple):
     way: int = 0
     moved: Box | None = None
     edge: float = math.inf
+    points: float = math.inf
 
 
 _Stretch = tuple[str, int, int, float, float, float, float]
@@ -387,8 +390,9 @@ class _Reader:
             self._add(self._shown(letters, first), style, box, first, unclean=unclean)
 
     def _by_letter(self, letters: str, first: int) -> None:
-        """A stretch of several text objects, cut where the style or the place changes."""
+        """A stretch of several text objects, cut where the style, size or place changes."""
         begin, ink, before = first, _Extent(), self._style(first)
+        sizes: list[float] = []  # of the letters and figures since the last cut
         for index in range(first, first + len(letters)):
             style = self._style(index)
             _char_box(self._handle, index, *self._edge_places)
@@ -401,9 +405,16 @@ class _Reader:
                 apart = style.hidden != before.hidden or _is_apart(ink, left, bottom)
                 apart |= style.edge > before.edge and left >= before.edge - SLACK  # the next cell
             raised = style is not before and _is_note_mark(letters[index - first], style, before)
+            # Some fonts tell no true size, so a letter is at least as large as its ink.
+            size = max(style.points, top - bottom, right - left)
+            is_letter = letters[index - first].isalnum()
+            if is_letter and sizes and style is not before:
+                apart |= _is_other_size(sizes, size)
             if index > begin and (apart or raised):
                 self._end(letters[begin - first : index - first], before, ink, begin)
-                begin, ink, before = index, _Extent(), style
+                begin, ink, before, sizes = index, _Extent(), style, []
+            if is_letter:
+                sizes.append(size)
             if right > left or top > bottom:
                 ink.add(left, bottom, right, top)
         self._end(letters[begin - first :], before, ink, begin)
@@ -422,6 +433,9 @@ class _Reader:
             text = "".join(clean(paired).split())
         if text:
             hidden = style.hidden or self._is_out_of_sight(box)
+            if not hidden and _is_unreadable(style, box):
+                self._found.warnings.add("tiny-text")
+                hidden = True
             height = (box[3] - box[1]) or style.size
             word = RawWord(text, *box, height, style.bold, style.items)
             words = self._found.hidden if hidden else self._found.words
@@ -524,12 +538,13 @@ class _Reader:
             self._found.plain = False
         _char_matrix(page, index, self._matrix_place)
         way = self._view.way(size * self._matrix.a, size * self._matrix.b)
+        points = abs(size) * math.hypot(self._matrix.c, self._matrix.d)
         moved = self._moved(index, item)
         low, high = (0.0, 0.0) if way or moved else self._reach(index, size)
         named_bold, signs = self._told_by_name(font)
         hidden, bold = self._hides(item), bold or named_bold
         items, edge = frozenset((address,)), math.inf if edge is None else edge
-        return _Style(items, font, hidden, size, bold, low, high, signs, way, moved, edge)
+        return _Style(items, font, hidden, size, bold, low, high, signs, way, moved, edge, points)
 
     def _moved(self, index: int, item: ctypes.c_void_p) -> Box | None:
         """The box on the page of an object whose letters are told in the coordinates of its form.
@@ -625,6 +640,20 @@ def _is_note_mark(letter: str, style: _Style, before: _Style) -> bool:
     tall, small = before.high - before.low, style.high - style.low
     raised = style.low > before.low + _RAISED * tall
     return raised and letter.isdigit() and 0 < small < _SMALL * tall
+
+
+def _is_other_size(sizes: Sequence[float], size: float) -> bool:
+    """Whether a letter is too large or too small to go on with a word whose letters have these."""
+    is_after_drop_capital = len(sizes) == 1 and _TINY <= size < sizes[0]
+    smaller, larger = sorted((sizes[-1], size))
+    return larger >= _OTHER_SIZE * smaller and not is_after_drop_capital
+
+
+def _is_unreadable(style: _Style, box: Box) -> bool:
+    """Whether a word is in type that nobody can read, by its font's size and by its own box."""
+    x0, y0, x1, y1 = box
+    thickness = min(x1 - x0, y1 - y0) if style.way else y1 - y0
+    return style.points < _UNREADABLE and 0 < thickness < 2 * _UNREADABLE
 
 
 def _is_apart(ink: _Extent, left: float, bottom: float) -> bool:
