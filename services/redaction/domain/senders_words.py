@@ -5,8 +5,11 @@ from __future__ import annotations
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from itertools import accumulate
+from operator import itemgetter
 
+from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reader_notes import Range, list_notes
 from services.redaction.domain.reading import Block, Page, Reading, Word
 
@@ -31,17 +34,19 @@ class SendersWords:
             reading.text[start:end] for start, end in self.list_between(0, len(reading.text))
         )
 
+    @cached_property
+    def headings(self) -> list[Range]:
+        """The ranges of the reading that ``text`` keeps although the reader wrote them."""
+        return list(list_reader_headings(self._reading))
+
     def list_between(self, start: int, end: int) -> Iterator[Range]:
-        """The parts of a range of the reading that are the sender's."""
-        for at in range(bisect_right(self._ends, start), len(self.cuts)):
-            first, last = self.cuts[at]
-            if first >= end:
-                break
-            if start < first:
-                yield start, first
-            start = last
-        if start < end:
-            yield start, end
+        """The parts of a range of the reading that are no notes."""
+        return _list_outside(self.cuts, start, end)
+
+    def list_outside_headings(self, start: int, end: int) -> Iterator[Range]:
+        """The parts of a range of the reading that are neither notes nor the reader's headings."""
+        for part in self.list_between(start, end):
+            yield from _list_outside(self.headings, *part)
 
     def shift(self, at: int) -> int:
         """A place of the reading as a place of ``text``."""
@@ -91,6 +96,19 @@ def blank_notes(text: str, notes: Sequence[Range]) -> str:
         parts += [text[done:start], " " * (end - start)]
         done = end
     return "".join([*parts, text[done:]])
+
+
+def _list_outside(ranges: Sequence[Range], start: int, end: int) -> Iterator[Range]:
+    """The parts of a range that lie outside these, which are in order."""
+    for at in range(bisect_right(ranges, start, key=itemgetter(1)), len(ranges)):
+        first, last = ranges[at]
+        if first >= end:
+            break
+        if start < first:
+            yield start, first
+        start = last
+    if start < end:
+        yield start, end
 
 
 def _take_spaces(text: str, notes: Iterable[Range]) -> Iterator[Range]:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.detectors.registered.naming import NAME as BY_REGISTER
 from services.redaction.domain.crossed_out import WrittenTwice, list_written_twice
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reader_notes import Range, list_notes
@@ -32,7 +33,7 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
         notes = list_notes(reading)
         own = SendersWords(mended, merge_ranges([*notes, *more]) if more else notes)
         found = Findings.of(detect(with_cells(own.make_reading()), register))
-        if not own.cuts:
+        if not (own.cuts or own.headings):
             return found
         spans, listed = (restore_spans(some, own, reading.text) for some in (found, found.listed))
         return found.with_spans(spans, listed)
@@ -51,9 +52,13 @@ def detect_past_notes(detect: Detect, reading: Reading, register: Register) -> l
 
 
 def restore_spans(spans: Sequence[Span], own: SendersWords, text: str) -> Iterator[Span]:
-    """Spans in the reading, cut around the notes amid them: a label must not swallow one."""
+    """Spans in the reading, cut around the reader's own words: a label must not swallow those.
+
+    A heading that is also a registered name stays proposed, since the verifier would stop it.
+    """
     for span in spans:
-        for start, end in own.list_between(*own.restore(span.start, span.end)):
+        list_parts = own.list_between if span.detector == BY_REGISTER else own.list_outside_headings
+        for start, end in list_parts(*own.restore(span.start, span.end)):
             if words := text[start:end].strip():
                 first = text.index(words, start)
                 yield span._replace(start=first, end=first + len(words))

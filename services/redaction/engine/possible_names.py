@@ -24,6 +24,7 @@ from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.dictionary import load_words
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Category, Findings
@@ -46,7 +47,8 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
     The judge's score gives the rank. A word's shape ranks the rest, and parts equal scores.
     """
     text, judge = reading.text, cache(_judge_word)
-    mask, notes = mask_proposed(len(text), found), Covered(list_notes(reading))
+    mask = mask_proposed(len(text), found)
+    notes = Covered([*list_notes(reading), *list_reader_headings(reading)])
     set_aside = [span for span in found if span.category is Category.POSSIBLE_NAME]
     listed = Covered(span[:2] for span in (*found.listed, *set_aside))
     for word in LETTER_WORD.finditer(text):

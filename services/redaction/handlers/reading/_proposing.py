@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 
-from services.redaction.domain.decisions import fingerprint, proposed
+from services.redaction.domain.decisions import Covered, fingerprint, proposed
 from services.redaction.domain.likeness import page_marks, sketch
+from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import ItemPrint, Proposal, Spot, SpotState
 from services.redaction.domain.sender_marks import find_sender_marks
@@ -101,11 +102,13 @@ def propose(
     spans = [*findings, *find_sender_marks(entry.reading)]
 
     already_found = {(span.start, span.end, span.category) for span in spans}
+    headings = Covered(list_reader_headings(entry.reading) if added else ())
     for by_hand in added:
         spans += [
             span
             for span in by_hand.spans(text)
             if (span.start, span.end, span.category) not in already_found
+            and not headings.holds(span.start, span.end)
         ]
 
     # Of proposals with one id the first is kept, at the place in the order that the last one had.

@@ -23,6 +23,7 @@ from urllib.parse import unquote
 
 from PIL import Image
 
+from services.redaction.domain.reader_headings import MAIL_HEADINGS
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean, pieces_of
 from services.redaction.readers.base.pictures_inside import is_ornament, is_placed
@@ -40,7 +41,7 @@ from shared.office.crossed_out import is_marked
 from shared.office.formatting import BLACKED, add_sign
 from shared.ports.program import ProgramRefusal, ProgramSource
 
-SHOWN = ("From", "Sender", "Reply-To", "To", "Cc", "Bcc", "Subject", "Date")
+SHOWN = MAIL_HEADINGS
 _MAX_BYTES = 200 << 20
 _MAX_PARTS = 2_000
 _MAX_DEPTH = 30
