@@ -92,6 +92,17 @@ _MAY_BE_A_BABY = {"one", "first", "second", "third", "last", "youngest", "eldest
 _SOMEBODY = cues.RELATIONS | heads.ROLE_NOUNS | _MAY_BE_IN_LABOUR | _MAY_BE_A_BABY
 _BEFORE_A_VERB = AUXILIARIES | ADVERBS | {"hand"}
 _LETTERS = re.compile(r"[A-Za-z]+")
+# Not any thing: after "the evidence that she" or "her letter that she", a birth is reported.
+_GIVEN_OUT = r"(?i:judge?ments?|rulings?|verdicts?|speech|lecture|training|presentation|parcel)"
+_WHO = r"(?:(?i:s?he|they|we|I|the (?:court|judge))|[A-Z][\w'-]*(?: [A-Z][\w'-]*){0,4})"
+_NAMED_EARLIER = re.compile(
+    rf"(?:\b{_GIVEN_OUT}(?: (?:of|by) {_WHO})?(?:,| \(|,? which (?:was|had been)| that was"
+    rf"| was| is| had been| will be|,? which {_WHO}(?: had)?)?"
+    # But "He found in his judgment that she" and "After the verdict she" tell of births.
+    rf"|(?:\A\s*(?i:in )?|(?<![Ii]n )\b)(?i:the|an?|his|her) {_GIVEN_OUT} that {_WHO}(?: had)?"
+    rf"|\A\s*(?i:the) {_GIVEN_OUT} {_WHO}(?: had)?) ?\Z"
+)
+"""The thing delivered, where more than an auxiliary stands between it and the verb."""
 
 
 def read_cue(text: str, low: str, start: int, end: int) -> Cue:
@@ -251,13 +262,15 @@ def _describes_next_word(after: str) -> bool:
 
 
 def _is_thing_delivered(before: str, after: str) -> bool:
-    """Return whether the object of "delivered", or else its subject, is an everyday thing."""
+    """Return whether the object of "delivered", or else its subject, is a thing."""
     following = _LETTERS.findall(after) if after.startswith(" ") else []
     if following and following[0].lower() not in PREPOSITIONS:
         objects = [word for word in following if word.lower() not in DETERMINERS]
         if objects and not objects[0].endswith("ly"):
             return objects[0].islower() and _is_thing(objects[0])
 
+    if _NAMED_EARLIER.search(before) and not after.startswith(" of "):
+        return True
     clause = _LETTERS.findall(re.split(r"[,;:]", before)[-1])
     while clause and (clause[-1].lower() in _BEFORE_A_VERB or clause[-1].endswith("ly")):
         clause.pop()

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from services.redaction.detectors.structured.injury_ages import is_injurys_age
 from services.redaction.domain.age_labels import LIMIT, OR_BEYOND
 from services.redaction.domain.spans import Category, Span
 
@@ -55,7 +56,9 @@ def is_nobodys_age(text: str, start: int, end: int) -> bool:
     if anybody := _ANYBODY.search(text, first, start):
         return bool(anybody["limit"] or _IS_LIMIT.match(text, start) or _OR_BEYOND.match(text, end))
     is_adjective = text.endswith("-old", start, end) and _OF_THING.match(text, end)
-    return bool(is_adjective or _THING_WAS.search(text, first, start))
+    if is_adjective or _THING_WAS.search(text, first, start):
+        return True
+    return is_injurys_age(text, start, end)
 
 
 def drop_plain_facts(text: str, spans: Sequence[Span]) -> list[Span]:
