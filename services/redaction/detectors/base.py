@@ -39,9 +39,11 @@ from services.redaction.detectors.ner._judging import (
 from services.redaction.detectors.ner.abbreviations import spare_abbreviations
 from services.redaction.detectors.ner.attendees import add_attendees_initials
 from services.redaction.detectors.ner.finding import find_names
+from services.redaction.detectors.ner.joined_names import complete_joined_names
 from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
 from services.redaction.detectors.ner.scores import Model
+from services.redaction.detectors.ner.spelt_out import add_spelt_out
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
 from services.redaction.detectors.ner.weak_guesses import lower_weak_guesses
 from services.redaction.detectors.ner.weighing import rank_spans
@@ -133,6 +135,9 @@ def detect(
     scores = model(text, register.case) if model and _asks_model.get() else None
     with _one_text():
         found = list(split_names(text, stop_at_labels(text, _proposals(text, register, detectors))))
+        found = add_spelt_out(
+            text, found, partial(_in_lines, register=register, detectors=detectors)
+        )
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
         spans = rank_spans(text, spans, scores)
         if scores is not None:
@@ -141,6 +146,7 @@ def detect(
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         spans = lower_weak_guesses(text, list(drop_name_labels(text, spans)), scores)
         spans = spare_codes(text, spans, found, scores)
+        spans += list(complete_joined_names(text, spans))
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
             spans = lower_weak_guesses(text, [*spans, *mentions], scores)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 
+from services.redaction.detectors.ner.joined_names import list_disguised_words
 from services.redaction.detectors.ner.spreading import FIRM, find_mentions, list_ways_written
 from services.redaction.detectors.structured._same_numbers import (
     find_hidden,
@@ -69,7 +70,7 @@ def list_open_words(text: str, spans: Iterable[Span]) -> set[str]:
     """The folded words and numbers outside the spans: only these can become mentions."""
     spans = list(filter(_leaves_no_name, spans))
     numbers = {place.number for place in list_open_places(text, spans)}
-    words: set[str] = set()
+    words = set(list_disguised_words(text))
     done = 0
     for start, end in sorted(span[:2] for span in spans):
         words.update(one[0] for one in LETTER_WORD.finditer(text, done, start))

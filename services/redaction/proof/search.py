@@ -24,6 +24,7 @@ from services.redaction.proof.glued import spelled_in
 from services.redaction.proof.kept import Decided, Kept
 from services.redaction.proof.matcher import RAW_FROM, Matcher
 from services.redaction.proof.needles import GLUED_FROM, Needle, Needles
+from services.redaction.proof.spelt import find_dictated
 from services.redaction.proof.wordlike import plainly_a_word
 
 _HANDLE = re.compile(r"[@_/\\#.&=?]|\d|[a-z][A-Z]")
@@ -134,6 +135,7 @@ def _find_as_written(ready: Matcher, view: View, folded: str, standing: str) -> 
     yield from ready.days(folded)
     if not (view.raw or view.syntax):
         yield from _before_notes(ready, folded)
+        yield from find_dictated(needles, folded)
         yield from (n for pattern, n in needles.caseless.items() if re.search(pattern, folded))
     if view.cells:
         yield from (n for form, n in needles.serials.items() if f" {form} " in standing)

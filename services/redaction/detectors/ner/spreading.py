@@ -15,6 +15,7 @@ from collections.abc import Collection, Iterable, Iterator
 
 from services.redaction.detectors.entities.name_shape import OPENERS, SHORT
 from services.redaction.detectors.entities.runs import LINKING
+from services.redaction.detectors.ner.joined_names import find_disguised_mentions
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.words import (
     is_alone,
@@ -129,6 +130,7 @@ def find_mentions(
     spans = list(spans)
     yield from find_numbers(text, names, spans)
     taken = Covered(span[:2] for span in spans if span.confidence >= DROP_BELOW)
+    mentioned = set()
     for word in LETTER_WORD.finditer(text) if names else ():
         low, (start, end) = fold_word(word[0]), word.span()
         if low not in names or taken.touches(start, end):
@@ -141,9 +143,17 @@ def find_mentions(
         else:
             is_name = _is_name(text, word, low, scores) and not _opens_as_grammar(text, word)
         if is_name:
-            yield made_by(NAME)(
-                start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
-            )
+            mentioned.add((start, end))
+            yield _make_mention(start, end)
+    for place in find_disguised_mentions(text, names) if names else ():
+        if not taken.holds(*place) and place not in mentioned:
+            yield _make_mention(*place)
+
+
+def _make_mention(start: int, end: int) -> Span:
+    return made_by(NAME)(
+        start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, NAME, _CONFIDENCE
+    )
 
 
 def is_mention(text: str, start: int, name: str) -> bool:

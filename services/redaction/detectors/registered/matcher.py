@@ -53,6 +53,7 @@ from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold
+from shared.text.spelling import Said, find_runs, join
 
 _BASE = {
     FormKind.FULL: 0.99, FormKind.JOINED: 0.93, FormKind.GIVEN: 0.94, FormKind.SURNAME: 0.93,
@@ -203,14 +204,14 @@ class Roster:
                     break
 
     def _spaced(self, low: str) -> Iterator[Hit]:
-        """Names whose letters are set apart ("A m e l i a")."""
-        for run in _SPACED.finditer(low):
-            letters = [i for i in range(run.start() - 1, run.end()) if low[i].isalnum()]
-            joined = "".join(low[i] for i in letters)
+        """Values whose letters are set apart ("A m e l i a") or spelt out ("A, double N, A")."""
+        for run in chain(_list_set_apart(low), find_runs(low)):
+            joined = join(run)
+            letters = [said for said in run for _ in said.characters]
             for last, word in self.automaton.iter(joined):
                 size, form = len(word), self.forms[word]
                 if size >= 4 and (size > 4 or size == len(joined)):  # noqa: PLR2004
-                    first, stop = letters[last + 1 - size], letters[last] + 1
+                    first, stop = letters[last + 1 - size].start, letters[last].end
                     yield Hit(first, stop, form.kind, form.everyone, 0.9)
 
     def _paired(self, low: str) -> Iterator[Hit]:
@@ -246,6 +247,13 @@ class Roster:
             owners = self.initials[letters]
             kind = FormKind.SHORT if owners.isdisjoint(self.people) else FormKind.MIDDLE
             yield Hit(start, end, kind, owners, sure)
+
+
+def _list_set_apart(low: str) -> Iterator[list[Said]]:
+    """Runs of single characters, also where each has a cell of its own."""
+    for run in _SPACED.finditer(low):
+        inside = range(run.start() - 1, run.end())
+        yield [Said(place, place + 1, low[place]) for place in inside if low[place].isalnum()]
 
 
 def _takes_anothers(low: str, start: int, end: int, reach: int) -> bool:
