@@ -85,7 +85,21 @@ def find_words(text: str) -> Iterator[Sequence[Said]]:
                 yield letters
 
 
-def list_gaps(text: str, run: Sequence[Said]) -> list[str]:
+def write_out(value: str) -> str:
+    """Return the word that all of a value spells, and else the value. Initials stay as they are."""
+    letters = next(find_words(value), None)
+    if letters is None or (letters[0].start, letters[-1].end) != (0, len(value)):
+        return value
+    return join(letters).title() if is_dictated(value, letters) else value
+
+
+def is_dictated(text: str, letters: Sequence[Said]) -> bool:
+    """Return whether more than spaces and stops, which also part initials, shows a spelling."""
+    has_signs = any(gap not in {"", "."} for gap in _list_gaps(text, letters))
+    return has_signs or all(said.end - said.start > 1 for said in letters)
+
+
+def _list_gaps(text: str, run: Sequence[Said]) -> list[str]:
     """Return the signs between the characters of a run, without white space."""
     return [text[left.end : right.start].strip() for left, right in pairwise(run)]
 
@@ -93,7 +107,7 @@ def list_gaps(text: str, run: Sequence[Said]) -> list[str]:
 def _without_sentence(text: str, letters: Sequence[Said]) -> Sequence[Said]:
     if len(letters) <= _FEWEST:
         return letters
-    gaps = list_gaps(text, letters)
+    gaps = _list_gaps(text, letters)
     first, last = (text[said.start : said.end] for said in (letters[0], letters[-1]))
     if last in _WORDS and gaps[-1] not in {gaps[-2], "-"} and text.startswith(" ", letters[-1].end):
         letters = letters[:-1]

@@ -22,6 +22,7 @@ from services.redaction.domain.person_names import (
     tidy_mention,
 )
 from services.redaction.domain.spellings import fold_name
+from shared.text.spelling import write_out
 from shared.text.words import LETTER_WORD
 
 _MALE = select_kin("sex", "male") | {"mr", "sir"}
@@ -30,6 +31,7 @@ _JUST_BEFORE = re.compile(r"([^\W\d_]+)\.? ?\Z")
 _INITIALS = re.compile(r"[A-Z]{2}")
 _KEPT_IN_FORM = NAMES_TOO - {"di", "lady", "dame"}
 """Without these words, "Justice Okoro" would be a shorter form of "Grace Okoro"."""
+_JOINT = re.compile(r"(?<=[a-z]{3})(?=[A-Z][a-z])")  # "MaureenHaigh", and not "MacDonald"
 _BARRELLED = re.compile(r"[^._/+]+")
 
 
@@ -87,6 +89,7 @@ def name_form(value: str, before: str = "", labeller: Labeller | None = None) ->
 
 
 def _read_words(value: str, labeller: Labeller | None) -> tuple[str, ...]:
+    value = _JOINT.sub(" ", write_out(value))
     name = read_name(tidy_mention(value), _KEPT_IN_FORM)
     written = " ".join((name.familiar, *name.words, name.generation)) if name.words else value
     pieces = (labeller.normal(written) if labeller else normal(written)).split()

@@ -22,8 +22,8 @@ from shared.text.spelling import (
     find_postcodes,
     find_runs,
     find_words,
+    is_dictated,
     join,
-    list_gaps,
 )
 
 RULE = "spelt_out"
@@ -86,9 +86,7 @@ def _find(text: str, read: _Read) -> Iterator[Span]:
         if _is_list(word) or is_term(word) or letters[0].start in headings:
             continue
         # Spaces and stops also part initials and a heading's letters, so a guess must be firm.
-        is_dictated = any(gap not in {"", "."} for gap in list_gaps(text, letters))
-        is_in_words = all(said.end - said.start > 1 for said in letters)
-        least = DROP_BELOW if is_dictated or is_in_words else SURE
+        least = DROP_BELOW if is_dictated(text, letters) else SURE
         yield from (span for span in found if span.confidence >= least)
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.spans import Category
 from services.redaction.engine.case_names import find_case_mentions, list_open_words
 from tests.builders.detectors.case_register import CASE, EMPTY, at, category, covered, found
@@ -123,3 +124,12 @@ def test_a_name_of_another_file_is_found_spelt_out_and_joined():
     assert written == ["T O R D O F F", "Colin", "Tordoff"]
     assert "tordoff" in list_open_words("T O R D O F F", ())
     assert "tordoff" in list_open_words("ColinTordoff", ())
+
+
+@pytest.mark.rules_alone
+def test_a_spelt_or_joined_name_is_read_as_the_name():
+    """So its person keeps one label. Initials and "MacDonald" are read as they stand."""
+    assert name_form("T-O-R-D-O-double-F") == name_form("Tordoff")
+    assert name_form("ColinTordoff") == name_form("Colin Tordoff")
+    assert name_form("MacDonald").words == ("macdonald",)
+    assert name_form("J. A. R").words == ("j", "a", "r")
