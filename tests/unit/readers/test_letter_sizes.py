@@ -50,3 +50,9 @@ def test_a_code_of_one_point_is_hidden_text(read):
 def test_only_very_different_sizes_part_a_word(read, pieces, words):
     """A large first letter, small capitals and raised letters belong to their word."""
     assert list_words(read(draw(*pieces)).reading) == words
+
+
+def test_small_print_by_itself_stays_on_its_page(read):
+    """A page's picture shows it, so it needs a place at which a label can cover it."""
+    reading = read(draw(("Seen by ", 11, 0), ("Kirstie Okafor 07700 900123", 1, 0))).reading
+    assert list_words(reading) == ["Seen", "by", "Kirstie", "Okafor", "07700", "900123"]

@@ -41,7 +41,7 @@ _CHROMA = 48  # levels between red, green and blue from which print is seen to h
 _NEARLY_WHITE = 245
 _FAINT, _OPAQUE = 10, 255  # a watermark of a twentieth can be read
 _TINY = 2.5
-_UNREADABLE = 1.2  # points: type of one point is hidden text
+_UNREADABLE = 1.2  # points
 _OTHER_SIZE = 3.0  # times as large; small capitals and raised letters differ far less
 _TALL = 4.0
 _SHORT, _BELOW, _ABOVE = 0.85, 0.22, 0.75
@@ -393,6 +393,8 @@ class _Reader:
         """A stretch of several text objects, cut where the style, size or place changes."""
         begin, ink, before = first, _Extent(), self._style(first)
         sizes: list[float] = []  # of the letters and figures since the last cut
+        styles = map(self._style, range(first, first + len(letters)))
+        is_glued = any(style.points >= _UNREADABLE for style in styles)  # to readable letters
         for index in range(first, first + len(letters)):
             style = self._style(index)
             _char_box(self._handle, index, *self._edge_places)
@@ -411,19 +413,28 @@ class _Reader:
             if is_letter and sizes and style is not before:
                 apart |= _is_other_size(sizes, size)
             if index > begin and (apart or raised):
-                self._end(letters[begin - first : index - first], before, ink, begin)
+                self._end(
+                    letters[begin - first : index - first], before, ink, begin, is_glued=is_glued
+                )
                 begin, ink, before, sizes = index, _Extent(), style, []
             if is_letter:
                 sizes.append(size)
             if right > left or top > bottom:
                 ink.add(left, bottom, right, top)
-        self._end(letters[begin - first :], before, ink, begin)
+        self._end(letters[begin - first :], before, ink, begin, is_glued=is_glued)
 
-    def _end(self, letters: str, style: _Style, ink: _Extent, first: int) -> None:
+    def _end(
+        self, letters: str, style: _Style, ink: _Extent, first: int, *, is_glued: bool
+    ) -> None:
         places = range(first, first + len(letters))
         box = self._word_box(ink, style.size, places)
         items = frozenset[int]().union(*(self._style(index).items for index in places))
         style = style._replace(items=items)
+        # Word leaves such codes before its headings. Other small print must keep its place on the
+        # page, where a label can cover it.
+        if is_glued and _is_unreadable(style, box):
+            self._found.warnings.add("tiny-text")
+            style = style._replace(hidden=True)
         self._add(self._shown(letters, first), style, box, first, unclean=True)
 
     def _add(self, letters: str, style: _Style, box: Box, first: int, *, unclean: bool) -> None:
@@ -433,9 +444,6 @@ class _Reader:
             text = "".join(clean(paired).split())
         if text:
             hidden = style.hidden or self._is_out_of_sight(box)
-            if not hidden and _is_unreadable(style, box):
-                self._found.warnings.add("tiny-text")
-                hidden = True
             height = (box[3] - box[1]) or style.size
             word = RawWord(text, *box, height, style.bold, style.items)
             words = self._found.hidden if hidden else self._found.words
