@@ -37,6 +37,7 @@ from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.form_words import FORM_WORDS
 from services.redaction.detectors.tables.heads import FIELDS, PLAIN
 from services.redaction.detectors.text._gaps import Gap, Gaps
+from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, moved
 from services.redaction.domain.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span, made_by
@@ -88,7 +89,8 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
     gaps = Gaps(text, get_pages(text), rows_of(text))
     ended: list[Span] = []
     crossing: list[tuple[Span, list[Gap]]] = []
-    for span in end_numbers(text, spans, gaps):
+    overrun = _select_overrun(text, spans, gaps)
+    for span in end_numbers(text, [span for span in spans if span not in overrun], gaps):
         is_name = span.category in (PEOPLE if span.detector == REGISTER else _NAMES)
         crossed = gaps.find(span.start, span.end) if is_name else []
         ranges = _cut(span.start, span.end, crossed)
@@ -98,14 +100,12 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
         else:
             crossing.append((span, crossed))
 
-    matched = {(span.start, span.end) for span in spans if span.detector == REGISTER}
     alone = _read_apart(text, [span for span, _ in crossing], gaps, read)
     for (span, crossed), found in zip(crossing, alone, strict=True):
         ranges = _cut(span.start, span.end, crossed)
         pieces = [_make_piece(text, gaps, start, end, found) for start, end in ranges]
         if span.detector == REGISTER:
-            if not _adds_only_words(text, span, pieces, matched):
-                ended += _end_registered_name(span, pieces)
+            ended += _end_registered_name(span, pieces)
         elif _heads_many_lines(text, pieces[-1]):
             ended.append(moved(span, span.start, pieces[-2].end))
         else:
@@ -182,19 +182,28 @@ def _is_firm_alone(piece: _Piece) -> bool:
     return cover is not None and cover.confidence >= _FIRM
 
 
-def _adds_only_words(text: str, span: Span, pieces: Sequence[_Piece], matched: set[Range]) -> bool:
-    """Return whether a rule took everyday words beyond a gap for middle names.
+def _select_overrun(text: str, spans: Sequence[Span], gaps: Gaps) -> set[Span]:
+    """Return the guesses that add the next line's plain words to a whole registered name.
 
-    ``matched`` are the ranges of the register's spans. Its own match then ends at the gap.
+    With the surname first, those look like middle names. The register's own match stands instead.
     """
-    first, *others = pieces
-    if (first.start, first.end) not in matched or not _is_registered_in_full(first):
-        return False
-    guess = span._replace(detector=RULES)
-    return not any(
-        _find_cover(piece, registered=True) or _may_be_a_name(text, guess, piece)
-        for piece in others
-    )
+    people = [span for span in spans if span.category in PEOPLE]
+    matches = sorted(span for span in people if span.detector == span.rule == REGISTER)
+    matched = Covered(match[:2] for match in matches)
+    overrun = set()
+    for span in people:
+        index = bisect_right(matches, span.start, key=lambda match: match.start) - 1
+        if index < 0 or span.detector not in {REGISTER, *_OWN_GUESSES}:
+            continue
+        match = matches[index]
+        if not span.start < match.end < span.end or match.confidence < _FULL_NAME:
+            continue
+        added = map(fold_word, LETTER_WORD.findall(text, match.end, span.end))
+        is_plain = all(_is_everyday(word) and not is_listed_name(word) for word in added)
+        is_guess = span.rule != REGISTER and not matched.touches(match.end, span.end)
+        if is_plain and is_guess and gaps.is_line_end(match.end):
+            overrun.add(span)
+    return overrun
 
 
 def _end_registered_name(span: Span, pieces: Sequence[_Piece]) -> list[Span]:

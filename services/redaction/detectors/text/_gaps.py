@@ -59,6 +59,16 @@ class Gaps:
                 gaps.append(gap)
         return gaps
 
+    def is_line_end(self, place: int) -> bool:
+        """Return whether the word that ends here is the last of its line, full or not."""
+        if self._text.startswith("\n", place):
+            return True
+        if not self._pages:
+            return False
+        words = self._pages[bisect_right(self._pages, place, key=_START) - 1].words
+        index = bisect_left(words, place, key=_START)
+        return 0 < index < len(words) and words[index - 1].line != words[index].line
+
     def write_out(self, start: int, end: int) -> str:
         """Return a range as it would be typed, with a line break or a tab for each measured gap."""
         characters = list(self._text[start:end])

@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from services.redaction.detectors.cells.rows import with_cells
+from services.redaction.detectors.cells.rows import get_pages, with_cells
 from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading, Word
 from services.redaction.domain.register import Entry, EntryKind, Register
 from tests.builders.detectors.case_register import CASE
 from tests.builders.detectors.detecting import detect
@@ -250,3 +250,18 @@ def test_a_registered_surname_on_the_next_line_goes_though_it_is_a_word(surname,
     spans = detect(text, Register(entries=(entry,)))
 
     assert surname in " ".join(text[span.start : span.end] for span in spans if span.entry)
+
+
+def test_a_heading_is_no_middle_name_where_the_reader_put_both_lines_in_one_cell():
+    """A line just above a table is taken for a part of its first cell."""
+    entry = Entry("Sibling 1", EntryKind.PERSON, names=("Jayden Brannigan",))
+    page = get_pages(print_page("Name: BRANNIGAN, Jayden", "Item          Dose"))[0]
+    written = "Name: BRANNIGAN, Jayden Item\tDose"
+    row = Block(BlockKind.ROW, 0, len(written), cells=((0, 28), (29, 33)))
+    text = with_cells(Reading("pdf", written, (row,), (page,)))
+
+    spans = detect(text, Register(entries=(entry,)))
+
+    # The model makes a guess of its own at a lone heading, which an officer can keep by itself.
+    by_rules = [span for span in spans if span.detector != "ner-model"]
+    assert [text[span.start : span.end] for span in by_rules] == ["BRANNIGAN, Jayden"]
