@@ -225,13 +225,16 @@ def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: se
 
 
 def _is_turned(mention: Mention, person: Person) -> bool:
-    """Return whether a mention is a stranger's name in another order: "RIGGS Chantelle".
+    """Return whether a mention is a stranger's name with its surname first: "RIGGS Chantelle".
 
     "James Thomas" and "Thomas James" may be two people, so one word must be no first name.
     """
-    written, known = mention.form.pieces, NameForm.from_key(person.form).pieces
-    is_reordered = written != known and sorted(written) == sorted(known)
-    return is_reordered and not all(map(is_given_name, written))
+    written, known = mention.form.words, NameForm.from_key(person.form).words
+    is_turned = written != known and known in {
+        (*written[1:], written[0]),
+        (written[-1], *written[:-1]),
+    }
+    return is_turned and not all(map(is_given_name, written))
 
 
 def _prepare_labels(

@@ -43,14 +43,26 @@ def complete_joined_names(text: str, spans: Sequence[Span]) -> Iterator[Span]:
     for parts in _list_names(text, people):
         left = [part for part in parts if not taken.holds(*part)]
         known = [part for part in parts if people.holds(*part)]
-        if not (left and people.touches(parts[0][0], parts[-1][1])):
+        if not people.touches(parts[0][0], parts[-1][1]):
+            if left == parts and _is_whole_name(text, parts):
+                yield _propose(parts[0][0], parts[-1][1])
             continue
         # With one known part it is one name, as in a sentence. A whole name keeps its own label.
-        is_one_name = len(known) == 1 and len(left) == len(parts) - 1
+        is_one_name = len(known) == 1 and 0 < len(left) == len(parts) - 1
         for start, end in [(parts[0][0], parts[-1][1])] if is_one_name else left:
-            yield made_by(RULE)(
-                start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", SURE
-            )
+            yield _propose(start, end)
+
+
+def _propose(start: int, end: int) -> Span:
+    return made_by(RULE)(
+        start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", SURE
+    )
+
+
+def _is_whole_name(text: str, parts: Sequence[_Range]) -> bool:
+    """Return whether parts show by themselves that they are a first name and a surname."""
+    first = fold_word(text[parts[0][0] : parts[0][1]])
+    return len(parts) > 1 and is_given_name(first) and not is_everyday(first)
 
 
 def find_disguised_mentions(text: str, names: Collection[str]) -> Iterator[_Range]:

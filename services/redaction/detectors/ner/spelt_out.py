@@ -58,7 +58,7 @@ def add_spelt_out(text: str, found: list[Span], read: _Read) -> list[Span]:
 def _ends_a_line(text: str, span: Span) -> bool:
     """Return whether a stop ends letters that have none, and a plain word opens the next line."""
     following = _NEXT_LINE.match(text, span.end)
-    if following is None or "." in text[span.start : span.end]:
+    if following is None or "." in text[span.start : span.end].replace("...", ""):
         return False
     word = following[1].lower()
     return is_everyday(word) and not (is_given_name(word) or surname_word(word))

@@ -17,6 +17,7 @@ from services.redaction.detectors.people.everybody import Everybody
 from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Fit, Person
 from services.redaction.detectors.tables import cues
+from services.redaction.domain.person_names import list_pieces
 
 _RECENT = 3  # sentences
 _MOST_SLIPS = 2  # a spelling that comes more often is a name of its own
@@ -47,6 +48,11 @@ def resolve_mentions(
     sure = [_find_only(its) for its in fits]
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
+    as_typed = {
+        (one.sentence, who, frozenset(list_pieces(one.words)))
+        for one, its, who in zip(mentions, fits, sure, strict=True)
+        if who and one.is_full and its[who] is Fit.TYPED
+    }
     last: dict[Person, Mention] = {}
     for mention, its, only in zip(mentions, fits, sure, strict=True):
         recent = {
@@ -68,7 +74,14 @@ def resolve_mentions(
             left = _weigh(its, recent, present)
         if only and mention.is_full:
             last[only] = mention
-        yield Candidates(tuple(left), all(_is_unlikely(mention, one, its[one]) for one in left))
+        is_unlikely = all(_is_unlikely(mention, one, its[one]) for one in left)
+        # One sentence that has the same names in two orders speaks of two people.
+        is_second = (
+            only is not None
+            and its[only] is not Fit.TYPED
+            and (mention.sentence, only, frozenset(list_pieces(mention.words))) in as_typed
+        )
+        yield Candidates(tuple(left), is_unlikely or is_second)
 
 
 def _list_fits(
@@ -77,7 +90,9 @@ def _list_fits(
     words, title = mention.words, mention.title
     fits = {one: one.judge_name(words, title) for one in everybody.list_bearers(words)}
     if not (mention.is_full and (mention.joined or any(fits.values()))):
-        for one in filter(None, map(everybody.registered.get, matched)):
+        bearers = list(filter(None, map(everybody.registered.get, matched)))
+        # Whoever has both ends of the name is nearer than those who have only its surname.
+        for one in [one for one in bearers if one.has_other_middle_name(words)] or bearers:
             fits[one] = fits.get(one) or _judge_match(words, one)
     if len(words) == 1 and not any(fits.values()) and not title and count <= _MOST_SLIPS:
         fits = dict.fromkeys(everybody.list_near(words[0]), Fit.POSSIBLE)
@@ -119,7 +134,7 @@ def _judge_match(words: tuple[str, ...], person: Person) -> Fit:
     is_other = (
         words and is_given_name(words[0]) and person.judge_name(words[:1], "") < Fit.GENERATED
     )
-    return Fit.POSSIBLE if is_other else Fit.GENERATED
+    return Fit.POSSIBLE if is_other or person.has_other_middle_name(words) else Fit.GENERATED
 
 
 def _find_only(fits: _Fits) -> Person | None:

@@ -83,6 +83,16 @@ class Person(NamedTuple):
         """Whether some words are their surname and no more: "Haigh Wood" of Stacey Haigh-Wood."""
         return any(join_like(words, name) == name[-1:] for name in self.names)
 
+    def has_other_middle_name(self, words: tuple[str, ...]) -> bool:
+        """Whether a name has a middle name in place of theirs: Harvey John for Harvey James."""
+        written = set(list_pieces(words))
+        verdicts = [
+            _disagree(written - set(pieces), set(pieces) - written)
+            for pieces in map(list_pieces, self.names)
+            if {pieces[0], pieces[-1]} <= written
+        ]
+        return bool(verdicts) and all(verdicts)
+
     def judge_title(self, title: str) -> Fit:
         """The best that a surname with this title can fit: "Mr Okafor" is no mother or child."""
         if title in self.cues or title not in _SEXES:
@@ -108,6 +118,18 @@ def _list_words(names: tuple[tuple[str, ...], ...]) -> frozenset[str]:
         if len(name) > 1:
             found.add(name[0][0] + name[-1][0])
     return frozenset(found)
+
+
+def _disagree(added: set[str], missing: set[str]) -> bool:
+    """Whether no added word is a missing one as an initial, a nickname or a misspelling."""
+    return bool(added and missing) and not any(
+        new.startswith(old)
+        or old.startswith(new)
+        or new in NICKNAMES.get(old, ())
+        or OSA.distance(new, old) == 1
+        for new in added
+        for old in missing
+    )
 
 
 def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:

@@ -102,6 +102,8 @@ def test_an_unregistered_name_with_its_surname_first_keeps_its_label():
         ("Mr John D Pickersgill", "Mr Dennis Pickersgill"),
         ("Mr Tom Ben Pickersgill", "Mr Ben Pickersgill"),
         ("Mr James Thomas", "Mr Thomas James"),
+        ("Jade Smith-Rourke", "Jade Rourke-Smith"),
+        ("Anna Marie Pickersgill", "Marie Anna Pickersgill"),
         ("Mrs Joanne Firth-Naylor", "Mr Firth-Naylor"),
     ],
 )
@@ -153,6 +155,50 @@ def test_a_surgery_that_is_registered_by_its_doctor_is_found_by_the_surname():
     entries = [{"label": "GP 1", "kind": "gp", "names": ["Dr Anil Patankar"]}]
 
     assert write_copies("Patankar saw her.", entries=entries) == ["[GP 1] saw her."]
+
+
+@pytest.mark.parametrize(
+    ("text", "copy"),
+    [
+        ("Harvey John Tolland came.", "[Person 1 or Sibling 1?] came."),
+        ("Suspect: TOLLAND, Harvey John", "Suspect: [Person 1 or Sibling 1?]"),
+        ("Maisie Rose Tolland died.", "[Child A or Person 1?] died."),
+        ("Harvey J Tolland came.", "[Sibling 1] came."),
+        ("Harvey Jim Tolland came.", "[Sibling 1] came."),
+        ("Harvey Jmaes Tolland came.", "[Sibling 1] came."),
+        ("Harvey James Lee Tolland came.", "[Sibling 1] came."),
+        ("Maisie Tolland came.", "[Child A] came."),
+        (
+            "James Harvey Tolland is the cousin of Harvey James Tolland.",
+            "[Person 1 or Sibling 1?] is the cousin of [Sibling 1].",
+        ),
+    ],
+)
+def test_a_name_that_disagrees_with_the_register_is_a_question(text, copy):
+    """An uncle with another middle name must not be read as the baby."""
+    entries = [
+        {"label": "Child A", "kind": "person", "role": "child", "names": ["Maisie-Jo Tolland"]},
+        {
+            "label": "Sibling 1",
+            "kind": "person",
+            "role": "sibling",
+            "names": ["Harvey James Tolland"],
+        },
+    ]
+
+    assert write_copies(text, entries=entries) == [copy]
+
+
+@pytest.mark.parametrize(
+    ("text", "copy"),
+    [
+        ("DarrenBranniganAndDonnaSpeight.jpg", "[Father]And[Person 1].jpg"),
+        ("Caller: S T A... C E Y.\nHandler: Thanks", "Caller: [Mother].\nHandler: Thanks"),
+    ],
+)
+def test_a_joined_or_spelt_name_goes_whole_and_takes_nothing_else(text, copy):
+    """A second person in a file's name goes too, and the next speaker stays."""
+    assert write_copies(text) == [copy]
 
 
 def test_a_password_that_is_a_registered_name_does_not_say_whose():
