@@ -28,6 +28,9 @@ _COUNTED = re.compile(r"(.*\S) (\d+|[A-Za-z])")
 _LETTERS = re.compile(r"[a-z]+")
 EARLIER = "~|"
 """Begins a key of ``assigned`` that has no label: a release up to 0.5.0 stored its name."""
+EARLIER_READING = "~||"
+"""Begins such a key for a name that a release up to 0.6.0 stored. Those parsed names otherwise."""
+_NO_LABEL = "~"
 _PART = 3
 _INITIALS = 3
 _SITES = ("Place", "Organisation", "School", "Health Service", "Placement")
@@ -44,6 +47,12 @@ def _join_untitled(words: Iterable[str]) -> str:
     return _TITLE.sub("", joined).strip() or joined
 
 
+def note_earlier_names(keys: Iterable[str]) -> dict[str, str]:
+    """Return what tells a labeller that a release up to 0.6.0 stored these keys."""
+    named = (key for key in keys if not key.startswith(("#|", "!|", ">|", EARLIER)))
+    return {EARLIER_READING + key.split("|")[1]: _NO_LABEL for key in named}
+
+
 class _LabelIndex:
     """What is needed to give a new label: the numbers in use, and the names by their last word."""
 
@@ -51,7 +60,6 @@ class _LabelIndex:
         self.highest_numbers: dict[str, int] = {}
         self.labels_by_last_word: dict[tuple[str, str], set[str]] = {}
         self.ends_of_full_names: set[tuple[str, str]] = set()
-        self.people_by_last_word: dict[str, set[tuple[str, ...]]] = {}
         for key, label in assigned.items():
             self.add(key, label)
 
@@ -62,8 +70,6 @@ class _LabelIndex:
             role = label[: number.start()]
             self.highest_numbers[role] = max(self.highest_numbers.get(role, 0), int(number.group()))
         base, _, value = key.partition("|")
-        if base[:1] in {"@", "?", "="} and (name := value.partition("|")[0].split()):
-            self.people_by_last_word.setdefault(name[-1], set()).add(tuple(name))
         if value:
             last_word = value.split()[-1]
             self.labels_by_last_word.setdefault((base, last_word), set()).add(label)
@@ -89,7 +95,21 @@ class Labeller:
     def spellings(self) -> Spellings:
         """How the case spells the words of names."""
         earlier = (key for key in self.assigned if key.startswith(EARLIER))
-        return Spellings(key.removeprefix(EARLIER) for key in earlier)
+        spelt = (key for key in earlier if not key.startswith(EARLIER_READING))
+        return Spellings(key.removeprefix(EARLIER) for key in spelt)
+
+    @cached_property
+    def earlier_names(self) -> Mapping[str, set[tuple[str, ...]]]:
+        """By their last word, the names that a release up to 0.6.0 labelled, as it read them."""
+        names: dict[str, set[tuple[str, ...]]] = {}
+        for key in self.assigned:
+            if key.startswith(EARLIER_READING) and (words := key[len(EARLIER_READING) :].split()):
+                names.setdefault(words[-1], set()).add(tuple(words))
+        return names
+
+    def has_earlier_name(self, words: tuple[str, ...]) -> bool:
+        """Return whether a release up to 0.6.0 labelled the name that has these words."""
+        return EARLIER_READING + " ".join(words) in self.assigned
 
     def normal(self, value: str) -> str:
         """Return the value as ``normal`` does, in the case's own spelling: the key of its label."""
@@ -107,10 +127,6 @@ class Labeller:
         if key not in self.assigned:
             self.keep(key, known)
         return known
-
-    def list_names(self, like: Sequence[str]) -> Collection[tuple[str, ...]]:
-        """Return the words of each person's name that has a label, and ends as this one does."""
-        return self._open_index().people_by_last_word.get(like[-1], ()) if like else ()
 
     def avoid(self, labels: Iterable[str]) -> None:
         """Hand out none of these: the register, or a person, gave them to somebody."""

@@ -81,7 +81,7 @@ def name_form(value: str, before: str = "", labeller: Labeller | None = None) ->
     if _INITIALS.fullmatch(value):
         return NameForm(tuple(value.lower()))
     words = _read_words(value, labeller)
-    if labeller:
+    if labeller and labeller.earlier_names:
         words = _prefer_stored(words, value, labeller)
     titles = {*LETTER_WORD.findall(value.casefold())[:-1], *_JUST_BEFORE.findall(before.casefold())}
     male, female = bool(titles & _MALE), bool(titles & _FEMALE)
@@ -100,7 +100,7 @@ def _read_words(value: str, labeller: Labeller | None) -> tuple[str, ...]:
 
 
 def _prefer_stored(words: tuple[str, ...], value: str, labeller: Labeller) -> tuple[str, ...]:
-    """Return the words as releases up to 0.6.0 read them, if the case has labelled them so.
+    """Return the words as releases up to 0.6.0 read them, if one of those labelled them.
 
     Those releases took a hyphen for a space, and kept most ranks as a first name. Where they gave
     one person two labels, the copies that went out have both. Only an officer may join them.
@@ -108,10 +108,8 @@ def _prefer_stored(words: tuple[str, ...], value: str, labeller: Labeller) -> tu
     surname, comma, given = value.partition(",")
     spell = labeller.normal
     earlier = tuple((f"{spell(given)} {spell(surname)}" if comma else spell(value)).split())
-    if earlier == words or not earlier or words in labeller.list_names(words):
-        return words
-    is_stored = any(_leaves_out(earlier, stored) for stored in labeller.list_names(earlier))
-    return earlier if is_stored else words
+    namesakes = labeller.earlier_names.get(earlier[-1], ()) if earlier else ()
+    return earlier if any(_leaves_out(earlier, stored) for stored in namesakes) else words
 
 
 def shortens(short: NameForm, full: NameForm) -> bool:

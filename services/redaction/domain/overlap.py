@@ -36,6 +36,7 @@ LISTED = 0.1
 _PREFIX = 2  # "O'" before a surname, no more
 # A comma or capitals show which is the surname. Without either, a third word may be the surname.
 _SURNAME_FIRST = re.compile(r"[^,]+, ?[^,]+|[^a-z,]{2,} [^,]*[a-z][^,]*")
+_SPACE = re.compile(" ")
 _MIDDLE_NAMES = re.compile(r"(?: [^\s,]+){1,3}")
 PEOPLE = frozenset((Category.PERSON, Category.STAFF))
 DETAILS = frozenset((Category.TRAIT, Category.RELATIONSHIP, Category.EVENT, Category.POSSIBLE_NAME))
@@ -96,17 +97,29 @@ def adopt(spans: Iterable[Span], text: str = "") -> list[Span]:
         first, last = starts.get(span.start), ends.get(span.end)
         if _is_guessed_owner(span, first):
             continue
-        if last is None and first is not None and _has_middle_names_last(text, span, first):
-            last = first._replace(start=first.end)
-        adopted.append(_adopted(span, first, last) if last and span.category in PEOPLE else span)
+        if span.category not in PEOPLE:
+            adopted.append(span)
+        elif last:
+            adopted.append(_adopted(span, first, last))
+        elif match := _find_match_before_middle_names(text, span, ends):
+            adopted.append(type(span)._make(match._replace(end=span.end)))
+        else:
+            adopted.append(span)
     return adopted
 
 
-def _has_middle_names_last(text: str, span: Span, match: Span) -> bool:
-    """Whether a name is a registered "SURNAME, Given", and then more words on the same line."""
-    if not match.entry or not _MIDDLE_NAMES.fullmatch(text, match.end, span.end):
-        return False
-    return _SURNAME_FIRST.fullmatch(text, match.start, match.end) is not None
+def _find_match_before_middle_names(text: str, span: Span, ends: dict[int, Span]) -> Span | None:
+    """Return the registered "SURNAME, Given" to which a name adds more words on the same line."""
+    for space in _SPACE.finditer(text, span.start, span.end):
+        match = ends.get(space.start())
+        if not match or not match.entry or match.start > span.start:
+            continue
+        # In the list "Mrs Brannigan, Jayden Smith", the rule's name has none of the surname.
+        has_surname = " " in text[span.start : match.end] or "," in text[span.start : match.end]
+        is_turned = _SURNAME_FIRST.fullmatch(text, match.start, match.end)
+        if has_surname and is_turned and _MIDDLE_NAMES.fullmatch(text, match.end, span.end):
+            return match
+    return None
 
 
 def _is_guessed_owner(span: Span, person: Span | None) -> bool:

@@ -10,7 +10,8 @@ All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies
 * ``=Person 2|sam|``: the label of a form that an officer parted from Person 2;
 * ``#|Person 5``: a label that is given up, and goes to nobody else; ``>|Person 5``: its successor;
 * ``!|Person 7``: a label of which an officer said that it is no person's;
-* ``~|paweł nowak``: no label, but a name as an earlier release spelt it (see ``spellings``).
+* ``~|paweł nowak``: no label, but a name as an earlier release spelt it (see ``spellings``);
+* ``~||firth naylor``: no label, but a name as an earlier release parsed it (see ``name_forms``).
 """
 
 from __future__ import annotations

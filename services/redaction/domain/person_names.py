@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
+from functools import lru_cache
 
 from services.redaction.domain.kinship import select_kin
 from services.redaction.domain.titles import select_titles
@@ -114,7 +115,8 @@ def is_one_name(part: str) -> bool:
     return not rest or (len(first) > 1 and _fold(first) not in _GIVEN_TOO)
 
 
-def list_pieces(words: Iterable[str]) -> tuple[str, ...]:
+@lru_cache(8192)
+def list_pieces(words: tuple[str, ...]) -> tuple[str, ...]:
     """Return the words of a name with each double-barrelled one taken apart."""
     return tuple(piece for word in words for piece in _JOIN.split(word) if piece)
 
@@ -129,9 +131,9 @@ def join_like(words: Sequence[str], other: Iterable[str]) -> tuple[str, ...]:
     for whole in other:
         if not _JOIN.search(whole) or not is_one_name(whole):
             continue
-        pieces = list_pieces([whole])
+        pieces = list_pieces((whole,))
         for start in range(len(joined)):
             for end in range(start + 1, min(start + len(pieces), len(joined)) + 1):
-                if list_pieces(joined[start:end]) == pieces:
+                if list_pieces(tuple(joined[start:end])) == pieces:
                     joined[start:end] = [whole]
     return tuple(joined)

@@ -15,6 +15,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import cache, partial
 
 from services.redaction.detectors.entities.posts import find_role
+from services.redaction.detectors.entities.runs import NAME as BY_RULES
 from services.redaction.detectors.ner.words import is_given_name
 from services.redaction.detectors.people.everybody import (
     Everybody,
@@ -25,7 +26,7 @@ from services.redaction.detectors.people.everybody import (
 from services.redaction.detectors.people.mentions import Mention, read_mentions
 from services.redaction.detectors.people.resolver import Candidates, resolve_mentions
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.detectors.registered.name_fit import Person
+from services.redaction.detectors.registered.name_fit import Fit, Person, describe_entry
 from services.redaction.detectors.registered.naming import is_shared_name
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables.nicknames import NICKNAMES
@@ -45,6 +46,7 @@ from services.redaction.domain.spans import (
     Reason,
     Span,
 )
+from services.redaction.domain.spellings import fold_name
 from services.redaction.domain.uncertain_labels import SURNAME, write_uncertain
 
 Identified = tuple[Span, tuple[str, ...]]
@@ -72,10 +74,15 @@ def identify_names(
     """What each of a file's names is to be; ``others`` are the people of the case's other files."""
     names = _doubt_posts(text, spans)
     mentions = read_mentions(text, [*names.values()], labeller)
+    if labeller.earlier_names:
+        kept = [_keep_earlier_stranger(text, mention, register, labeller) for mention in mentions]
+        mentions = read_mentions(text, kept, labeller)
     own = [one for one, _ in list_strangers(mentions)]
     # Comparing all the people of a large case with one another would cost more than the rest.
     strangers = select_connected([*own, *others], [mention.words for mention in mentions])
-    everybody = Everybody(register.entries, strangers)
+    forms = (NameForm.from_key(one.form) for one in (strangers if labeller.earlier_names else ()))
+    earlier = {form.key for form in forms if labeller.has_earlier_name(form.words)}
+    everybody = Everybody(register.entries, strangers, apart=earlier)
     list_bearers = cache(partial(REGISTERED.list_bearers, register=register))
 
     def match(one: Mention) -> Collection[str]:
@@ -95,7 +102,8 @@ def identify_names(
             continue
         home = homes.get(mention.form)
         is_told_by_form = mention in joined_by_guess or mention in aliases
-        if is_told_by_form or not _stands(mention, candidates, home, here):
+        is_turned = _is_turned(mention, candidates) and mention.form.key not in earlier
+        if is_told_by_form or is_turned or not _stands(mention, candidates, home, here):
             changing[mention] = candidates
     label = _prepare_labels(mentions, changing, register, labeller)
 
@@ -108,6 +116,32 @@ def identify_names(
         else:
             identified[span] = _describe(text, mention, changing[mention], register, label)
     return identified
+
+
+def _keep_earlier_stranger(
+    text: str, mention: Mention, register: Register, labeller: Labeller
+) -> Span:
+    """Return a mention's span, as a stranger's if a release up to 0.6.0 labelled it as one.
+
+    Those took "BRANNIGAN, Craig John" for somebody else than the registered Craig Brannigan. An
+    officer may have found that he is, so the label stays until an officer joins the two.
+    """
+    span = mention.span
+    entry = register.entry(span.entry) if span.detector == REGISTERED.name else None
+    if entry is None or not mention.is_full or not labeller.has_earlier_name(mention.form.words):
+        return span
+    if describe_entry(entry).judge_name(mention.words, "") is Fit.TYPED:
+        return span
+    written = fold_name(text[span.start : span.end])
+    if any(written[-1] == fold_name(name)[-1] for name in entry.names if fold_name(name)):
+        return span  # with the surname last, they matched it too
+    return span._replace(
+        category=Category.PERSON,
+        label="Person",
+        reason=Reason.THIRD_PARTY,
+        detector=BY_RULES,
+        entry="",
+    )
 
 
 def _doubt_aliases(
@@ -220,16 +254,17 @@ def _stands(mention: Mention, found: Candidates, home: NameForm | None, here: se
     if home == mention.form and not mention.is_full:
         # Labelling cannot join "Nadia" to a name whose halves stand apart: "Rehman, Nadia".
         return not shortens(home, NameForm.from_key(people[0].form))
-    is_home = home is not None and (home.key == people[0].form or home == mention.form)
-    return is_home and not _is_turned(mention, people[0])
+    return home is not None and (home.key == people[0].form or home == mention.form)
 
 
-def _is_turned(mention: Mention, person: Person) -> bool:
+def _is_turned(mention: Mention, found: Candidates) -> bool:
     """Return whether a mention is a stranger's name with its surname first: "RIGGS Chantelle".
 
     "James Thomas" and "Thomas James" may be two people, so one word must be no first name.
     """
-    written, known = mention.form.words, NameForm.from_key(person.form).words
+    if len(found.people) != 1 or found.another or found.people[0].entry:
+        return False
+    written, known = mention.form.words, NameForm.from_key(found.people[0].form).words
     is_turned = written != known and known in {
         (*written[1:], written[0]),
         (written[-1], *written[:-1]),

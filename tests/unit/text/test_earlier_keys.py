@@ -77,6 +77,18 @@ def test_each_keeps_his_label_and_a_new_spelling_joins_the_only_one(table) -> No
     assert given == {name: {label} for name, label in expected.items()}
 
 
+def test_only_the_names_that_an_earlier_release_stored_keep_its_reading(table) -> None:
+    """That holds after the labels are sealed again with a new name."""
+    record, vault = store_earlier_labels(table.site), table.site.vault
+    labeller = open_labels(record, vault)
+    labeller.keep("@|owen tapley brook|", "Person 20")
+
+    reopened = open_labels(with_labels(record, labeller, vault), vault)
+
+    assert reopened.has_earlier_name(("lisa", "smith"))
+    assert not reopened.has_earlier_name(("owen", "tapley", "brook"))
+
+
 def test_a_wrong_childs_file_takes_its_earlier_spellings_with_it(table) -> None:
     """Only the names that the case still has stay in its sealed labels."""
     site = table.site

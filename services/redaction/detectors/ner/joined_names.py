@@ -106,10 +106,16 @@ def _split(text: str, start: int, end: int) -> Iterator[_Range]:
         first = word.start()
         for place in range(first + 1, word.end()):
             opens = text[place].isupper() and text[place - 1].islower()
-            if opens and text[first:place] not in _PREFIXES:
+            # Chinese has no spaces, so a Latin name stands right among its words.
+            changes_script = _has_case(text[place]) != _has_case(text[place - 1])
+            if changes_script or (opens and text[first:place] not in _PREFIXES):
                 yield first, place
                 first = place
         yield first, word.end()
+
+
+def _has_case(letter: str) -> bool:
+    return letter.isupper() or letter.islower()
 
 
 def _may_be_name(part: str) -> bool:

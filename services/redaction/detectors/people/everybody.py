@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 
 from rapidfuzz.distance import OSA
 
 from services.redaction.detectors.people.mentions import Mention
-from services.redaction.detectors.registered.name_fit import Person, describe_entry
+from services.redaction.detectors.registered.name_fit import Fit, Person, describe_entry
 from services.redaction.domain.labels import without_number
 from services.redaction.domain.name_forms import NameForm, owners, shortens
 from services.redaction.domain.person_names import list_pieces
@@ -115,9 +115,15 @@ def _bears(person: Person, name: tuple[str, ...]) -> bool:
 
 
 class Everybody:
-    """Of several descriptions of one unregistered person, the first gives the ``form``."""
+    """Of several descriptions of one unregistered person, the first gives the ``form``.
 
-    def __init__(self, entries: Iterable[Entry], strangers: Iterable[Person]) -> None:
+    A stranger whose form is ``apart`` is a registered person only by a name as it is registered.
+    """
+
+    def __init__(
+        self, entries: Iterable[Entry], strangers: Iterable[Person], apart: Collection[str] = ()
+    ) -> None:
+        self._apart = apart
         people = (one for one in entries if one.kind is EntryKind.PERSON)
         self.registered = {one.label: describe_entry(one) for one in people}
         self._by_word: dict[str, list[Person]] = defaultdict(list)
@@ -178,11 +184,12 @@ class Everybody:
 
     def _add_stranger(self, new: Person) -> None:
         name = max(new.names, key=len)
+        least = Fit.TYPED if new.form in self._apart else Fit.POSSIBLE
         same = [
             one
             for one in self.list_bearers(name)
             if {one.sex, new.sex} != {"m", "f"}
-            if one.judge_name(name, "")
+            if one.judge_name(name, "") >= least
             or (not one.entry and new.judge_name(max(one.names, key=len), ""))
         ]
         if not same:

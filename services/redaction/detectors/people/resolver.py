@@ -113,6 +113,9 @@ def _list_fits(
             for one, fit in fits.items()
             if (fit is Fit.TYPED if one.entry else any(name[-1] == words[-1] for name in one.names))
         }
+    if mention.is_full and any(not one.entry and words in one.names for one in fits):
+        # Nor is the whole name of somebody who is known as a stranger.
+        fits = {one: fit for one, fit in fits.items() if fit is Fit.TYPED or not one.entry}
     return {one: fit for one, fit in fits.items() if fit}
 
 

@@ -16,7 +16,7 @@ from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import span_of
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import EARLIER, Labeller
+from services.redaction.domain.labels import EARLIER, EARLIER_READING, Labeller, note_earlier_names
 from services.redaction.domain.person_labels import in_use
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
@@ -35,6 +35,8 @@ T = TypeVar("T")
 _NO_LABEL = "~"
 _SPELLINGS_NOTED = EARLIER
 """A stored key without a name. It shows that earlier spellings, if any, are noted beside it."""
+_READINGS_NOTED = EARLIER_READING
+"""The same for the names that earlier releases parsed."""
 _FIND_REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
 
 
@@ -77,6 +79,8 @@ def open_assigned(record: CaseRegister, vault: Vault) -> dict[str, str]:
     stored = dict(json.loads(vault.open_value(record.id, LABELS, record.sealed_labels)))
     if stored.pop(_SPELLINGS_NOTED, None) is None:  # a release up to 0.5.0 spelt every name
         stored |= {_name_spelling(key): _NO_LABEL for key in stored if _has_name(key)}
+    if stored.pop(_READINGS_NOTED, None) is None:  # a release up to 0.6.0 parsed every name
+        stored |= note_earlier_names(stored)
     return stored
 
 
@@ -99,9 +103,10 @@ def open_successors(record: CaseRegister, vault: Vault) -> Labeller:
 def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
     """The record with these labels, to be saved."""
     stored = {key: label for key, label in labeller.assigned.items() if not key.startswith(EARLIER)}
-    # A name that the case has forgotten must not last as a spelling.
+    # A name that the case has forgotten must not last as a spelling or a reading.
     spellings = {_name_spelling(key) for key in stored if _has_name(key)} & labeller.assigned.keys()
-    stored |= dict.fromkeys([*spellings, _SPELLINGS_NOTED], _NO_LABEL)
+    readings = note_earlier_names(stored).keys() & labeller.assigned.keys()
+    stored |= dict.fromkeys([*spellings, *readings, _SPELLINGS_NOTED, _READINGS_NOTED], _NO_LABEL)
     text = json.dumps(stored, sort_keys=True, ensure_ascii=False)
     record = _count_change(record, labeller, vault)
     return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))

@@ -7,7 +7,7 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.name_fit import split_name
-from services.redaction.domain.labels import Labeller
+from services.redaction.domain.labels import Labeller, note_earlier_names
 from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.policy import replacements
 from services.redaction.domain.register import load_register
@@ -23,8 +23,9 @@ FAMILY = [
 
 
 def write_copies(*texts, entries=FAMILY, stored=None):
-    """Return the reviewer's copy of each text of one case."""
-    register, labeller = load_register(json.dumps({"entries": entries})), Labeller(stored)
+    """Return the reviewer's copy of each text of one case. 0.6.0 gave the labels in ``stored``."""
+    register = load_register(json.dumps({"entries": entries}))
+    labeller = Labeller({**(stored or {}), **note_earlier_names(stored or {})})
     found = [detect(text, register) for text in texts]
     people = [
         person
@@ -55,6 +56,7 @@ def write_copies(*texts, entries=FAMILY, stored=None):
         ("Ellie May was quiet.", "[Child A or Person 1?] was quiet."),
         ("Darren Jayden Brannigan came.", "[Father or Person 1?] came."),
         ("Mrs Haigh Wood left.", "[Mother] left."),
+        ("Witness: HAIGH WOOD, Stacey Marie", "Witness: [Mother]"),
         ("Mr Haigh Wood left.", "[Person 1] left."),
         ("Jayden Brannigan Smith rang.", "[Person 1] rang."),
     ],
@@ -137,6 +139,39 @@ def test_a_name_that_an_earlier_release_labelled_keeps_its_label():
     text = "Insp Jane Hallworth rang Tom Hallworth."
 
     assert write_copies(text, stored=stored) == ["[Officer 4] rang [Person 2]."]
+
+
+def test_an_earlier_label_holds_after_the_case_meets_the_new_reading_of_the_name():
+    """The first text stores the name without its rank."""
+    stored = {"@|insp jane hallworth|": "Officer 1"}
+    texts = ["Jane Hallworth rang.", "Insp Jane Hallworth came. Insp Hallworth left."]
+
+    assert write_copies(*texts, stored=stored)[1] == "[Officer 1] came. [Officer 1] left."
+
+
+@pytest.mark.parametrize(
+    ("name", "key"),
+    [
+        ("BRANNIGAN, Darren John", "darren john brannigan"),
+        ("BRANNIGAN Darren John", "brannigan darren john"),
+        ("Darren Jayden Brannigan", "darren jayden brannigan"),
+        ("Ellie May", "ellie may"),
+    ],
+)
+def test_an_earlier_stranger_does_not_become_somebody_on_the_register(name, key):
+    """An officer may have found that he is the grandfather. The father would read the name."""
+    copies = write_copies(f"Seen: {name}.", stored={f"@|{key}|": "Grandfather"})
+
+    assert copies == ["Seen: [Grandfather]."]
+
+
+def test_two_orders_that_an_earlier_release_told_apart_stay_two():
+    """Only an officer joins them."""
+    stored = {"@|chantelle riggs|": "Person 1", "@|riggs chantelle|": "Person 2"}
+
+    [copy] = write_copies("Chantelle Riggs rang.\nRIGGS Chantelle\tseen", stored=stored)
+
+    assert copy == "[Person 1] rang.\n[Person 2]\tseen"
 
 
 @pytest.mark.parametrize("title", ["Lady", "Lord", "Sir", "Dr"])
