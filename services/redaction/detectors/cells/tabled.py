@@ -29,7 +29,11 @@ from services.redaction.detectors.cells.headings import Heading, Holds
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
 from services.redaction.detectors.scoring.allow_list import is_whole_name
-from services.redaction.detectors.structured.access_codes import is_secret_under, make_access_code
+from services.redaction.detectors.structured.access_codes import (
+    asks_for_secret,
+    find_secrets_under,
+    make_access_code,
+)
 from services.redaction.detectors.structured.identifiers import name_by_heading
 from services.redaction.detectors.structured.illegible import covered
 from services.redaction.domain.birth_dates import BIRTH, UNCLEAR, list_days
@@ -49,6 +53,7 @@ _LINES = 2000  # that are read together
 _LONGEST = 200  # characters of a cell that is one value
 _LONGEST_NAME = 4  # words
 _LEAST_MARKS = 3
+_LABELS_IN = 8  # a column is a form's labels if one cell in so many is surely a label
 _TOLD = frozenset((_C.DATE, _C.AGE, _C.TRAIT, _C.RELATIONSHIP, _C.EVENT))
 _NAMED = PEOPLE | {_C.PLACE, _C.SCHOOL, _C.ORGANISATION, _C.HEALTH_PROVIDER, _C.PLACEMENT}
 _ANY = frozenset(_C) - (_TOLD - {_C.DATE})
@@ -184,6 +189,7 @@ class _Table:
         self._boxes: list[Boxed] = []
         self._more: list[Span] = []
         self._top: tuple[int, Sequence[str]] = (-1, ())  # the last table, and its top row
+        self._after_secrets: dict[str, list[Range]] = {}  # the headings beside each such title
         self.excused: dict[Range, frozenset[Category]] = {}
 
     def look(self, row: Row) -> None:
@@ -194,6 +200,7 @@ class _Table:
             title = self._text[place[0] : place[1]]
             coded = headings.of_a_program(title) or headings.is_field(title)
             self.excused[place] = frozenset(_C) if coded else _NO_HEADING
+        self._note_headings_after_secrets(row, cells)
         asking = (at for at, cell in zip(places, cells, strict=True) if self._is_question(cell))
         self.excused |= {at: _NO_HEADING for at in asking if at not in self.excused}
         if not PIVOT_CAPTIONS.isdisjoint(cells):
@@ -239,11 +246,36 @@ class _Table:
 
     def _add_secrets(self, column: Column) -> None:
         """Propose the passwords and codes under a heading that asks for them."""
-        for (start, end), cell in column.cells.items():
-            # Under a form's first label stand its other labels, which are words too.
-            is_label = cell.replace(" ", "").isalpha() and self._text[start - 1] == "\n"
-            if (column.has_sure_title or not is_label) and is_secret_under(column.title, cell):
-                self._more.append(make_access_code(start, end))
+        if not asks_for_secret(column.title):
+            return
+        # Under a form's label stand its other labels, which are words too.
+        labels = {cell for cell in column.cells.values() if self._names_a_field(cell)}
+        is_form = bool(labels - {column.title}) and len(labels) * _LABELS_IN >= len(column.cells)
+        for (start, _), cell in column.cells.items():
+            may_be_label = is_form or (not column.has_sure_title and self._text[start - 1] == "\n")
+            if not (may_be_label and cell.replace(" ", "").rstrip(":").isalpha()):
+                secrets = find_secrets_under(column.title, cell)
+                self._more += (make_access_code(start + a, start + b) for a, b in secrets)
+        beside = self._after_secrets.get(column.title, [])
+        above = bisect_right(beside, min(column.cells))
+        if above and not is_form:
+            # The secrets stand under their heading, so the next heading is none of them.
+            self.excused[beside[above - 1]] |= {_C.DEVICE}
+
+    def _note_headings_after_secrets(self, row: Row, cells: Sequence[str]) -> None:
+        """Note each heading that follows a secret's. A row's first cell may be a form's label."""
+        if not row.own:
+            return
+        for title, place in zip(cells[1:], row.block.cells[2:], strict=False):
+            if place in row.own and asks_for_secret(title):
+                # A small letter after a capital is more likely a form's answer than a heading.
+                is_answer = title[0].isupper() and self._text[place[0]].islower()
+                if not is_answer and not title.endswith(":"):
+                    self._after_secrets.setdefault(title, []).append(place)
+
+    def _names_a_field(self, cell: str) -> bool:
+        """Return whether a cell is surely the name of a field, and so no password."""
+        return cell[0].isupper() and (cell.endswith(":") or asks_for_secret(cell))
 
     def _look_under_title(self, title: str, kind: Kind, place: Range, cell: str) -> None:
         """Find a name that no rule took for one, or excuse a word or a count that one did."""
