@@ -2,7 +2,8 @@
 
 The text is read once for groups of digits. What a group looks like (``shapes``) and the word that
 stands before it (``labelled``) say what it is; telephone numbers are read from the digits
-themselves. A checksum that holds raises the confidence; one that fails never drops the span.
+themselves (``telephones``). A checksum that holds raises the confidence; one that fails never drops
+the span.
 A shape alone seldom says whose number it is, so its label is then "number" or "reference".
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
@@ -10,7 +11,8 @@ A shape alone seldom says whose number it is, so its label is then "number" or "
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
@@ -22,6 +24,11 @@ from services.redaction.detectors.structured.decimals import is_computed
 from services.redaction.detectors.structured.local_numbers import find_local_numbers
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.shapes import Row, rows_in, shape
+from services.redaction.detectors.structured.telephones import (
+    count_figures,
+    find_telephones,
+    find_telephones_abroad,
+)
 from services.redaction.detectors.tables.helplines import HELPLINES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
@@ -44,24 +51,10 @@ _STEM = re.compile(r"[A-Za-z0-9]{0,12}(?:[\-/][A-Za-z0-9]{1,10}){0,3}(?![A-Za-z0
 _WORD = re.compile(r"[ \t\n]{1,2}(?=[A-Za-z0-9]{0,4}[A-Z9])[A-Za-z0-9]{1,5}(?![A-Za-z0-9])")
 _ANY_WORD = re.compile(_WORD.pattern + r"|[ ][a-z]{1,2}(?![A-Za-z0-9])")
 _BACK = 60
-_PHONE = re.compile(
-    r"(?<![\w./+])(?:(?:\+|00)44[ \-.]?(?:\(0\)[ \-.]?)?|\(\+?44\)[ \-.]?0?|\(?0)"
-    r"\(?[1-9]\d{0,4}\)?(?:[ \-./\n]{0,2}\d{2,8}){1,4}(?:\s?\(?(?:x|ext\.?|extension)\s?\d{2,5}\)?)?(?![\w])"
-)
-_ABROAD = re.compile(
-    r"(?<![\w./])(?:\+|00)(?!44)[1-9]\d{0,2}[ \-.]?(?:\(?\d{1,4}\)?[ \-.]?){2,5}\d{2,4}(?!\w)"
-)
-_DATED = re.compile(
-    r"(?<=(?<!\d)20\d\d-)0[1-9]-[0-3]\d[- ][0-2]\d(?:[-.][0-5]\d){2}(?!\d)|"
-    r"0[1-9]([/.\-])(?:0[1-9]|1[0-2])\1(?:(?:19|20)\d\d|\d\d {1,3}(?:[01]\d|2[0-3])[0-5]\d)(?!\d)"
-)
-"""A day with a time behind it ("04.03.24 0912") has as many digits as a telephone number."""
 # From the first comma on, which is found quickly; no sum of money and no longer number.
 _THOUSANDS = re.compile(r",(?<=\d,)(?<![\d£$€]\d,)(?<!\d,\d,)\d{3},\d{3},\d{3}(?!,?\d)")
 _SETS_APART = frozenset(":,;.([+#=|'\"") | {""}
-_SHORTEST = 9  # digits of a telephone number
-_LONGEST = 17
-_FULL = 10
+_FULL = 10  # digits of a telephone number
 _DIALLED = 11  # with fewer, an account's number may begin with a nought too
 _PLAIN_LABELS = ("number", "reference")
 _HAVE_DAYS = frozenset(
@@ -123,11 +116,15 @@ class IdentifierDetector:
         return [*self._read(text), *again(text, mended(text), self._read)]
 
     def _read(self, text: str) -> list[Span]:
-        found: list[Span] = []
+        telephones = list(_find_telephones(text))
+        starts = sorted(reading.start for reading in telephones)
+        readings: list[Reading] = []
         for match in _GROUP.finditer(text):
             start, end = match.span()
             if end - start > _YEAR or _worth(text, start, end):
-                found.extend([_name(text, reading) for reading in _of_group(text, start, end)])
+                readings += _of_group(text, start, end)
+        readings = [_end_before_next(text, reading, starts) for reading in readings] + telephones
+        found = [_name(text, reading) for reading in readings if not _anybodys(text, reading)]
         found.extend(_as_thousands(text))
         low = lowered(text)
         found.extend(contacts(text, low))
@@ -208,7 +205,7 @@ def _of_group(text: str, first: int, end: int) -> Iterable[Reading]:
         _by_shape(text, whole, end, best)
     elif size and in_postcode_area(text[start:end]) and _in_area(text, start, end):
         best[start, end] = Reading(start, end, _OUTWARD)
-    return [r for r in _part_from_dates(text, best) if not _anybodys(text, r)]
+    return _part_from_dates(text, best)
 
 
 def _part_from_dates(text: str, best: dict[tuple[int, int], Reading]) -> Iterator[Reading]:
@@ -289,42 +286,29 @@ def _by_shape(text: str, start: int, end: int, best: dict[tuple[int, int], Readi
         sure = row.passed if row.check and row.check(value) else row.confidence
         if known is None or known.sure < sure:
             best[place] = Reading(*place, row, sure)
-    if plain.count("9") >= _SHORTEST - 1 and ("0" in written or "+" in text[start - 2 : start]):
-        for reading in _phones(text, start, end):
-            place = reading.start, reading.end
-            if place not in best or best[place].sure < reading.sure:
-                best[place] = reading
 
 
-def _phones(text: str, start: int, end: int) -> Iterator[Reading]:
-    """Telephone numbers that begin in this group, brackets and country code before it included."""
-    first, stop = max(0, start - 8), min(len(text), end + 24)
-    position = first
-    while found := _PHONE.search(text, position, stop):
-        if dated := _DATED.match(text, found.start()):
-            position = dated.end()  # A number may follow the date.
-            continue
-        match = _on_its_line(text, found)
-        position = match.end()
-        size = sum(map(str.isdigit, match.group()))
-        if match.start() < end and _SHORTEST <= size <= _LONGEST:
-            kind = _TELEPHONE if size >= _DIALLED else _SHORT_TELEPHONE
-            yield Reading(*match.span(), kind, 0.95 if size >= _FULL else 0.7)
-    if "+" not in text[first:end] and "00" not in text[start:end]:
-        return
-    for match in _ABROAD.finditer(text, first, stop):
-        if match.start() < end:
-            yield Reading(*match.span(), _TELEPHONE, 0.85)
+def _find_telephones(text: str) -> Iterator[Reading]:
+    """Yield the telephone numbers that their digits give away."""
+    for start, end in find_telephones(text):
+        size = count_figures(text[start:end])
+        kind = _TELEPHONE if size >= _DIALLED else _SHORT_TELEPHONE
+        yield Reading(start, end, kind, 0.95 if size >= _FULL else 0.7)
+    for start, end in find_telephones_abroad(text):
+        yield Reading(start, end, _TELEPHONE, 0.85)
 
 
-def _on_its_line(text: str, found: re.Match[str]) -> re.Match[str]:
-    """A number that is whole before a date or a line end, without what follows there."""
-    date = _find_date_within(text, *found.span())
-    for end in (text.find("\n", *found.span()), date.start() if date else -1):
-        short = _PHONE.match(text, found.start(), end) if end > 0 else None
-        if short and sum(map(str.isdigit, short.group())) >= _FULL:
-            return short
-    return found
+def _end_before_next(text: str, reading: Reading, starts: Sequence[int]) -> Reading:
+    """Return an announced telephone number without the beginning of the one that follows it."""
+    if reading.kind.category is not Category.PHONE:
+        return reading
+    index = bisect_right(starts, reading.start)
+    if index == len(starts) or starts[index] >= reading.end:
+        return reading
+    value = text[reading.start : starts[index]].rstrip(" -.(")
+    if count_figures(value) < _FULL:
+        return reading
+    return reading._replace(end=reading.start + len(value))
 
 
 _TELEPHONE = Kind("telephone number", Category.PHONE)

@@ -7,7 +7,9 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.structured.labelled import is_counted
 
-_NUMBER = r"[2-9]\d\d ?\d{3}(?!\w|[ ]?\d|[/.,:-]\d)"
+# Three pairs that can be a day, a month and a year are a date.
+_IN_PAIRS = r"(?!(?:2\d|3[01]) (?:0[1-9]|1[0-2]))[2-9]\d \d\d \d\d"
+_NUMBER = rf"(?:[2-9]\d\d ?\d{{3}}|{_IN_PAIRS})(?!\w|[ ]?\d|[/.,:-]\d)"
 _OWN_NUMBER = re.compile(rf"(?<=[ (]){_NUMBER}")
 _ANOTHER = re.compile(rf"(?:,? or(?: on)?|,) (?P<number>{_NUMBER})")
 _RING = r"(?i:\b(?:r[iau]ng|ringing|(?:call|text|contact|dial|reach)(?:ed|ing)?|(?:tele)?phon(?:e|ed|ing)))"  # noqa: E501
