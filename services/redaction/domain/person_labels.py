@@ -50,9 +50,16 @@ def forms_in(
     """The form of the name at each place; two halves of a name that the text has are that name."""
     forms = [name_form(text[a:b], text[max(0, a - _BEFORE) : a], labeller) for a, b in places]
     whole = {form.words for form in forms}
+    barrelled = {form.pieces: form.words for form in forms if form.pieces != form.words}
     for at in range(1, len(places)):
-        words = forms[at - 1].words + forms[at].words
-        if words in whole and text[places[at - 1][1] : places[at][0]] in {" ", "\n"}:
+        if text[places[at - 1][1] : places[at][0]] not in {" ", "\n"}:
+            continue
+        first, second = forms[at - 1].words, forms[at].words
+        words = barrelled.get(first + second, first + second)
+        if words not in whole and "," in text[slice(*places[at])]:
+            # "TAPLEY" and "BROOK, Owen"
+            words = barrelled.get((*second[:-1], *first, second[-1]), words)
+        if words in whole:
             forms[at - 1] = forms[at] = NameForm(words, forms[at - 1].sex)
     return forms
 

@@ -32,6 +32,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register import Register
 from services.redaction.domain.second_reading import Why
 from services.redaction.domain.spans import BY_HAND, SPREAD, Detect
+from services.redaction.domain.taken_names import keep_names_in_pieces
 from services.redaction.domain.taken_numbers import drop_marks_in_taken_numbers
 from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.documents.case_files import is_source
@@ -286,7 +287,8 @@ def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, P
     A name that was out before its bearer was registered is theirs now, and is not asked about.
     One that another file gave away stays as it is, unless it is proposed anew or registered.
     """
-    merged = {p.id: p for p in carry_forward(drop_marks_in_taken_numbers(fresh, known), known)}
+    fresh = keep_names_in_pieces(drop_marks_in_taken_numbers(fresh, known), known)
+    merged = {p.id: p for p in carry_forward(fresh, known)}
     merged |= {
         p.id: replace(merged[p.id], from_all=True) for p in known if p.from_all and p.id in merged
     }

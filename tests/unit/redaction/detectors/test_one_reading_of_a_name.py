@@ -2,6 +2,7 @@
 
 import json
 import random
+import re
 
 import pytest
 
@@ -88,6 +89,13 @@ def test_an_unregistered_person_has_one_label_in_a_file_and_across_files(full, s
     for copies in (together.splitlines(), apart):
         assert copies[0] == copies[1]
         assert copies[0].endswith(" 1] rang at nine.")
+
+
+def test_a_double_barrelled_surname_comes_first_without_its_hyphen():
+    """The rules find its first half by itself."""
+    [copy] = write_copies("Mr Owen Tapley-Brook drove. TAPLEY BROOK, Owen was thanked.")
+
+    assert set(re.findall(r"\[.*?\]", copy)) == {"[Person 1]"}
 
 
 def test_an_unregistered_name_with_its_surname_first_keeps_its_label():

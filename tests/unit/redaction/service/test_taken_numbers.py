@@ -71,3 +71,34 @@ def test_a_number_that_is_registered_later_becomes_its_owners(upgraded: Room):
     upgraded.register({"entries": [{**child, "identifiers": numbers}, mother]})
     upgraded.work()
     assert "Child A" in {mark.entry for mark in upgraded.proposals("doc-1")}
+
+
+def test_a_name_that_was_taken_out_in_two_pieces_closes_no_copy(room: Room):
+    """Release 0.6.0 took a middle name after "SURNAME, Given" for a second person."""
+    stores = {"units": room.units, "vault": room.vault}
+    child, mother = REGISTER["entries"]
+    room.register({"entries": [child, {**mother, "names": ["Leanne Firth-Naylor"]}]})
+    room.work()
+    label = mother["label"]
+    earlier = [
+        Span(6, 26, Category.PERSON, label, Reason.DIRECT_ID, "register", 0.99, label),
+        Span(27, 32, Category.PERSON, "Person", Reason.THIRD_PARTY, "proper-names", 0.8),
+    ]
+    room.consumers["document.accepted"] = partial(
+        readings.on_document_accepted, read=room.read, detect=lambda *_: earlier, **stores
+    )
+    room.accept("doc-1", b"Seen: FIRTH NAYLOR, Leanne Marie. She was calm.")
+    room.through("doc-1")
+    room.consumers["register.changed"] = partial(
+        registers.on_register_changed,
+        documents=partial(rereading.read_again, detect=detect, **stores),
+        texts=room.consumers["register.changed"].keywords["texts"],
+    )
+    before = {mark.id: mark.label for mark in room.proposals("doc-1")}
+
+    unrelated = {"label": "Aunt", "kind": "person", "names": ["Zofia Quennell"]}
+    room.register({"entries": [child, {**mother, "names": ["Leanne Firth-Naylor"]}, unrelated]})
+    room.work()
+
+    assert {mark.id: mark.label for mark in room.proposals("doc-1")} == before
+    assert room.sent("edition.withdrawn") == []
