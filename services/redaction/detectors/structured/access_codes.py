@@ -63,7 +63,7 @@ _SPEAKER = r"(?:\[?[\d:]{5,8}\]? )?[A-Z][\w .]{0,24}[:\t]\s*"
 _SPEAKS = re.compile(_SPEAKER)
 _ANSWER = re.compile(
     rf"[\"']?\s+(?P<speaker>{_SPEAKER})?[\"'-]? ?"
-    r"(?P<opener>(?i:(?:ye(?:s|ah|p)|ok(?:ay)?|erm?|um|it'?s|it is|there is)\b[ ,.-]*)*+)"
+    r"(?P<opener>(?>(?i:ye(?:s|ah|p)|ok(?:ay)?|erm?|um|it'?s|it is|there is)\b[ ,.-]*)*+)"
 )
 _ASKS_ABOUT_IT = re.compile(r"(?i)\b(?:who|when|where|why|how)\b")
 _BEFORE_ITS_CUE = re.compile(r"(?<![\w/.:-])(\d{3,8}) (?:is|was|for|opens) (?:[\w']+ ){1,2}\Z")
