@@ -2,6 +2,7 @@
 
 import pytest
 
+from services.commands.demo.cast import REGISTER
 from services.commands.demo.client import wait_for
 from services.commands.demo.people import sign_ins
 from services.commands.demo.story import Story
@@ -20,7 +21,8 @@ def test_a_decision_is_drafted_marked_passed_and_signed(lockgate, browser):
     story = Story(lockgate.players(), lambda _: None)
     story.open_case()
     story.invite()
-    story.fill_register()
+    # With days from the incident, the date in the reasons needs a second reader.
+    story.fill_register({**REGISTER, "dates": {"PANEL": "day", "PARTNER": "day"}})
     case, faults, known = f"/cases/{story.case}", [], sign_ins(lockgate.settings)
 
     def visitor(key: str, step: int = 0) -> Visitor:
@@ -100,7 +102,7 @@ def _send(manager: Visitor, case: str) -> None:
         manager.page.locator(f"[name={one}-met][value=yes]").check()
         manager.page.fill(f"#{one}-reason", "As the rapid review sets out.")
     manager.press("Send for checking")
-    manager.reload_until("found in 2 places")
+    manager.reload_until("found in 3 places")
     manager.look("blocked")
     manager.follow("Change the words")
     manager.fill(rationale=WHY)
