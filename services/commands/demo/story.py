@@ -98,6 +98,7 @@ class Story:
     pack: bytes = b""
     published: list[bytes] = field(default_factory=list)
     chronologies: dict[str, dict[str, bytes]] = field(default_factory=dict)
+    exact_dates: bool = field(default=True, kw_only=True)
     single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
     not_given: set[tuple[str, str]] = field(default_factory=set)
     """Each document and relative for whom the officer chose nothing."""
@@ -143,11 +144,12 @@ class Story:
             return fresh[0] if fresh else None
 
         yesterday = datetime.now(UTC) - timedelta(days=1)
-        body = {
+        body: dict[str, Any] = {
             "aware_at": yesterday.isoformat(),
             "reason": "Recorded the day after.",
-            "exact_dates": True,
         }
+        if self.exact_dates:  # releases up to 0.6.0 refuse the field
+            body["exact_dates"] = True
         made = ensure("case", opened, lambda: manager.api("POST", "/api/v1/cases", json=body))
         self.case, self.reference = made["id"], made["reference"]
         self.told(f"Case {self.reference} is open; the clock for the notification runs")

@@ -11,11 +11,15 @@ from services.commands.demo.story import READERS, Story
 SECOND = "family-two"  # an account that has no part in this case
 
 
-def commissioned(lockgate: Any, monkeypatch: pytest.MonkeyPatch) -> Story:
+def commissioned(
+    lockgate: Any, monkeypatch: pytest.MonkeyPatch, *, exact_dates: bool = True
+) -> Story:
     """A case whose partners have signed for a review; its reviewers are known from another."""
     for key in list(READERS):
         monkeypatch.delitem(READERS, key)
-    story = Story(lockgate.players(), lambda _: None, audiences=("REVIEWER",))
+    story = Story(
+        lockgate.players(), lambda _: None, audiences=("REVIEWER",), exact_dates=exact_dates
+    )
     for step in (story.open_case, story.invite, story.fill_register):
         step()
     story.write_decision()
