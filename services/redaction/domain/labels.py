@@ -30,7 +30,8 @@ EARLIER = "~|"
 """Begins a key of ``assigned`` that has no label: a release up to 0.5.0 stored its name."""
 EARLIER_READING = "~||"
 """Begins such a key for a name that a release up to 0.6.0 stored. Those parsed names otherwise."""
-_NO_LABEL = "~"
+NO_LABEL = "~"
+"""Stands in place of a label under such keys."""
 _PART = 3
 _INITIALS = 3
 _SITES = ("Place", "Organisation", "School", "Health Service", "Placement")
@@ -47,10 +48,15 @@ def _join_untitled(words: Iterable[str]) -> str:
     return _TITLE.sub("", joined).strip() or joined
 
 
+def has_name(key: str) -> bool:
+    """Return whether a key of ``assigned`` holds a name, and not what became of a label."""
+    return not key.startswith(("#|", "!|", ">|"))
+
+
 def note_earlier_names(keys: Iterable[str]) -> dict[str, str]:
     """Return what tells a labeller that a release up to 0.6.0 stored these keys."""
-    named = (key for key in keys if not key.startswith(("#|", "!|", ">|", EARLIER)))
-    return {EARLIER_READING + key.split("|")[1]: _NO_LABEL for key in named}
+    named = (key for key in keys if has_name(key) and not key.startswith(EARLIER))
+    return {EARLIER_READING + key.split("|")[1]: NO_LABEL for key in named}
 
 
 class _LabelIndex:

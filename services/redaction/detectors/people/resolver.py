@@ -48,11 +48,7 @@ def resolve_mentions(
     sure = [_find_only(its) for its in fits]
     present = set(filter(None, sure))
     beside = {(one.sentence, who) for one, who in zip(mentions, sure, strict=True)}
-    as_typed = {
-        (one.sentence, who, frozenset(list_pieces(one.words)))
-        for one, its, who in zip(mentions, fits, sure, strict=True)
-        if who and one.is_full and its[who] is Fit.TYPED
-    }
+    as_typed = _list_names_as_typed(mentions, fits)
     last: dict[Person, Mention] = {}
     for mention, its, only in zip(mentions, fits, sure, strict=True):
         recent = {
@@ -84,6 +80,18 @@ def resolve_mentions(
         yield Candidates(tuple(left), is_unlikely or is_second)
 
 
+def _list_names_as_typed(
+    mentions: Sequence[Mention], fits: Sequence[_Fits]
+) -> set[tuple[int, Person, frozenset[str]]]:
+    """Return the sentence, person and words of each full name that is one person's as typed."""
+    names = set()
+    for mention, fitting in zip(mentions, fits, strict=True):
+        person = _find_only(fitting)
+        if person and mention.is_full and fitting[person] is Fit.TYPED:
+            names.add((mention.sentence, person, frozenset(list_pieces(mention.words))))
+    return names
+
+
 def _list_fits(
     mention: Mention, everybody: Everybody, matched: Collection[str], count: int
 ) -> _Fits:
@@ -92,18 +100,16 @@ def _list_fits(
     if not (mention.is_full and (mention.joined or any(fits.values()))):
         bearers = list(filter(None, map(everybody.registered.get, matched)))
         # Whoever has both ends of the name is nearer than those who have only its surname.
-        for one in [one for one in bearers if one.has_other_middle_name(words)] or bearers:
-            fits[one] = fits.get(one) or _judge_match(words, one)
+        nearest = [person for person in bearers if person.has_other_middle_name(words)]
+        for person in nearest or bearers:
+            fits[person] = fits.get(person) or _judge_match(words, person)
     if len(words) == 1 and not any(fits.values()) and not title and count <= _MOST_SLIPS:
         fits = dict.fromkeys(everybody.list_near(words[0]), Fit.POSSIBLE)
     titled = {one: min(fit, one.judge_title(title)) for one, fit in fits.items()}
     # A first name or an initial says more than a title, unless it leaves several.
-    is_surname = any(one.has_surname(words) for one in fits)
-    if (
-        len(words) == 1
-        or is_surname
-        or (any(titled.values()) and sum(map(bool, fits.values())) > 1)
-    ):
+    is_one_part = len(words) == 1 or any(person.has_surname(words) for person in fits)
+    fits_several = sum(map(bool, fits.values())) > 1
+    if is_one_part or (fits_several and any(titled.values())):
         fits = titled
     if mention.is_full and any(one.entry and words in one.names for one in fits):
         # A registered name, written whole, is not the beginning of a stranger's longer one. Nor is

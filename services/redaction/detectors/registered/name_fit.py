@@ -121,15 +121,17 @@ def _list_words(names: tuple[tuple[str, ...], ...]) -> frozenset[str]:
 
 
 def _disagree(added: set[str], missing: set[str]) -> bool:
-    """Whether no added word is a missing one as an initial, a nickname or a misspelling."""
-    return bool(added and missing) and not any(
-        new.startswith(old)
-        or old.startswith(new)
-        or new in NICKNAMES.get(old, ())
-        or OSA.distance(new, old) == 1
-        for new in added
-        for old in missing
-    )
+    """Whether words were both added and left out, and no added word stands for a missing one."""
+    if not added or not missing:
+        return False
+    return not any(_may_stand_for(new, old) for new in added for old in missing)
+
+
+def _may_stand_for(written: str, registered: str) -> bool:
+    """Whether a word may be another as an initial, a nickname or a misspelling."""
+    is_cut_short = written.startswith(registered) or registered.startswith(written)
+    is_nickname = written in NICKNAMES.get(registered, ())
+    return is_cut_short or is_nickname or OSA.distance(written, registered) == 1
 
 
 def _judge(words: tuple[str, ...], title: str, name: tuple[str, ...]) -> Fit:

@@ -13,6 +13,7 @@ import hashlib
 import json
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 from services.redaction.domain.passed_words import PassedWords
@@ -34,6 +35,8 @@ from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 _CHECKER = Actor("redaction", "check-decision")
 _PASSED = "passed-words"
 _READER = Audience.parse(SIGNED.audience)
+_open_checker = partial(open_checker, is_in_pack=True)
+"""A decision goes to the Panel in the pack, so it follows the pack's rule for dates."""
 
 
 def on_decision_prepared(
@@ -53,15 +56,8 @@ def on_decision_prepared(
     with units() as early:
         secrets = get_version(event.case, early)
         earlier = early.find(PassedWords, case=event.case)
-    checker = open_checker(
-        event.case,
-        _READER,
-        _CHECKER,
-        units=units,
-        vault=vault,
-        detect=detect,
-        prove=prove,
-        is_in_pack=True,
+    checker = _open_checker(
+        event.case, _READER, _CHECKER, units=units, vault=vault, detect=detect, prove=prove
     )
     text = CheckedText(
         id=body["decision"],
@@ -114,15 +110,8 @@ def check_again(
         earlier = early.find(PassedWords, case=event.case)
     if not stale:
         return
-    checker = open_checker(
-        event.case,
-        _READER,
-        _CHECKER,
-        units=units,
-        vault=vault,
-        detect=detect,
-        prove=prove,
-        is_in_pack=True,
+    checker = _open_checker(
+        event.case, _READER, _CHECKER, units=units, vault=vault, detect=detect, prove=prove
     )
     passed = _opened(earlier, vault)
     marks = {}

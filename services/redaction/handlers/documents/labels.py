@@ -16,7 +16,14 @@ from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.domain.decisions import span_of
 from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import EARLIER, EARLIER_READING, Labeller, note_earlier_names
+from services.redaction.domain.labels import (
+    EARLIER,
+    EARLIER_READING,
+    NO_LABEL,
+    Labeller,
+    has_name,
+    note_earlier_names,
+)
 from services.redaction.domain.person_labels import in_use
 from services.redaction.domain.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
@@ -32,7 +39,6 @@ LABELS = "redaction-labels"
 REMOVED = "Removed"
 """The neutral label. It stands for no one person or place, so it is never renamed in the case."""
 T = TypeVar("T")
-_NO_LABEL = "~"
 _SPELLINGS_NOTED = EARLIER
 """A stored key without a name. It shows that earlier spellings, if any, are noted beside it."""
 _READINGS_NOTED = EARLIER_READING
@@ -78,14 +84,10 @@ def open_assigned(record: CaseRegister, vault: Vault) -> dict[str, str]:
         return {}
     stored = dict(json.loads(vault.open_value(record.id, LABELS, record.sealed_labels)))
     if stored.pop(_SPELLINGS_NOTED, None) is None:  # a release up to 0.5.0 spelt every name
-        stored |= {_name_spelling(key): _NO_LABEL for key in stored if _has_name(key)}
+        stored |= {_name_spelling(key): NO_LABEL for key in stored if has_name(key)}
     if stored.pop(_READINGS_NOTED, None) is None:  # a release up to 0.6.0 parsed every name
         stored |= note_earlier_names(stored)
     return stored
-
-
-def _has_name(key: str) -> bool:
-    return not key.startswith(("#|", "!|", ">|"))
 
 
 def _name_spelling(key: str) -> str:
@@ -104,9 +106,9 @@ def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseR
     """The record with these labels, to be saved."""
     stored = {key: label for key, label in labeller.assigned.items() if not key.startswith(EARLIER)}
     # A name that the case has forgotten must not last as a spelling or a reading.
-    spellings = {_name_spelling(key) for key in stored if _has_name(key)} & labeller.assigned.keys()
+    spellings = {_name_spelling(key) for key in stored if has_name(key)} & labeller.assigned.keys()
     readings = note_earlier_names(stored).keys() & labeller.assigned.keys()
-    stored |= dict.fromkeys([*spellings, *readings, _SPELLINGS_NOTED, _READINGS_NOTED], _NO_LABEL)
+    stored |= dict.fromkeys([*spellings, *readings, _SPELLINGS_NOTED, _READINGS_NOTED], NO_LABEL)
     text = json.dumps(stored, sort_keys=True, ensure_ascii=False)
     record = _count_change(record, labeller, vault)
     return replace(record, sealed_labels=vault.seal_value(record.id, LABELS, text.encode()))
