@@ -23,7 +23,8 @@ _ODD = 3
 def decode_text(data: bytes) -> str:
     """UTF-8 or UTF-16, else the one of Windows-1252, Mac Roman and DOS that makes words of it.
 
-    In UTF-8, a byte that is none is read as Windows-1252, so that it spoils no other letter.
+    In UTF-8, a byte that is none is read as Windows-1252, so that it spoils no other letter. NULs
+    are dropped, or one inside a name would keep that name from being found.
     """
     encoding = text_encoding(data[: 64 << 10]) or ""
     if encoding.startswith("utf-16"):
@@ -32,7 +33,7 @@ def decode_text(data: bytes) -> str:
         text = data.decode(legacy)
     else:
         text = decode_western(data)
-    return text.removeprefix("\ufeff")
+    return text.removeprefix("\ufeff").replace("\0", "")
 
 
 def legacy_encoding(data: bytes) -> str:

@@ -104,11 +104,21 @@ _HTML_FRAGMENT = re.compile(
 _SVG = re.compile(
     r"\A\s*(?:<\?xml[^>]*>|<!--.*?-->|<!doctype[^>]*>|\s)*<svg\b", re.IGNORECASE | re.DOTALL
 )
+_OFFICE_XML = re.compile(
+    r"\A(?>\s+|<\?.*?\?>|<!--.*?-->)*+<(?:\w+:)?(?:Workbook|wordDocument|package|document)\s[^<>]*"
+    r"(?:urn:schemas-microsoft-com:office:spreadsheet|/word/2003/wordml|/2006/xmlPackage"
+    r"|:opendocument:xmlns:office:)",
+    re.DOTALL,
+)
+"""A workbook or a document as one XML file. As text it is markup, with all that it hides."""
+CARD = re.compile(r"\s*BEGIN:V(?:CALENDAR|CARD)\b", re.IGNORECASE)
+"""How a calendar or a file of contacts begins."""
 _SCRIPT = re.compile(r"\A\s*(?:@echo\s+off|<\?php|<%@|<script\b|<job\b|<hta:)", re.IGNORECASE)
 CSV_TOLD = TOLD
 """The line in front of delimited text that names its delimiter and is no record."""
 _CONTROL = frozenset(range(32)) - {7, 8, 9, 10, 12, 13, 27}
 _MAX_CONTROL_SHARE = 0.002
+_MAX_ODD_SHARE = 0.1
 
 
 def identify(size: int, read_at: ReadAt, hint: str = "") -> str:
@@ -276,7 +286,7 @@ def text_encoding(sample: bytes) -> str | None:
     if (wide := _utf16_without_mark(sample)) is not None:
         return wide
     control = sum(sample.count(bytes([byte])) for byte in _CONTROL)
-    if control > _MAX_CONTROL_SHARE * len(sample):
+    if control > _MAX_CONTROL_SHARE * len(sample) and not _has_only_stray_nuls(sample, control):
         return None
     try:
         sample.decode("utf-8")
@@ -286,23 +296,49 @@ def text_encoding(sample: bytes) -> str | None:
     return "utf-8"
 
 
+def _has_only_stray_nuls(sample: bytes, control_count: int) -> bool:
+    """Return whether this is text but for NULs, which exports write for empty values and at ends.
+
+    A binary file has other control bytes, runs of NULs, or many bytes that are not UTF-8.
+    """
+    nul_count = sample.count(0)
+    if nul_count < control_count or b"\0\0\0" in sample:
+        return False
+    odd_count = nul_count + sample.decode("utf-8", "replace").count("\ufffd")
+    return odd_count <= _MAX_ODD_SHARE * len(sample)
+
+
 def _utf16_without_mark(sample: bytes) -> str | None:
-    """UTF-16 of mostly western text: every other byte is zero, the rest never."""
+    """UTF-16 of mostly western text: every other byte is zero, the rest only in a stray NUL."""
     pairs = len(sample) // 2
     if pairs < 2:  # noqa: PLR2004 - too short to tell
         return None
     even, odd = sample[0 : 2 * pairs : 2].count(0), sample[1 : 2 * pairs : 2].count(0)
-    if odd > 0.8 * pairs and even == 0:
-        return "utf-16-le"
-    return "utf-16-be" if even > 0.8 * pairs and odd == 0 else None
+    if max(even, odd) <= 0.8 * pairs or min(even, odd) > _MAX_ODD_SHARE * pairs:
+        return None
+    encoding = "utf-16-le" if odd > even else "utf-16-be"
+    if not min(even, odd):
+        return encoding
+    text = sample[: 2 * pairs].decode(encoding, "replace")
+    narrow = text.encode()
+    control_count = sum(byte in _CONTROL for byte in narrow)
+    is_text = text.count("\0") == min(even, odd) and _has_only_stray_nuls(narrow, control_count)
+    return encoding if is_text else None
 
 
 def _text_type(sample: bytes, hint: str) -> str:
     encoding = text_encoding(sample)
     if encoding is None:
         return ""
-    text = sample.decode(encoding, "replace").lstrip("\ufeff")
-    for pattern, kind in ((_SCRIPT, "executable"), (_HTML, "html"), (_SVG, "svg")):
+    text = sample.decode(encoding, "replace").lstrip("\ufeff").replace("\0", "")
+    by_opening = (
+        (_SCRIPT, "executable"),
+        (_HTML, "html"),
+        (_SVG, "svg"),
+        (_OFFICE_XML, "office-xml"),
+        (CARD, "txt"),  # its semicolons and commas part no cells
+    )
+    for pattern, kind in by_opening:
         if pattern.match(text):
             return kind
     if _is_mail(text):

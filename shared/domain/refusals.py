@@ -32,6 +32,9 @@ REFUSALS = MappingProxyType(
         "file-type-unsupported": "This kind of file cannot be checked. Save it as PDF, Word, "
         "Excel, PowerPoint, OpenDocument, CSV, email (eml or msg), text, HTML, PNG, JPEG, TIFF or "
         "ZIP, and upload that.",
+        "file-office-xml": "This workbook or document is saved as XML, whatever its name ends in, "
+        "and cannot be read here. Open it in Excel or Word, save it as xlsx or docx, and upload "
+        "the new copy.",
         "file-recording": "The file is a sound or video recording, which cannot be redacted. Send "
         "a written transcript instead, or ask whoever made the recording for one.",
         "file-not-converted": "LibreOffice could not convert the file. Open it, save it as docx, "
@@ -87,6 +90,7 @@ _BY_TYPE = {
     "empty": "file-empty",
     "encrypted-office": "file-encrypted",
     "executable": "file-executable",
+    "office-xml": "file-office-xml",
     "rpmsg": "file-protected-mail",
     "7z": "file-7zip",
     "rar": "file-7zip",

@@ -14,7 +14,7 @@ from services.redaction.domain.register_rows import COLUMNS, read_rows, with_row
 from services.redaction.domain.senders_words import SendersWords
 from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import text_encoding
+from shared.domain.filetypes import identify, text_encoding
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource
 
@@ -46,6 +46,8 @@ def text_in(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> str:
 
 
 def _is_text(untrusted: bytes) -> bool:
+    if identify(len(untrusted), BytesSource(untrusted).read_at) == "office-xml":
+        return False  # the reader refuses it, and says what to do
     return text_encoding(untrusted) is not None and not untrusted.startswith(b"PK\x03\x04")
 
 
