@@ -7,12 +7,30 @@ known by its place in the reading, so those that earlier releases stored need no
 from __future__ import annotations
 
 from collections.abc import Iterator
+from enum import StrEnum
 
 from services.redaction.domain.reading import BlockKind, Reading
 
 MAIL_HEADINGS = ("From", "Sender", "Reply-To", "To", "Cc", "Bcc", "Subject", "Date")
-_MAIL_TYPES = frozenset({"eml", "msg"})
+_MAIL_TYPES = frozenset({"eml", "msg", "winmail"})
 _STAND_IN_NAMES = frozenset({"attachment", "encrypted.eml", "message.eml"})
+
+
+class MeetingHeading(StrEnum):
+    """The further headings of an Outlook meeting or appointment."""
+
+    KIND = "Meeting"
+    START = "Start"
+    END = "End"
+    PLACE = "Place"
+    PROPOSED_START = "Proposed start"
+    PROPOSED_END = "Proposed end"
+    REPEATS = "Repeats"
+    UNTIL = "Repeats until"
+    CHANGED = "Changed or cancelled"
+
+
+_HEADINGS = frozenset((*MAIL_HEADINGS, *MeetingHeading))
 
 
 def list_reader_headings(reading: Reading) -> Iterator[tuple[int, int]]:
@@ -30,7 +48,7 @@ def list_reader_headings(reading: Reading) -> Iterator[tuple[int, int]]:
         elif is_in_headers and block.cells and headers_table in {None, block.table}:
             headers_table = block.table
             start, end = block.cells[0]
-            if text[start:end] in MAIL_HEADINGS:
+            if text[start:end] in _HEADINGS:
                 yield start, end
         else:
             is_in_headers = False

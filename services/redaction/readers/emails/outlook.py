@@ -1,5 +1,7 @@
 """Outlook messages (MSG): the same as an e-mail, from Outlook's own container.
 
+A meeting or an appointment also says when and where it is.
+
 A message attached to the message is read in place, because the container cannot hand it out as a
 file of its own. So is a signed message, which Outlook keeps whole as its only attachment.
 """
@@ -29,6 +31,7 @@ from services.redaction.readers.emails.mail import (
     is_logo,
     shown_in,
 )
+from services.redaction.readers.emails.meetings import FieldIds, list_meeting_rows
 from services.redaction.readers.emails.rich_text import html_of
 from services.redaction.readers.emails.smime import signed_content
 from services.redaction.readers.text.web_page import decode_html
@@ -45,6 +48,10 @@ _EMBEDDED_STORAGE = "__substg1.0_3701000D"
 _CONTENT_ID, _ATTACH_FLAGS, _SHOWN_IN_HTML = 0x3712, 0x3714, 4  # MS-OXCMSG 2.2.2
 _ATTACH_METHOD, _OLE_OBJECT = 0x3705, 6
 _OBJECT_STREAMS = ("contents", "package")
+_NAMES_STORAGE = "__nameid_version1.0"  # MS-OXMSG 2.2.3
+_GUID_STREAM, _NAME_STREAM = "__substg1.0_00020102", "__substg1.0_00030102"
+_NAME_ENTRY = struct.Struct("<IHH")
+_FIRST_LISTED_GUID, _FIRST_NAMED_ID = 3, 0x8000
 _SMIME_CLASSES = ("ipm.note.smime", "ipm.note.secure")
 
 
@@ -60,10 +67,30 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         held = (_data(_properties(one)) for one in storage.iter_attachment_storages())
         if all(signed_content(data) is None for data in held):
             raise ProgramRefusal("file-encrypted")
-    shown = add_message(
-        assembly, message.properties, dict(_transport_headers(message)), _list_attached(storage)
-    )
-    add_files(assembly, _attachments(storage, message.properties, shown, assembly, 0))
+    field_ids = _read_field_ids(storage)
+    transport = dict(_transport_headers(message))
+    shown = add_message(assembly, message.properties, transport, _list_attached(storage), field_ids)
+    files = _attachments(storage, message.properties, shown, assembly, 0, field_ids=field_ids)
+    add_files(assembly, files)
+
+
+def _read_field_ids(storage: Any) -> FieldIds:
+    """Return the ids of the named properties, which hold for attached messages too."""
+    streams = {
+        stream.name: stream.bytes_
+        for inner in storage.storages
+        if inner.name == _NAMES_STORAGE
+        for stream in inner.streams
+    }
+    guids, entries = streams.get(_GUID_STREAM, b""), streams.get(_NAME_STREAM, b"")
+    whole_entries = entries[: len(entries) - len(entries) % _NAME_ENTRY.size]
+    field_ids = {}
+    for number, guid_and_kind, index in _NAME_ENTRY.iter_unpack(whole_entries):
+        guid_index, is_named_in_words = divmod(guid_and_kind, 2)
+        if guid_index >= _FIRST_LISTED_GUID and not is_named_in_words:
+            start = 16 * (guid_index - _FIRST_LISTED_GUID)
+            field_ids[guids[start : start + 16], number] = _FIRST_NAMED_ID + index
+    return field_ids
 
 
 def _check_sizes(source: ProgramSource) -> None:
@@ -88,7 +115,11 @@ def _transport_headers(message: Message) -> list[tuple[str, str]]:
 
 
 def add_message(
-    assembly: Assembly, properties: Any, transport: dict[str, str], attached: Iterable[Any] = ()
+    assembly: Assembly,
+    properties: Any,
+    transport: dict[str, str],
+    attached: Iterable[Any] = (),
+    field_ids: FieldIds | None = None,
 ) -> frozenset[str]:
     """Append headers and text from a message's properties; answers the pictures that it shows."""
     stored = {
@@ -103,6 +134,7 @@ def add_message(
     for name in SHOWN:
         values = dict.fromkeys((transport.get(name, ""), stored.get(name, "")))
         headers += [(name, value) for value in values if value]
+    headers += list_meeting_rows(properties, field_ids or {})
     add_headers(assembly, headers)
     plain, html = _text(properties, constants.PID_BODY), _html(properties)
     if not html and (rich := properties.binary_prop_value(constants.PID_RTF_COMPRESSED)):
@@ -151,7 +183,13 @@ def _data(properties: Any) -> bytes:
 
 
 def _attachments(
-    storage: Any, message: Any, shown: frozenset[str], assembly: Assembly, depth: int
+    storage: Any,
+    message: Any,
+    shown: frozenset[str],
+    assembly: Assembly,
+    depth: int,
+    *,
+    field_ids: FieldIds,
 ) -> list[File]:
     """Files attached at any depth; messages attached are read in place."""
     if depth > _MAX_DEPTH:
@@ -170,8 +208,10 @@ def _attachments(
         else:
             assembly.part("Email", depth + 1)
             forwarded = Properties(inner, _EMBEDDED_HEADER)
-            pictures = add_message(assembly, forwarded, {}, _list_attached(inner))
-            files += _attachments(inner, forwarded, pictures, assembly, depth + 1)
+            pictures = add_message(assembly, forwarded, {}, _list_attached(inner), field_ids)
+            files += _attachments(
+                inner, forwarded, pictures, assembly, depth + 1, field_ids=field_ids
+            )
     return files
 
 

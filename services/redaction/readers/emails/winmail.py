@@ -10,6 +10,7 @@ from oxmsg.domain import constants
 
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.emails.mail import add_files
+from services.redaction.readers.emails.meetings import FieldName
 from services.redaction.readers.emails.outlook import add_message, attached_file
 from services.redaction.readers.emails.rich_text import codec_of
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -29,6 +30,7 @@ _OLD_ATTRIBUTES = {
 }
 _SIZES = {1: 4, 2: 4, 3: 4, 4: 4, 5: 8, 6: 8, 7: 8, 0x0A: 4, 0x0B: 4, 0x14: 8, 0x40: 8, 0x48: 16}
 _NAMED, _GUID = 0x8000, 16
+_FIRST_OWN_ID = 0x10000  # above any id that a file can hold
 _EPOCH = datetime(1601, 1, 1, tzinfo=UTC)
 
 
@@ -38,6 +40,7 @@ class _Properties:
     def __init__(self, codec: str = "cp1252") -> None:
         self.codec = codec
         self.values: dict[int, tuple[int, bytes]] = {}
+        self.field_ids: dict[FieldName, int] = {}
 
     def str_prop_value(self, identifier: int) -> str:
         """Its text, or empty."""
@@ -91,7 +94,7 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         message, *attachments = _parsed(source.read_at(0, source.size))
     except (ValueError, KeyError) as error:
         raise ProgramRefusal("file-winmail") from error
-    shown = add_message(assembly, message, {}, attachments)
+    shown = add_message(assembly, message, {}, attachments, message.field_ids)
     add_files(
         assembly, [file for one in attachments for file in attached_file(assembly, one, shown)]
     )
@@ -112,7 +115,7 @@ def _parsed(data: bytes) -> list[_Properties]:
         if name == _CODE_PAGE:
             owner.codec = codec_of(_Cursor(value).number())
         elif name in _PROPERTY_LISTS:
-            owner.values.update(_properties(_Cursor(value)))
+            owner.values.update(_properties(_Cursor(value), owner.field_ids))
         elif name in _OLD_ATTRIBUTES:
             identifier, kind = _OLD_ATTRIBUTES[name]
             owner.values.setdefault(identifier, (kind, value))
@@ -121,13 +124,20 @@ def _parsed(data: bytes) -> list[_Properties]:
     return found
 
 
-def _properties(cursor: _Cursor) -> Iterator[tuple[int, tuple[int, bytes]]]:
+def _properties(
+    cursor: _Cursor, field_ids: dict[FieldName, int]
+) -> Iterator[tuple[int, tuple[int, bytes]]]:
+    """Yield each property under its id. One that has a number for a name is given an id here."""
     for _ in range(cursor.number()):
         identifier, kind = divmod(cursor.number(), 0x10000)
         if identifier >= _NAMED:
-            cursor.take(_GUID)
-            by_words = cursor.number()
-            cursor.take(cursor.number() if by_words else 4, 4)
+            guid = cursor.take(_GUID)
+            is_named_in_words = cursor.number()
+            if is_named_in_words:
+                cursor.take(cursor.number(), 4)
+            else:
+                name = guid, cursor.number()
+                identifier = field_ids.setdefault(name, _FIRST_OWN_ID + len(field_ids))
         single = kind & ~_SEVERAL
         sized = single in {_STRING8, _STRING, _BINARY, _OBJECT}
         for _ in range(cursor.number() if sized or kind != single else 1):

@@ -10,13 +10,15 @@ from __future__ import annotations
 import json
 import re
 from binascii import a2b_qp
-from datetime import UTC, datetime
+from datetime import UTC, date, datetime, timedelta
 from html import unescape
 from zoneinfo import ZoneInfo
 
 from services.redaction.readers.base.uk_time import convert_to_uk
+from shared.domain.filetypes import CARD
+from shared.office.notes import write_note
+from shared.text.date_names import WEEKDAYS
 
-_CARD = re.compile(r"\s*BEGIN:V(?:CALENDAR|CARD)\b", re.IGNORECASE)
 _XML = re.compile(r"\s*<\?xml\b", re.IGNORECASE)
 _JSON = re.compile(r"\s*(?:\[\s*)?\{\s*\"")
 _FOLD = re.compile(r"\n[ \t]")
@@ -24,16 +26,33 @@ _QUOTED = re.compile(
     r"(?im)^(?=[^:\n]*:)([^:\n]*;ENCODING=QUOTED-PRINTABLE[^:\n]*:)((?:.*=\n)*.*)$"
 )
 _PACKED = re.compile(r"(?im)^(?=[^:\n]*:)([^:\n]*;ENCODING=(?:BASE64|B)\b[^:\n]*:).*$")
-_LINE = re.compile(r"(?m)^(?:[\w-]+\.)?([\w-]+)((?:;[^:\n]*)?):(.*)$")
+_LINE = re.compile(r"(?m)^(?:[\w-]+\.)?([\w-]+)((?:;(?:\"[^\"\n]*\"|[^:\n])*+)?):(.*)$")
 _TOLD = frozenset(("TYPE", "PARTSTAT", "LABEL"))
 _MORE = re.compile(r";([\w-]+)(?:=(\"[^\"]*\"|[^;]*))?")
 _MOMENT = re.compile(r"(\d{4})-?(\d\d)-?(\d\d)(?:T(\d\d):?(\d\d)[\d:.]*(Z?)\S*)?")
 _AT_HOME = "Europe/London"
+_OUTLOOKS_HOME = re.compile(r"GMT Standard Time|\((?:UTC|GMT)[+0:]*\) .*London.*")
+"""Outlook's names for UK clocks, which it uses in summer too."""
+_ZONE = re.compile(r"(?ims)^BEGIN:VTIMEZONE$.*?(?:^END:VTIMEZONE$|(?=^BEGIN:VEVENT$)|\Z)")
+_ZONE_RULE = re.compile(r"(?im)^(?:DTSTART|RRULE|RDATE)\b.*\n?")
+_WEEKDAY_CODES = {weekday[:2].lower(): weekday for weekday in WEEKDAYS}
+_WEEKDAY_CODE = re.compile("|".join(_WEEKDAY_CODES))
+_DATED = frozenset((
+    "BDAY", "COMPLETED", "CREATED", "DTEND", "DTSTART", "DUE", "EXDATE", "LAST-MODIFIED", "RDATE",
+    "RECURRENCE-ID",
+))  # fmt: skip
+_METHODS = {
+    "CANCEL": "[cancellation]",
+    "REPLY": "[answer]",
+    "COUNTER": "[answer: another time proposed]",
+}
 _HALVES = re.compile(r"&#(5[56]\d{3});&#(5[67]\d{3});")
 _NAMES = {
     "ADR": "Address", "ATTENDEE": "Invited", "BDAY": "Date of birth", "DTEND": "End",
     "DTSTART": "Start", "FN": "Name", "N": "Name in parts", "ORG": "Organisation",
     "ORGANIZER": "Organiser", "PHOTO": "Photograph", "SUMMARY": "Subject", "TEL": "Telephone",
+    "EXDATE": "Not on", "RDATE": "Also on", "RECURRENCE-ID": "Due in its series",
+    "RRULE": "Repeats",
 }  # fmt: skip
 _FOR_PROGRAMS = re.compile(
     r"END|VERSION|PRODID|UID|METHOD|CALSCALE|DTSTAMP|SEQUENCE|TRANSP|REV|TZ.*|X-MICROSOFT.*|X-MS-OLK?-.*"
@@ -44,7 +63,7 @@ _JSON_SIGNS = re.compile(r"(?:\\(?:u[0-9A-Fa-f]{4}|[\"\\/bfnrt]))+")
 
 def as_meant(text: str) -> str:
     """The text with its letters and line breaks as a person is meant to read them."""
-    if _CARD.match(text):
+    if CARD.match(text):
         return _card(text)
     if _XML.match(text):
         return unescape(_HALVES.sub(_one_sign, text))
@@ -54,22 +73,59 @@ def as_meant(text: str) -> str:
 def _card(text: str) -> str:
     """A calendar or contacts, their entries apart; of a picture only that there is one."""
     whole = _FOLD.sub("", _QUOTED.sub(_unquoted, text))
+    # The days on which the clocks change would read as the start of a meeting.
+    whole = _ZONE.sub(lambda zone: _ZONE_RULE.sub("", zone[0]), whole)
     return _CARD_SIGN.sub(_card_sign, _LINE.sub(_card_line, _PACKED.sub(r"\1", whole)))
 
 
 def _card_line(line: re.Match[str]) -> str:
     """One line under a plain name; beside it what it is to somebody, or what they answered."""
     name, said = line[1].upper(), line[3]
+    if name == "METHOD" and said.upper() in _METHODS:
+        return f"Meeting: {write_note(_METHODS[said.upper()])}"
     if name == "BEGIN" or _FOR_PROGRAMS.fullmatch(name):
         return ""
     told = {key.upper(): (value or key).strip('"') for key, value in _MORE.findall(line[2])}
-    if name in {"DTSTART", "DTEND", "BDAY"} and (moment := _MOMENT.fullmatch(said)):
-        said = _moment(moment, told.get("TZID", _AT_HOME))
+    zone = told.get("TZID", _AT_HOME)
+    if _OUTLOOKS_HOME.fullmatch(zone):
+        zone = _AT_HOME
+    if name in _DATED:
+        said = ", ".join(_write_date(name, value, zone) for value in said.split(","))
+    elif name == "RRULE":
+        said = _write_rule(said, zone)
     if called := told.get("CN"):
         said = f"{called}, {said.removeprefix('mailto:')}"
     label = _NAMES.get(name, name.removeprefix("X-MS-").capitalize())
     kept = [one.lower() for key, one in told.items() if key in _TOLD or key == one]
     return f"{label} ({', '.join(kept)}): {said}" if kept else f"{label}: {said}"
+
+
+def _write_rule(rule: str, zone: str) -> str:
+    """Write how an event repeats, with its last date as a date and its weekdays in full."""
+    terms = []
+    for term in rule.lower().split(";"):
+        key, _, value = term.partition("=")
+        if key == "until":
+            terms.append(f"until={_write_date('UNTIL', value.upper(), zone)}")
+        elif key == "byday":
+            terms.append("days=" + _WEEKDAY_CODE.sub(lambda code: _WEEKDAY_CODES[code[0]], value))
+        elif key != "wkst":  # the day on which weeks begin
+            terms.append(term)
+    return "; ".join(terms)
+
+
+def _write_date(name: str, value: str, zone: str) -> str:
+    """Write a field's date so that the detectors find it. Any other value stays as it is."""
+    moment = _MOMENT.fullmatch(value)
+    if moment is None:
+        return value
+    if name == "DTEND" and not moment[4]:
+        # An event of whole days is stored as ending on the day after its last.
+        try:
+            return f"{date.fromisoformat(value) - timedelta(days=1):%d/%m/%Y}"
+        except (ValueError, OverflowError):
+            return value
+    return _moment(moment, zone)
 
 
 def _moment(moment: re.Match[str], zone: str) -> str:
