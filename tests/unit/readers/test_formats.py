@@ -204,7 +204,7 @@ def test_a_control_that_cannot_be_read_is_said_to_be_left_out():
     """The rest of the document is read."""
     control = "<w:p><w:r><w:object><w:control/></w:object></w:r></w:p>"
     reading = read(files.docx(files.paragraph(SEEN) + control))
-    assert reading.text == SEEN
+    assert reading.text == f"{SEEN}\n[form control, not read]"
     assert "text-left-out" in reading.warnings
 
 

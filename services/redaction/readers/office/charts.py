@@ -5,13 +5,14 @@ The values are those that the file keeps for drawing it, in their number format.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element, SubElement
 
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.office.cell_values import CellFormats
+from shared.office.notes import write_note
 from shared.office.word_text import DRAWING
 
 _CHART = "{http://schemas.openxmlformats.org/drawingml/2006/chart}"
@@ -42,6 +43,15 @@ def add_chart(assembly: Assembly, root: Element) -> None:
         for at in sorted(set(categories).union(*(series.values for series in alike))):
             category = categories.get(at, "") if categories else str(at + 1)
             assembly.row([category, *(series.values.get(at, "") for series in alike)], number)
+
+
+def add_diagram(assembly: Assembly, texts: Iterable[str]) -> None:
+    """Append the words of a SmartArt diagram as a part, after a note of what they lack."""
+    assembly.part("Diagram")
+    note = "[diagram: its lines are left out, and the order of its words may not show their links]"
+    assembly.add(BlockKind.NOTE, write_note(note))
+    for text in texts:
+        assembly.add(BlockKind.NOTE, text)
 
 
 def _all_series(root: Element, *, date1904: bool) -> Iterator[_Series]:

@@ -7,10 +7,12 @@ properties are read, as [MS-OFORMS] lays them out; no control is ever loaded.
 from __future__ import annotations
 
 import io
-from xml.etree.ElementTree import Element
+from xml.etree.ElementTree import Element, SubElement
 
+from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.package import Package
+from shared.office.notes import write_note
 from shared.office.symbol_fonts import TICKED, UNTICKED
 from shared.office.xml_tree import WORD
 from shared.ports.program import ProgramRefusal
@@ -28,8 +30,19 @@ _ONE_BYTE = 1 << 31
 _MOST = 4 << 20
 
 
+def note_unread_control() -> str:
+    """Return the note for the place of a control whose answer is in no copy."""
+    return write_note("[form control, not read]")
+
+
+def add_unplaced_note(assembly: Assembly) -> None:
+    """Say that controls were not read, where nothing tells their places."""
+    assembly.warn("text-left-out")
+    assembly.add(BlockKind.NOTE, write_note("[form controls, not read, position not shown]"))
+
+
 def with_controls(package: Package, part: str, assembly: Assembly) -> Element:
-    """The part's tree, with text in the place of each control; warns of one that is not read."""
+    """The part's tree, with text in the place of each control, or a note that it is not read."""
     root = package.xml(part)
     if next(root.iter(f"{WORD}control"), None) is None:
         return root
@@ -41,6 +54,7 @@ def with_controls(package: Package, part: str, assembly: Assembly) -> Element:
             shown = _shown(package, targets[control.get(_R_ID, "")] or "")
         except (ProgramRefusal, OSError, LookupError, ValueError):
             assembly.warn("text-left-out")
+            SubElement(holder, f"{WORD}t").text = f" {note_unread_control()} "
             continue
         holder.clear()
         holder.tag, holder.text = f"{WORD}t", f" {shown} " if shown else ""

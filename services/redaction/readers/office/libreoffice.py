@@ -11,10 +11,16 @@ import ctypes
 import io
 import os
 import signal
+from collections.abc import Sequence
 from html import escape
 from pathlib import Path
 from typing import Any, Never, cast
 
+from services.redaction.readers.office.lost_controls import (
+    Control,
+    count_lost_in_doc,
+    list_sheet_controls,
+)
 from services.redaction.readers.office.stored_fields import with_stored_fields
 from shared.domain.office_files import fault_of, has_password_record
 from shared.pdf.fonts import FONT_FILES
@@ -52,9 +58,13 @@ _SETTINGS = (
 
 
 class Converted:
-    """What LibreOffice wrote, as a source for a reader."""
+    """What LibreOffice wrote, as a source for a reader.
 
-    def __init__(self, file_type: str, data: bytes) -> None:
+    ``controls`` are the original's form controls that it may lack.
+    """
+
+    def __init__(self, file_type: str, data: bytes, controls: Sequence[Control] = ()) -> None:
+        self.controls = controls
         self.file_type = file_type
         self.size = len(data)
         self.holds_files = b"/media/" in data or b"/embeddings/" in data
@@ -95,7 +105,13 @@ def convert(source: ProgramSource, file_type: str, soffice: str) -> Converted:
     if (status := _run_office(soffice, given)) != _DONE:
         raise ProgramRefusal(_refusal(status, source, file_type))
     (made,) = folder.glob("out.*")
-    return Converted(made.suffix[1:], made.read_bytes())
+    converted = made.read_bytes()
+    original = source.read_at(0, source.size)
+    if file_type == "doc":
+        controls = [Control()] * count_lost_in_doc(original, converted)
+    else:
+        controls = list_sheet_controls(original, file_type)
+    return Converted(made.suffix[1:], converted, controls)
 
 
 def print_slides(source: ProgramSource, soffice: str) -> bytes:

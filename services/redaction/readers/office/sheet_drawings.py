@@ -62,8 +62,13 @@ class SheetDrawings:
         self.covers: list[Box] = []
         self.boxes: list[tuple[Shape, bool]] = []
 
-    def add(self, root: Element, drawings: Drawings, *, hidden: bool) -> None:
-        """Take in a drawing part, and hand out its pictures unless the sheet is hidden."""
+    def add(
+        self, root: Element, drawings: Drawings, *, hidden: bool, had_controls: bool = False
+    ) -> None:
+        """Take in a drawing part, and hand out its pictures unless the sheet is hidden.
+
+        LibreOffice leaves a shape of no size in the first cell for each control that a sheet had.
+        """
         lying = list(self._place_shapes(root))
         for shape, _ in lying:
             if shape.link:
@@ -73,6 +78,8 @@ class SheetDrawings:
             unseen = find_child(shape.element, "*/{*}cNvPr").get("hidden") in {"1", "true"}
             if shape.text:
                 self.boxes.append((shape, any(one.hides_words for one in above)))
+            if had_controls and shape.size == (0, 0):
+                continue
             if unseen and not shape.link:
                 continue  # the second copy of a box to tick, for one
             if note := drawings.mark_shape(shape, covered=hidden or unseen or bool(above)):

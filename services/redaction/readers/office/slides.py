@@ -19,7 +19,8 @@ from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.flowing import Line, Row, Table, add_table
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
-from services.redaction.readers.office.charts import add_chart
+from services.redaction.readers.office.charts import add_chart, add_diagram
+from services.redaction.readers.office.controls import add_unplaced_note
 from services.redaction.readers.office.drawings import (
     EMU,
     Box,
@@ -97,12 +98,13 @@ class _Deck:
             assembly.warn("hidden-slide")
         assembly.part("Hidden slide" if hidden else "Slide", number)
         self._add_shapes(part, root, hidden=hidden)
+        if root.find(f".//{_P}control") is not None:
+            add_unplaced_note(assembly)
         for name in self.linked(part, "chart", "chartEx"):
             assembly.part("Chart")
             add_chart(assembly, self._package.xml(name))
         for name in self.linked(part, "diagramData"):
-            assembly.part("Diagram")
-            self._paragraphs(self._package.xml(name))
+            add_diagram(assembly, map(self._text, self._package.xml(name).iter(f"{_A}p")))
         assembly.part("Speaker notes", number)
         for name in self.linked(part, "notesSlide"):
             for shape in self._shapes(self._package.xml(name).find(f"{_P}cSld/{_P}spTree")):

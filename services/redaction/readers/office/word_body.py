@@ -425,6 +425,8 @@ class BodyReader(TextReader):
                 self._assembly.warn("drawn-shapes")
             yield write_note(f"[diagram {number}]") if number else ""
             return
+        if holder.find("*/{*}graphic/*/{*}relIds") is not None:  # SmartArt
+            yield write_note("[diagram: its words are at the end]")
         pointer = find_child(holder, "{*}OLEObject")
         if pointer.tag and self.embedded and not unseen:
             yield self.embedded.place_file(pointer)

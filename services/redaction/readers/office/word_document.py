@@ -18,8 +18,9 @@ from services.redaction.readers.base.completeness import shown_in_package
 from services.redaction.readers.base.numbering import Numbers
 from services.redaction.readers.base.package import Package, Relation
 from services.redaction.readers.base.pictures_inside import hand_out_parts
-from services.redaction.readers.office.controls import with_controls
+from services.redaction.readers.office.controls import add_unplaced_note, with_controls
 from services.redaction.readers.office.drawings import Drawings, Theme, find_child
+from services.redaction.readers.office.libreoffice import Converted
 from services.redaction.readers.office.word_body import BodyReader
 from services.redaction.readers.office.word_diagrams import Diagrams
 from services.redaction.readers.office.word_embedded import Embedded
@@ -75,6 +76,8 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
             reader.end_part()
     _notes(package, relations, reader, assembly)
     _pictures(package, relations, assembly)
+    if isinstance(source, Converted) and source.controls:
+        add_unplaced_note(assembly)
     reader.finish()
     aside.finish()
     _embedded(package, assembly)
@@ -148,13 +151,18 @@ def _notes(
 
 def _pictures(package: Package, relations: list[Relation], assembly: Assembly) -> None:
     """Text of charts and diagrams, which are pictures in the document but text in the file."""
-    for kind, title in (("chart", "Chart"), ("chartEx", "Chart"), ("diagramData", "Diagram")):
-        for part in _targets(package, relations, kind):
-            # Number formats take long to load, and few documents have a chart.
-            from services.redaction.readers.office.charts import add_chart  # noqa: PLC0415
+    chart_parts = [*_targets(package, relations, "chart"), *_targets(package, relations, "chartEx")]
+    # A diagram may also stand in a header, a footer or a note.
+    diagram_parts = _targets(package, list(_all_relations(package)), "diagramData")
+    if chart_parts or diagram_parts:
+        # Number formats take long to load, and few documents have a chart.
+        from services.redaction.readers.office import charts  # noqa: PLC0415
 
-            assembly.part(title)
-            add_chart(assembly, package.xml(part))
+        for part in chart_parts:
+            assembly.part("Chart")
+            charts.add_chart(assembly, package.xml(part))
+        for part in diagram_parts:
+            charts.add_diagram(assembly, charts.chart_texts(package.xml(part)))
     assembly.part("Other text")
 
 

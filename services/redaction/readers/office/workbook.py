@@ -9,8 +9,8 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections import deque
-from collections.abc import Iterable, Iterator
+from collections import Counter, deque
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element
 
@@ -21,8 +21,11 @@ from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.base.tables import Tables, check_size
 from services.redaction.readers.office.cell_values import CellFormats
-from services.redaction.readers.office.charts import add_chart
+from services.redaction.readers.office.charts import add_chart, add_diagram, chart_texts
+from services.redaction.readers.office.controls import add_unplaced_note, note_unread_control
 from services.redaction.readers.office.drawings import A, Drawings, Theme
+from services.redaction.readers.office.libreoffice import Converted
+from services.redaction.readers.office.lost_controls import Control
 from services.redaction.readers.office.sheet_comments import SheetComments
 from services.redaction.readers.office.sheet_drawings import SheetDrawings
 from services.redaction.readers.office.sheet_layout import SheetLayout, read_widths
@@ -47,6 +50,7 @@ from shared.ports.program import ProgramRefusal, ProgramSource
 
 _R_ID = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
 _MACROS = ("vbaproject", "macrosheets/", "xl/activex/")
+_TICKABLE = frozenset(("CheckBox", "Radio"))
 _HEADER_CODES = re.compile(r'&(?:"[^"]*"|K[0-9A-Fa-f]{6}|K\d\d[+-]\d{3}|\d+|.)')
 _FLAGS = (
     ("xl/pivotcache/", "pivot-cache"),
@@ -68,10 +72,15 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
         if any(name.startswith(prefix) for name in names):
             assembly.warn(code)
     assembly.completeness.expect(shown_in_package(package))
-    book = _Book(package, assembly)
+    controls = source.controls if isinstance(source, Converted) else ()
+    book = _Book(package, assembly, controls)
     check_sheets(package, (part for _, part, _ in book.sheets()))
     for number, (name, part, hidden) in enumerate(book.sheets(), start=1):
         book.sheet(number, name, part, hidden=hidden)
+    sheet_names = {name for name, _, _ in book.sheets()}
+    if any(control.sheet not in sheet_names for control in controls):
+        assembly.part("Other text")
+        add_unplaced_note(assembly)
     _embedded(package, assembly)
 
 
@@ -105,8 +114,9 @@ class _Apart:
 class _Book:
     """The workbook's shared strings and formats, and the writing of its sheets."""
 
-    def __init__(self, package: Package, assembly: Assembly) -> None:
+    def __init__(self, package: Package, assembly: Assembly, controls: Sequence[Control]) -> None:
         self._package = package
+        self._controls = controls
         self._assembly = assembly
         self._main = _main_part(package)
         self._relations = {one.id: one for one in package.relations(self._main)}
@@ -120,7 +130,7 @@ class _Book:
             self._shared_part("styles"), date1904=old_dates, theme=self._theme
         )
         self._strings = SharedStrings(self._shared_part("sharedStrings"))
-        self._tables = Tables(assembly)
+        self._tables = Tables(assembly, date1904=old_dates)
         self._comments = 0
 
     def _shared_part(self, kind: str) -> Element | None:
@@ -150,13 +160,17 @@ class _Book:
         apart = _Apart()
         layout = SheetLayout(find_merges(self._package, part))
         drawn = SheetDrawings(self._package, part, self._theme)
+        controls = [control for control in self._controls if control.sheet == name]
         for one in self._find_linked(part, "drawing"):
             drawings = Drawings(self._assembly, self._package, one)
-            drawn.add(self._package.xml(one), drawings, hidden=hidden)
+            drawn.add(self._package.xml(one), drawings, hidden=hidden, had_controls=bool(controls))
         comments = self._read_comments(part)
-        rows = apart.shown(note_fills(self._rows(part, apart, drawn)), layout)
+        placed = self._place_controls(part, controls)
+        rows = apart.shown(note_fills(self._rows(part, apart, drawn, placed)), layout)
         table = self._tables.add(rows, point_from=comments.point_from if comments else None)
         self._assembly.formatting.add_widths(table, apart.widths)
+        if any(not control.row for control in controls):
+            add_unplaced_note(self._assembly)
         self._unseen("Hidden rows", apart.rows, "hidden-rows")
         self._unseen("Hidden columns", apart.columns, "hidden-columns")
         self._assembly.part("Sheet header or footer")
@@ -171,9 +185,11 @@ class _Book:
         if apart.lacks_value:
             self._assembly.warn("formulas-without-values")
 
-    def _rows(self, part: str, apart: _Apart, drawn: SheetDrawings) -> Iterator[Row]:
+    def _rows(
+        self, part: str, apart: _Apart, drawn: SheetDrawings, controls: list[Tick]
+    ) -> Iterator[Row]:
         """The sheet's rows; its widths, page headers and footers are kept ``apart``."""
-        boxes = deque(sorted([*self._ticks(part), *set(drawn.marks)]))
+        boxes = deque(sorted([*controls, *set(drawn.marks)]))
         tables = map(self._package.xml, self._find_linked(part, "table"))
         styled = {
             int(row) for one in tables for row in re.findall(r"(\d{1,7}):", one.get("ref", ""))
@@ -194,9 +210,26 @@ class _Book:
             if relation.kind == kind and name:
                 yield name
 
-    def _ticks(self, part: str) -> Iterator[Tick]:
+    def _place_controls(self, part: str, before_conversion: Sequence[Control]) -> list[Tick]:
+        """Return what a sheet's controls show, with a note for each that is not read or is lost."""
+        listed = map(self._package.xml, self._find_linked(part, "ctrlProp"))
+        boxes = [control for control in listed if control.get("objectType") in _TICKABLE]
+        states = [box.get("checked") == "Checked" for box in boxes]
+        has_activex = any(self._find_linked(part, "control"))
+        placed: list[Tick] = []
         for name in self._find_linked(part, "vmlDrawing"):
-            yield from ticks(decode_text(self._package.read(name)))
+            drawing = decode_text(self._package.read(name))
+            placed += ticks(drawing, states, has_activex=has_activex)
+
+        note = note_unread_control()
+        sent = Counter(
+            (control.row, control.column) for control in before_conversion if control.row
+        )
+        kept = Counter((row, column) for row, column, _ in placed)
+        placed += [(row, column, note) for row, column in sent - kept]
+        if any(note in text for _, _, text in placed):
+            self._assembly.warn("text-left-out")
+        return placed
 
     def _text_boxes(self, drawn: SheetDrawings, *, hidden: bool) -> None:
         self._assembly.part("Text box")
@@ -231,7 +264,9 @@ class _Book:
     def _drawing(self, name: str) -> None:
         for relation in self._package.relations(name):
             chart = package_name(self._package, relation.target, relation.external)
-            if relation.kind in {"chart", "chartEx", "diagramData"} and chart:
+            if relation.kind == "diagramData" and chart:
+                add_diagram(self._assembly, chart_texts(self._package.xml(chart)))
+            elif relation.kind in {"chart", "chartEx"} and chart:
                 self._assembly.part("Chart")
                 add_chart(self._assembly, self._package.xml(chart))
 
