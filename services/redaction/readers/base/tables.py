@@ -8,6 +8,7 @@ from itertools import chain, islice
 from services.redaction.domain.formatting import CellStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
+from services.redaction.readers.base.serial_dates import read_serial_dates
 from shared.domain.delimited import MOST_TITLES, heading_row
 from shared.office.formatting import strip_signs
 from shared.office.notes import drop_notes
@@ -42,9 +43,10 @@ class Merged(list[str]):
 
 
 class Tables:
-    """Writes the tables of one file."""
+    """Writes the tables of one file. Serial numbers are not read if its days count from 1904."""
 
-    def __init__(self, assembly: Assembly) -> None:
+    def __init__(self, assembly: Assembly, *, date1904: bool = False) -> None:
+        self._date1904 = date1904
         self._assembly = assembly
         self._rows = self._cells = 0
 
@@ -67,9 +69,13 @@ class Tables:
         first = list(islice(filled, 2 * MOST_TITLES))
         typed = [[strip_signs(drop_notes(cell)) for cell in row] for row in first]
         heading = heading_row(typed) if headed else -1
+        ordered = chain(first, filled)
+        if headed and first and not self._date1904:
+            below = _bound_rows(chain(first[heading + 1 :], filled))
+            ordered = chain(first[:heading], read_serial_dates(first[heading], below))
         table = self._assembly.new_table()
         titles = True
-        for at, row in enumerate(chain(first, filled)):
+        for at, row in enumerate(ordered):
             self._rows += 1
             self._cells += len(row)
             length = self._assembly.next_start + sum(map(len, row)) + len(row)

@@ -6,6 +6,7 @@ import io
 import json
 import zipfile
 from dataclasses import replace
+from datetime import datetime
 
 import pikepdf
 import pypdfium2
@@ -23,7 +24,7 @@ from shared.domain.audience import Audience
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX
-from tests.builders import files
+from tests.builders import files, meetings
 from tests.builders import mail_files as mail
 
 pytestmark = pytest.mark.slow
@@ -189,3 +190,27 @@ def test_detect_refuses_what_is_no_text_in_one_line(command):
     ended = command(files.picture_file(["Tilly"]), "detect")
     assert (ended.exit_code, ended.stderr.count("\n")) == (2, 1)
     assert "lockgate redact" in ended.stderr
+
+
+def test_serial_dates_and_a_meetings_times_pass_the_rules_for_dates(command, tmp_path):
+    """Births are hidden under any heading, days are counted, and a name with a NUL in it goes."""
+    child = {"label": "Child A", "kind": "person", "role": "child", "names": ["Tilly Brannigan"]}
+    register = {"incident": "2025-09-20", "dates": {"REVIEWER": "day"}}
+    register["entries"] = [child | {"dob": "2017-03-09"}]
+    (tmp_path / "register.json").write_text(json.dumps(register))
+
+    def copy_of(data, folder):
+        command(data, "redact", "--audience", "REVIEWER", "--out", str(tmp_path / folder))
+        return next((tmp_path / folder).glob("document-001.???")).read_bytes()
+
+    table = b"Pupil,DOB,Seen on,Cost\nTilly Bran\0nigan,41950,45918,45000\nn/a,,42803,31000\n"
+    _, first, second = copy_of(table, "table").decode().splitlines()
+    assert first.startswith("[Child A],[date of birth")
+    assert "Day 0 - 2" in first
+    assert first.endswith(",45000")
+    assert "[date of birth" in second
+
+    fields = {meetings.START: datetime(2025, 9, 18, 13, 30), meetings.PLACE: "With Tilly"}  # noqa: DTZ001
+    text = text_of(copy_of(meetings.msg(fields), "meeting"))
+    assert "Day 0 - 2" in text
+    assert "With [Child A]" in " ".join(text.split())
