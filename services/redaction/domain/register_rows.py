@@ -1,4 +1,4 @@
-"""The people of the register as rows of six cells: typed into a table, or read from CSV.
+"""The people of the register as rows of cells: typed into a table, or read from CSV.
 
 Only cells that differ from what was shown are applied. Whatever else an entry holds stays, and so
 does what somebody else changed meanwhile.
@@ -35,7 +35,10 @@ COLUMNS = {
     "dob": "Date of birth",
     "addresses": "Address",
     "nhs": "NHS number",
+    "phones": "Telephone",
 }
+_WITHOUT_HEADINGS = ("label", "role", "names", "dob", "addresses", "nhs")
+"""The columns of rows that have no headings. A further cell is more likely part of an address."""
 ROLES = {
     "child": "Child who died or was harmed",
     "sibling": "Sibling",
@@ -58,6 +61,14 @@ _HEADINGS = {
     # Any other column is refused: its owner may expect its values to be taken out.
     **dict.fromkeys(("note", "notes", "comment", "comments", "age", "sex", "gender"), _UNREAD),
 }
+_TELEPHONE_HEADING = re.compile(
+    r"(?:(?:home|work|contact|daytime|evening|other) )?"
+    r"(?:(?:tel|telephone|phone|mobile|mob|landline)s? ?)+"
+    r"(?:nos?|numbers?|home|work)? ?\d?|contact (?:nos?|numbers?)"
+)
+_ROUNDED = re.compile(r"(?i)\dE\+?\d")
+_AS_A_NUMBER = re.compile(r"([1-9]\d{5,})(?:\.0+)?")
+_FEWEST_FIGURES, _WITHOUT_ZERO = 6, 10  # of a telephone number
 _ROLE_WORDS = {
     **{key: key for key in ROLES},
     **{words.casefold(): key for key, words in ROLES.items()},
@@ -94,6 +105,7 @@ def row_of(entry: Entry) -> Row:
         "dob": f"{entry.dob:%d/%m/%Y}" if entry.dob else "",
         "addresses": "; ".join(entry.addresses),
         "nhs": "; ".join(one.value for one in entry.identifiers if is_nhs(one)),
+        "phones": "; ".join(entry.phones),
     }
     cells = {key: " ".join(value.split()) for key, value in cells.items()}  # a box has one line
     return Row(cells, cells)
@@ -146,7 +158,7 @@ def _is_headings(cells: Sequence[str]) -> bool:
 def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[Row]:
     """The same from the cells of each row; a title above the headings is passed over."""
     lines = [(n, cells) for n, cells in enumerate(read, 1) if any(map(str.strip, cells))]
-    columns = list(COLUMNS)
+    columns = list(_WITHOUT_HEADINGS)
     titles = sum(1 for _ in takewhile(lambda line: count_filled(line[1]) == 1, lines[:MOST_TITLES]))
     for at, (number, cells) in enumerate(lines[: titles + 1]):
         if _is_headings(cells):
@@ -161,9 +173,14 @@ def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[R
                     f"There are too many cells in row {number}: column {at + 1} has no heading. "
                     "Put quotation marks around an address that has commas"
                 )
-    return [
-        replace(_new_row(dict(zip(columns, cells, strict=False))), line=n) for n, cells in lines
-    ]
+    return [replace(_new_row(_by_column(columns, cells)), line=n) for n, cells in lines]
+
+
+def _by_column(columns: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
+    """Return a row's cells by their columns. Those of several telephone columns become lines."""
+    pairs = list(zip(columns, cells, strict=False))
+    phones = [cell for column, cell in pairs if column == "phones"]
+    return dict(pairs) | ({"phones": "\n".join(phones)} if phones else {})
 
 
 def _columns(row: int, headings: Sequence[str]) -> list[str]:
@@ -171,7 +188,9 @@ def _columns(row: int, headings: Sequence[str]) -> list[str]:
     found: list[str] = []
     for number, heading in enumerate(headings, 1):
         key = _HEADINGS.get(_heading(heading)) if heading.strip() else ""
-        if key is None or (key not in {"", _UNREAD} and key in found):
+        if _TELEPHONE_HEADING.fullmatch(_heading(heading)):
+            key = "phones"
+        if key is None or (key not in {"", _UNREAD, "phones"} and key in found):
             known = ", ".join(COLUMNS.values())
             raise _unreadable(
                 f"Change the heading in row {row}, column {number}. Use each once: {known}. "
@@ -247,7 +266,7 @@ def _apply(
     return entry, wrong
 
 
-def _with_cell(entry: Entry, column: str, text: str) -> Entry:
+def _with_cell(entry: Entry, column: str, text: str) -> Entry:  # noqa: PLR0911 - one for each column
     values = tuple(one.strip() for one in text.split(";") if one.strip())
     if any(len(one) > MAX_VALUE for one in values):
         raise _cell(f"Shorten this to {MAX_VALUE} characters")
@@ -262,12 +281,25 @@ def _with_cell(entry: Entry, column: str, text: str) -> Entry:
             return replace(entry, names=values)
         case "addresses":
             return replace(entry, addresses=values)
+        case "phones":
+            return replace(entry, phones=tuple(map(_read_telephone, values)))
         case "dob":
             return replace(entry, dob=_day(text) if text else None)
     if not all(re.fullmatch(r"(?:[0-9][ -]?){10}", one) for one in values):
         raise _cell("Enter an NHS number of 10 digits")
     others = (one for one in entry.identifiers if not is_nhs(one))
     return replace(entry, identifiers=(*(Identifier("nhs", one) for one in values), *others))
+
+
+def _read_telephone(text: str) -> str:
+    """Return a telephone number, with the zero that a spreadsheet took from its front."""
+    if _ROUNDED.search(text):
+        raise _cell("Enter the whole telephone number. The spreadsheet has shortened it")
+    if sum(map(str.isdigit, text)) < _FEWEST_FIGURES:
+        raise _cell("Enter a telephone number, like 07700 900123")
+    if number := _AS_A_NUMBER.fullmatch(text):
+        return f"0{number[1]}" if len(number[1]) == _WITHOUT_ZERO else number[1]
+    return text
 
 
 def _day(text: str) -> date:

@@ -64,7 +64,8 @@ def test_every_bad_row_is_named_and_all_that_was_typed_stays(site: Site):
     page = officer.post(TABLE, TABLE, 422, **sent)
     named = re.findall(r'<a href="#([a-z]+-\d)">Row \d, ', page)
     assert named == ["label-2", "dob-2", "label-3", "role-3", "nhs-3"]
-    assert boxes(page) == {name: value for name, value in sent.items() if value}
+    no_phones = {f"phones-{number}": "" for number in (1, 2, 3)}
+    assert boxes(page) == {name: value for name, value in sent.items() if value} | no_phones
     assert "Aunt" not in officer.get(REGISTER)
 
 
@@ -166,3 +167,18 @@ def test_a_birth_far_ahead_is_refused(site: Site):
     day = {"dob-day": "4", "dob-month": "5", "dob-year": "2091"}
     page = officer.post(entry, entry, 422, version=1, label="Aunt", kind="person", **day)
     assert "Enter a date of birth in the past" in page
+
+
+def test_columns_of_telephone_numbers_are_imported(site: Site):
+    """Several such columns are one list, which the table then shows."""
+    officer = site.browser(OFFICER)
+    pasted = "Label,Role,Mobile,Home tel. no.\nAunt,relative,7700900123.0,0113 496 0000 (evenings)"
+    officer.post(IMPORT, IMPORT, version=1, register=pasted)
+    assert "07700900123; 0113 496 0000" in boxes(officer.get(TABLE)).values()
+
+
+@pytest.mark.parametrize("typed", ["4.47701E+11", "Halifax", "900"])
+def test_a_cell_that_holds_no_whole_telephone_number_is_refused(typed: str):
+    """A spreadsheet rounds a long number, and the real one would then stay readable."""
+    _, wrong = with_rows(Register(), read_rows(f"Label,Role,Telephone\nAunt,relative,{typed}"))
+    assert list(wrong) == [(1, "phones")]
