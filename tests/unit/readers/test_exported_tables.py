@@ -71,6 +71,11 @@ def test_other_numbers_stay_numbers(read, heading, values):
     assert read(data, hint="csv").reading.text == data.decode().replace(",", "\t").strip()
 
 
+def test_a_databases_word_for_no_value_does_not_end_the_column(read):
+    """It heads no other table."""
+    assert read(column("Date", "NULL", 45902), hint="csv").reading.text.endswith("02/09/2025")
+
+
 def test_a_heading_of_dates_does_not_reach_into_the_table_below(read):
     """A sheet often holds a second table."""
     text = read(column("Date", 45902, "Arrears", 45000), hint="csv").reading.text

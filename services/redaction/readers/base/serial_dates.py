@@ -40,7 +40,7 @@ _NO_DATE = re.compile(
     r"value)\b|[£%#]|\b(?:to|at|by|on|per|since|for) (?:\w+ )*date$"
 )
 """Headings that mention a date and ask for something else: "Paid to date", "Date ref"."""
-_NO_ANSWER = re.compile(r"(?i)n/?[ak]|none|unknown|not \w+|tb[ac]|ongoing")
+_NO_ANSWER = re.compile(r"(?i)n/?[ak]|nan|null|none|unknown|not \w+|tb[ac]|ongoing")
 
 
 def read_serial_dates(headings: _Row, rows: Iterator[_Row]) -> Iterator[_Row]:

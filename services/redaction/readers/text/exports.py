@@ -26,14 +26,14 @@ _QUOTED = re.compile(
     r"(?im)^(?=[^:\n]*:)([^:\n]*;ENCODING=QUOTED-PRINTABLE[^:\n]*:)((?:.*=\n)*.*)$"
 )
 _PACKED = re.compile(r"(?im)^(?=[^:\n]*:)([^:\n]*;ENCODING=(?:BASE64|B)\b[^:\n]*:).*$")
-_LINE = re.compile(r"(?m)^(?:[\w-]+\.)?([\w-]+)((?:;(?:\"[^\"\n]*\"|[^:\n])*+)?):(.*)$")
+_LINE = re.compile(r"(?m)^(?:[\w-]+\.)?([\w-]+)((?:;(?>\"[^\"\n]*\"|[^:\n])*+)?):(.*)$")
 _TOLD = frozenset(("TYPE", "PARTSTAT", "LABEL"))
 _MORE = re.compile(r";([\w-]+)(?:=(\"[^\"]*\"|[^;]*))?")
 _MOMENT = re.compile(r"(\d{4})-?(\d\d)-?(\d\d)(?:T(\d\d):?(\d\d)[\d:.]*(Z?)\S*)?")
 _AT_HOME = "Europe/London"
 _OUTLOOKS_HOME = re.compile(r"GMT Standard Time|\((?:UTC|GMT)[+0:]*\) .*London.*")
 """Outlook's names for UK clocks, which it uses in summer too."""
-_ZONE = re.compile(r"(?ims)^BEGIN:VTIMEZONE$.*?(?:^END:VTIMEZONE$|(?=^BEGIN:VEVENT$)|\Z)")
+_ZONE = re.compile(r"(?ims)^BEGIN:VTIMEZONE\b.*?(?:^END:VTIMEZONE\b|(?=^BEGIN:VEVENT\b)|\Z)")
 _ZONE_RULE = re.compile(r"(?im)^(?:DTSTART|RRULE|RDATE)\b.*\n?")
 _WEEKDAY_CODES = {weekday[:2].lower(): weekday for weekday in WEEKDAYS}
 _WEEKDAY_CODE = re.compile("|".join(_WEEKDAY_CODES))
@@ -80,7 +80,7 @@ def _card(text: str) -> str:
 
 def _card_line(line: re.Match[str]) -> str:
     """One line under a plain name; beside it what it is to somebody, or what they answered."""
-    name, said = line[1].upper(), line[3]
+    name, said = line[1].upper(), line[3].rstrip()
     if name == "METHOD" and said.upper() in _METHODS:
         return f"Meeting: {write_note(_METHODS[said.upper()])}"
     if name == "BEGIN" or _FOR_PROGRAMS.fullmatch(name):
