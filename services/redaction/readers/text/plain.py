@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import re
 
+from services.redaction.domain.formatting import LONGEST_LEAD, ParagraphStyle
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly, clean
 from services.redaction.readers.text.exports import as_meant
@@ -12,7 +13,7 @@ from shared.domain import encodings
 from shared.domain.filetypes import text_encoding
 from shared.ports.program import ProgramRefusal, ProgramSource
 
-_GAP = re.compile(r"\n[ \t]*(?:\n[ \t]*)+")
+_GAP = re.compile(r"\n(?:[ \t]*+\n)+")
 _SAID_OF_ANYTHING = frozenset(("ascii", "cp1252", "iso8859-1", "utf-8"))
 """Encodings, by Python's names, that programs declare whatever they write."""
 
@@ -59,4 +60,11 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # no
 def add_paragraphs(assembly: Assembly, text: str, quoted: int = 0) -> None:
     """Append text as paragraphs, perhaps quoted so deep; line breaks inside a paragraph stay."""
     for paragraph in _GAP.split(text):
-        assembly.add(BlockKind.PARAGRAPH, paragraph, quoted)
+        style = ParagraphStyle(lead=find_lead(paragraph))
+        assembly.add(BlockKind.PARAGRAPH, paragraph, quoted, style)
+
+
+def find_lead(paragraph: str) -> str:
+    """Return the white space before the first word, which may put a heading over its column."""
+    before = paragraph[: len(paragraph) - len(paragraph.lstrip(" \t\n"))]
+    return before.rpartition("\n")[2][:LONGEST_LEAD]

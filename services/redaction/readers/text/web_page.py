@@ -32,7 +32,7 @@ from services.redaction.readers.base.pictures_inside import (
     place_picture,
 )
 from services.redaction.readers.text.html_layout import Grid, Voice
-from services.redaction.readers.text.plain import decode_bytes, decode_declared
+from services.redaction.readers.text.plain import decode_bytes, decode_declared, find_lead
 from services.redaction.readers.text.style_sheets import (
     Names,
     StyleSheet,
@@ -249,6 +249,7 @@ class _Page(HTMLParser):
         self._wider = 0
         self._quotes = 0
         self._pre = 0
+        self._has_pre = False  # whether the text so far is preformatted
         self._looks = [_Look()]
         self.seen: list[str] = []
 
@@ -440,6 +441,7 @@ class _Page(HTMLParser):
         if text.strip():
             self._put_mark()
             self._plain |= not look.bold
+            self._has_pre |= self._pre > 0
             self._paragraph = self._paragraph or look.paragraph
             self._voice.hear(text, look.format)
         text = raised(text) if look.raised else text
@@ -453,10 +455,13 @@ class _Page(HTMLParser):
         style, self._paragraph = self._paragraph or ParagraphStyle(), None
         if self._assembly is not None and has_struck(text):
             self._assembly.warn("crossed-out-text")
-        if taken := text_of(Line(line.strip()) for line in note_struck(text).split("\n")):
+        # In preformatted text, the spaces before a line's first word say which column it is in.
+        trim = str.rstrip if self._has_pre and not self._cells else str.strip
+        if taken := text_of(Line(trim(line)) for line in note_struck(text).split("\n")):
+            style = style._replace(lead=find_lead(taken))
             self._lines.append(Line(taken, bold=not self._plain, style=style))
             self.seen.append(taken)
-        self._plain = False
+        self._plain = self._has_pre = False
 
     def _taken(self) -> list[Line]:
         self._end_line()
