@@ -232,6 +232,8 @@ class _Tags:
             rows = list(self._rows(element))
             for (kind, _), cells in zip(rows, align_rows([row for _, row in rows]), strict=True):
                 yield Passage(kind, cells, self._tables)
+        elif tag == "P" and any(child and _tag(child) == "Code" for child in _children(element)):
+            yield Passage("fixed-line", (_keep_gaps(self._raw(element)),))
         elif tag in _KINDS:
             yield Passage(_KINDS[tag], (self._text(element),))
         elif tag == "TOCI":
@@ -306,6 +308,11 @@ def _holds_figure(element: Any) -> bool:
 
 def _tidy(text: str) -> str:
     return re.sub(" +", " ", text).strip()
+
+
+def _keep_gaps(text: str) -> str:
+    """Return a fixed-width line. Its gaps are no-break spaces, and pdfium may add plain ones."""
+    return re.sub(" ?\xa0 ?", " ", re.sub("[ \n]+", " ", text).strip(" "))
 
 
 def _children(element: Any) -> list[Any]:

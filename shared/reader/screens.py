@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import groupby
 
 PAGES_AT_ONCE = 5
-KINDS = frozenset({"heading", "paragraph", "list-item", "row", "head-row", "note"})
+KINDS = frozenset({"heading", "paragraph", "list-item", "row", "head-row", "note", "fixed-line"})
 ROWS = frozenset({"row", "head-row"})
 _LABEL = re.compile(r"(\[[^\[\]]{1,60}\])")
 
@@ -18,7 +18,8 @@ class Passage:
     """One block of text: a table's row has several cells, anything else one.
 
     ``table`` tells the rows of two tables apart. An entry of a table of contents has the page
-    that it ``leads_to``, and its text ends in a space and that number.
+    that it ``leads_to``, and its text ends in a space and that number. In a "fixed-line" every
+    space counts: it is shown in letters of one width.
     """
 
     kind: str

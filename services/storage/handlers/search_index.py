@@ -202,6 +202,8 @@ class Indexer:
 def _keep_cells(text: str) -> str:
     """The words without the breaks of lines and pages, but each in its row and cell."""
     lines = re.split(f"[\n{PAGE_END}]", text)
+    # Only a fixed-width line has gaps. Their widths say in which column a word stands.
+    lines = [line if "\t" in line else re.sub("^ | (?= )", "\2", line) for line in lines]
     marked = (f"\0 {line} \0".replace("\t", " \1 ") if "\t" in line else line for line in lines)
     return " ".join(word for line in marked for word in line.split())
 
