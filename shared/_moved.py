@@ -356,6 +356,7 @@ _UNUSED = {
     "redaction.domain.reader_notes": "find_notes strip_notes",
     "redaction.domain.terms": "make_named_term",
     "redaction.editions.chips": "SHORTER clipped initials shorten",
+    "redaction.editions.fixed_width": "Cells list_tables",
     "redaction.editions.strips": "SHORTER clipped initials shorten",
     "redaction.engine.page_cache": "share_page_cache",
     "redaction.engine.paragraphs": "judge_paragraphs",

@@ -21,6 +21,8 @@ _SLIVER = (
     3.6  # an empty column: narrower, its fill would look like part of a letter to the verifier
 )
 _SHRINKS = 0.75  # to this share of its width, before a table gets wider paper
+_FIXED_LETTER = 0.2126  # millimetres of a fixed-width letter for each point of its size
+_USUAL_FIXED, _SMALLEST_FIXED = 9.5, 8.0  # points
 _SAMPLE = 400  # rows looked at
 
 PORTRAIT = 0
@@ -75,6 +77,18 @@ def fit_columns(
         share = over / max(sum(widths) - sum(needs), over)
         widths = [w - share * (w - need) for need, w in zip(needs, widths, strict=True)]
     return (PORTRAIT if room == paper else room + 44), [round(w, 1) for w in widths]
+
+
+def fit_letters(needed: int, paper: int) -> tuple[int, float, int]:
+    """Return the paper, the size in points and the letters to a line for fixed-width lines.
+
+    ``needed`` letters must fit on a line. ``paper`` is the usual page's text width.
+    """
+    least = needed * _FIXED_LETTER * _SMALLEST_FIXED
+    papers = (width for width in (_PORTRAIT, _LANDSCAPE, _A3) if width >= max(paper, least))
+    room = next(papers, int(least) + 1)
+    size = min(_USUAL_FIXED, int(10 * room / (needed * _FIXED_LETTER)) / 10)
+    return (PORTRAIT if room == paper else room + 44), size, int(room / (size * _FIXED_LETTER))
 
 
 def measure_text_width(*, landscape: bool) -> int:

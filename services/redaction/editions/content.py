@@ -33,6 +33,8 @@ from services.redaction.editions.columns import (
     sheet_of,
 )
 from services.redaction.editions.diagrams import DiagramBlock
+from services.redaction.editions.fixed_content import describe_lines
+from services.redaction.editions.fixed_width import FixedLine
 from services.redaction.editions.pieces import choose_size, describe_look, find_usual_size
 from services.redaction.editions.table_grid import Grid, Placed, count_lines, merge_down
 from shared.office.text_styles import PLAIN
@@ -112,7 +114,9 @@ class Content:
     def _nodes(self, blocks: Sequence[EditedBlock]) -> Iterator[Node]:
         for kind, group in groupby(blocks, key=_grouping):
             run = list(group)
-            if kind[0] is BlockKind.ROW:
+            if any(isinstance(block, FixedLine) for block in run):
+                yield from self._fixed_lines(run)
+            elif kind[0] is BlockKind.ROW:
                 styled = any(row.styles or row.widths for row in run)
                 yield from self._grids(run) if styled else self._tables(run)
             elif kind[0] is BlockKind.LIST_ITEM:
@@ -163,6 +167,22 @@ class Content:
                     yield _node("quote", content, depth=level, **size)
                 else:
                     yield _node("paragraph", content, **placed, **size)
+
+    def _fixed_lines(self, blocks: list[EditedBlock]) -> Iterator[Node]:
+        """Yield a table's lines in fixed-width type, and the marks of pages that begin there."""
+        rows = [block for block in blocks if isinstance(block, FixedLine)]
+        shown = [[self._cell(_join_words(cell)) for cell in row.cells] for row in rows]
+        look, described = describe_lines([row.layout for row in rows], shown, self._paper)
+        look["depth"] = min(rows[0].level, _DEEPEST_QUOTE)
+        following = iter(described)
+        for is_fixed, run in groupby(blocks, lambda block: isinstance(block, FixedLine)):
+            if not is_fixed:
+                yield from (node for mark in run for node in self._singles(mark))
+                continue
+            lines = [line for _ in run for line in next(following)]
+            costs = ((line, _PER_CELL + weigh_text(str(line))) for line in lines)
+            for batch, cost in _batch(costs, SECTION // 2):
+                yield {"k": "fixed", "cost": cost, "lines": batch, **look}
 
     def _tables(self, rows: list[EditedBlock]) -> Iterator[Node]:
         """One table, or several with the same heading rows where one would be too large.
@@ -344,6 +364,16 @@ def _part_at_tabs(pieces: Sequence[Piece]) -> Iterator[Piece]:
             in_gap = not text and (in_gap or bool(at))
             if text:
                 yield replace(piece, text=text)
+
+
+def _join_words(pieces: Sequence[Piece]) -> list[Piece]:
+    """Return a cell of a fixed-width line with no tab, and no space where it begins."""
+    joined: list[Piece] = []
+    for piece in pieces:
+        text = piece.text.replace("\t", " ")
+        if text := text if joined else text.lstrip():
+            joined.append(replace(piece, text=text))
+    return joined
 
 
 def _cost_placed(cell: Placed) -> int:

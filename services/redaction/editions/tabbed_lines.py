@@ -1,7 +1,8 @@
 """Lines whose words were put in columns with tabs or spaces, as rows of a table without lines.
 
 The gaps themselves are never set, because each tells the length of what stands before it. A copy
-shows only in which column something stands.
+shows only in which column something stands. Plain text in fixed-width columns does not come here:
+``fixed_width`` has made its rows already.
 """
 
 from __future__ import annotations
@@ -16,18 +17,18 @@ from services.redaction.domain.formatting import CellStyle, ParagraphStyle
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import is_withheld
-from services.redaction.editions.fixed_width import list_tables
+from services.redaction.editions.fixed_lines import TICK
+from services.redaction.editions.fixed_width import LIST_NUMBER
 from shared.office.formatting import ANSWER
 
 _GAP = re.compile(r"\t|[ \xa0]{3}")
 _CELL = re.compile(r"\S+(?:[ \xa0]\S+)*")
 _WORD = re.compile(r"\S+")
-_TICK = re.compile(r"[\[(]?[xXYN/*\u221a\u2610-\u2612\u2713-\u2718\u25a0\u25cf][\])]?")
-_NUMBER = re.compile(r"\W|\(?\w{1,4}[.)]|[\d.]+")  # of an entry in a list
 _TAB, _LETTER = 36.0, 4.5  # points: eight letters of plain text to a stop
 _NEAR = 9.0  # points
 _MOST_COLUMNS = 40
 _LONGEST_LINE = 300
+_LONGEST_ANSWER = 12  # characters that may stand in a column after an indent
 _FACES = {"arimo": "Arimo", "tinos": "Tinos", "carlito": "Carlito", "cousine": "Cousine"}
 
 
@@ -96,39 +97,18 @@ class _Finder:
             some = list(alike)
             rows = self._make_rows(some) if has_cells else []
             made += zip_longest(some, rows)
-        for one, parts in groupby(
-            self._add_fixed_rows(made), lambda pair: pair[1] or pair[0].block
-        ):
+        for one, parts in groupby(made, lambda pair: pair[1] or pair[0].block):
             some = [line for line, _ in parts]
             is_row = one.kind is BlockKind.ROW
             yield one if is_row else replace(one, start=some[0].start, end=some[-1].end)
-
-    def _add_fixed_rows(
-        self, made: Sequence[tuple[_Line, Block | None]]
-    ) -> list[tuple[_Line, Block | None]]:
-        """Rows for lines in fixed columns too, unless their number would tell what is withheld."""
-
-        def read(line: _Line) -> str:
-            is_fixed = line.style.face in {"", "cousine"} and not line.lead
-            is_whole = not any(map(is_withheld, self._list_replaced(line.start, line.end)))
-            return self._text[line.start : line.end] if is_fixed and is_whole else ""
-
-        result = dict(enumerate(made))
-        for found in list_tables(["" if row else read(line) for line, row in made]):
-            table = next(self._tables)
-            for at, places in found.items():
-                line = result.pop(at)[0]
-                if cells := tuple((line.start + a, line.start + b) for a, b in places):
-                    result[at] = line, Block(BlockKind.ROW, line.start, line.end, 0, cells, table)
-                    styles = tuple(CellStyle(column, borders=0) for column in range(len(cells)))
-                    self.rows.append((line.start, styles))
-        return [result[at] for at in sorted(result)]
 
     def _list_lines(self, block: Block) -> Iterator[_Line]:
         style, start = self._styles.get(block.start, ParagraphStyle()), block.start
         for said in self._text[block.start : block.end].split("\n"):
             end = start + len(said)
-            line = _Line(block, start, end, style, style.lead * (start == block.start), [])
+            is_prose = len(said) > _LONGEST_ANSWER and "  " not in said and "\t" not in said
+            lead = style.lead if start == block.start and not is_prose else ""
+            line = _Line(block, start, end, style, lead, [])
             short = len(said) <= _LONGEST_LINE
             touching = self._list_replaced(start, end) if short else ()
             crossed = any(
@@ -149,7 +129,7 @@ class _Finder:
         return self._replacements[first:last]
 
     def _is_tick(self, cell: _Cell) -> bool:
-        found = _TICK.fullmatch(self._text, cell.start, cell.end)
+        found = TICK.fullmatch(self._text, cell.start, cell.end)
         return bool(found) and not self._list_replaced(cell.start, cell.end)
 
     def _make_rows(self, lines: list[_Line]) -> list[Block]:
@@ -158,7 +138,7 @@ class _Finder:
         tabbed = all(
             len(line.cells) > 1
             and all(cell.tabs for cell in line.cells[1:])
-            and not _NUMBER.fullmatch(self._text, line.cells[0].start, line.cells[0].end)
+            and not LIST_NUMBER.fullmatch(self._text, line.cells[0].start, line.cells[0].end)
             for line in lines
         )
         if len(lines) < 2 or not (ticked or tabbed):  # noqa: PLR2004 - a column needs two
@@ -214,7 +194,7 @@ def _find_cells(said: str, start: int, tabs: int) -> Iterator[_Cell]:
         for part in words if options else [found]:
             gap = said[done : part.start()]
             tabs += gap.count("\t")
-            apart = options or _GAP.search(gap) or _TICK.fullmatch(part[0])
+            apart = options or _GAP.search(gap) or TICK.fullmatch(part[0])
             if last and not apart:
                 last.end = start + part.end()
             else:

@@ -24,6 +24,7 @@ from services.redaction.editions.apply import apply_replacements, check_replacem
 from services.redaction.editions.content import Content, weigh_text
 from services.redaction.editions.diagrams import NO_DIAGRAM, with_diagrams
 from services.redaction.editions.figures import Figure, describe_figures, insert_figures
+from services.redaction.editions.fixed_width import with_fixed_lines, with_layouts
 from services.redaction.editions.page_marks import BEGAN, BREAK, with_page_marks
 from services.redaction.editions.tabbed_lines import with_columns
 from services.redaction.editions.text_template import TEXT_TEMPLATE
@@ -96,8 +97,10 @@ def build_text_edition(
     pictured = [note for figure in figures for note in figure.notes]
     written = sorted([*replacements, *pictured]) if pictured else replacements
     check_replacements(len(reading.text), written)
+    reading, layouts = with_fixed_lines(reading, written)
     reading = with_columns(reading, written)
-    blocks = with_diagrams(reading, written, apply_replacements(reading, written))
+    blocks = list(with_layouts(reading, layouts, apply_replacements(reading, written)))
+    blocks = with_diagrams(reading, written, blocks)
     blocks = list(with_page_marks(reading, blocks))
     sections = [_as_json(section) for section in content.sections(blocks)]
     noted = any(p.look == "note" for block in blocks for cell in block.cells for p in cell)

@@ -74,9 +74,12 @@ TABLES = rb"""
     table(columns: columns, ..cells(t.rows))
   }
 }
+#let on-paper(sheet, body) = if sheet > 0 {
+  let height = calc.max(210, calc.min(297, sheet * 0.7))
+  page(width: sheet * 1mm, height: height * 1mm, flipped: false, body)
+} else { body }
 #let tabled(t, above: none) = if t.sheet > 0 {
-  let height = calc.max(210, calc.min(297, t.sheet * 0.7))
-  page(width: t.sheet * 1mm, height: height * 1mm, flipped: false, above + grid-of(t))
+  on-paper(t.sheet, above + grid-of(t))
 } else { grid-of(t) }
 """
 """Text in its direction, and tables, for a template that has defined ``piece`` and ``rule``."""
@@ -212,6 +215,31 @@ _PAGES = rb"""
   if depth == 0 { body } else { quote(block: true, quoted(depth - 1, body)) }
 }
 
+// Each line is a paragraph that is tagged as code, by which a reader knows to keep its spaces.
+#let fixed-lines(item) = {
+  let letter = 1233 / 2048 * item.points * 1pt
+  set text(font: ("DejaVu Sans Mono", "Libertinus Serif"), size: item.points * 1pt, kerning: false)
+  set par(leading: 0.6em, spacing: 0.6em)
+  let close(p) = if type(p) == array and p.len() == 1 {
+    box(fill: grey, outset: (y: 2pt), text(weight: "bold", fill: black, dir: ltr, p.first()))
+  } else { piece(p) }
+  let words(c) = if type(c) == str { c } else { c.map(close).join() }
+  let part(p) = if type(p) == str { p } else {
+    box(width: p.w * letter, box(width: (2 * p.w + 1) * letter, words(p.c)))
+  }
+  let lines = for line in item.lines {
+    let body = line.before.map(part).join() + words(line.last)
+    let code = {
+      show raw: _ => text(size: item.points * 1pt, lang: "en", body)
+      raw("")
+    }
+    par(hanging-indent: line.place * letter, code)
+  }
+  // The bars of a quotation stand in the margin, so that the lines have all the room.
+  let body = pad(left: -9pt * item.depth, quoted(item.depth, lines))
+  on-paper(item.sheet, block(above: 1.3em, below: 1.3em, body))
+}
+
 #let draw(item) = {
   set align(aligned.at(item.a)) if "a" in item
   set text(size: item.size * 0.01em) if "size" in item
@@ -240,6 +268,7 @@ _PAGES = rb"""
   else if item.k == "diagram" { diagram(item) }
   else if item.k == "list" { entries(item.items) }
   else if item.k == "table" { tabled(item) }
+  else if item.k == "fixed" { fixed-lines(item) }
   else if item.k == "frame" {
     let around = item.f != "" or item.b == 15
     block(

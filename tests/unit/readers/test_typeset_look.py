@@ -321,13 +321,12 @@ def tabbed(text: str, stops=()) -> str:
 @pytest.mark.parametrize(
     "data",
     [
-        b"                      Yes   No\nSeen alone            X\nHome visited today          X\n",
         b"\t\t\tYes\tNo\nSeen alone\t\tX\nHome visited today\t\tX\n",
         made.mail("\t\t\tYes\tNo\nSeen alone\t\tX\nHome visited today\t\tX\n"),
         files.docx("".join(tabbed(one, (200, 260)) for one in ("\tYes\tNo", "Seen alone\tX", "Home visited today\t\tX"))),
         files.docx("".join(map(tabbed, ("\t\t\t\tYes\tNo", "Seen alone\t\t\tX", "Home visited today\t\t\tX")))),
     ],
-    ids=["spaces", "tabs", "mail-tabs", "word-stops", "word-tabs"],
+    ids=["tabs", "mail-tabs", "word-stops", "word-tabs"],
 )  # fmt: skip
 def test_a_tick_stays_under_its_column(typeset, read_back, data):
     """The number of tabs before it does not say which that is."""

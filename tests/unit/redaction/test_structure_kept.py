@@ -135,8 +135,13 @@ def test_boxes_side_by_side_on_a_slide_keep_their_columns():
 def test_a_fixed_width_log_keeps_its_columns(rule):
     """With a rule under its headings, or gaps between them."""
     reading = read(f"TIME  UNIT  ENTRY\n{rule}21:04 NORTH SHOUTING\n            NEXT DOOR".encode())
-    rows = [["TIME", "UNIT", "ENTRY"], ["21:04", "NORTH", "SHOUTING"], ["", "", "NEXT DOOR"]]
-    assert list_rows(reading) == rows
+    page, report = release(reading)
+    entry, *under = (
+        page.get_charbox(page.search(words, match_case=True).get_next()[0], loose=True)[0]
+        for words in ("ENTRY", "SHOUTING", "NEXT")
+    )
+    assert report.clean
+    assert under == pytest.approx([entry, entry], abs=0.1)
 
 
 @pytest.fixture(scope="module")

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import io
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import StrEnum
 
 from PIL import Image
@@ -24,6 +24,7 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
+from services.redaction.editions.fixed_width import with_fixed_lines
 from services.redaction.handlers.building.case_reading import allows_names
 from services.redaction.handlers.deciding.withholding import is_withheld
 from services.redaction.handlers.documents.reviews import (
@@ -184,7 +185,17 @@ def _flowing(reading: Reading, asked: int) -> Screen:
     blocks = reading.blocks[wanted.start : wanted.stop]
     before = reading.blocks[: wanted.start]
     heads = [one for one in before if one.header and one.table == blocks[0].table][:1]
-    return Screen(number, count, (Section(0, _passages(make_quoter(reading), [*heads, *blocks])),))
+    quote = make_quoter(reading)
+    fixed, layouts = with_fixed_lines(replace(reading, blocks=(*heads, *blocks)), [])
+    leads = {start: style.lead for start, style in reading.formatting.paragraphs}
+    passages: list[Passage] = []
+    for block in fixed.blocks:
+        if block.start in layouts:
+            line = leads.get(block.start, "") + quote(block.start, block.end)
+            passages.append(Passage("fixed-line", (line.expandtabs(),), block.table))
+        else:
+            passages += _passages(quote, [block])
+    return Screen(number, count, (Section(0, tuple(passages)),))
 
 
 def _paged(reading: Reading, wanted: range) -> tuple[Section, ...]:
