@@ -123,7 +123,7 @@ def _has_gap(line: Line) -> bool:
     """Return whether a line is a rule, or has words that white space may have put in a column."""
     if not _MAY_HAVE_GAP.search(line.lead + line.source.text[line.start : line.end]):
         return False
-    placed = _list_placed(line)
+    placed = [] if _is_withheld(line) else _list_placed(line)
     return line.is_rule or (bool(placed) and placed[-1][0].left < _FARTHEST)
 
 

@@ -185,6 +185,11 @@ def test_rows_that_are_left_out_tell_nothing_and_move_no_mark(copy, show):
     assert show(pdf).split("\n") == [top, rule, "[Withheld]", last]
 
 
+def test_a_line_of_which_only_gaps_are_left_is_no_table(copy, show):
+    """Both its cells are withheld."""
+    assert show(copy("Visit\nbruised     hungry", withheld=["bruised", "hungry"])) == ""
+
+
 def test_words_after_a_withheld_passage_stay_in_their_column(copy, show):
     """The passage took the beginning of their row."""
     pdf = copy(CHECKS, {}, withheld=["01:00 Jo  X                   TOOK"])
