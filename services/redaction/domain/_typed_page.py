@@ -11,6 +11,9 @@ import zlib
 from collections.abc import Iterable
 from typing import NamedTuple
 
+WELL_PAST = 1.0
+"""Ems. A line that ends so far after its words is a form's line. A shorter one underlines them."""
+
 
 class Decoration(NamedTuple):
     """An underline, strike or highlight. Its edges are measured down from the base line."""

@@ -1,13 +1,15 @@
 """Finds the underlines, strikes and highlights of a typed page, to take them out of its ground.
 
 Left there, one would stay behind when its words move, and would tell a hidden name's length. A
-shape is taken for one if it begins and ends with letters of one line.
+shape is taken for one if it begins and ends with letters of one line, or with the spaces that were
+typed around them.
 """
 
 from __future__ import annotations
 
 import ctypes
-from collections.abc import Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
@@ -15,7 +17,7 @@ import numpy as np
 import pypdfium2.raw as pdfium
 from numpy.typing import NDArray
 
-from services.redaction.domain._typed_page import Decoration
+from services.redaction.domain._typed_page import WELL_PAST, Decoration
 from services.redaction.readers.pdfs._glyphs import Glyph
 from services.redaction.readers.pdfs.pdf_file import _DEEPEST, Box, _inside, _through
 from services.redaction.readers.pdfs.pdf_shapes import ToView
@@ -27,6 +29,8 @@ _TALLEST = 1.6  # ems of a highlight
 _ABOVE, _BELOW = 0.6, 0.35  # ems from the base line within which a strike or an underline lies
 _BEFORE = 0.15  # ems by which one may begin before its first letter; a cell's padding is wider
 _AFTER = 0.45  # ems by which one may end after its last letter, with the space that follows
+_SPACE = 0.2  # ems more: the box of a string ends where its last space begins
+_JOINED = 0.1  # points between two pieces of one line
 _PLAIN = 8  # levels by which pixels of one colour may differ
 _SOLID = 0.7  # of its length: a browser leaves gaps in an underline where letters cross it
 _THINNEST = 0.4  # points
@@ -42,8 +46,13 @@ class Candidate:
     is_thin: bool
 
 
-def find_candidates(page: Any, to_view: ToView, glyphs: Sequence[Glyph]) -> list[Candidate]:
-    """Return the shapes that may decorate some of these glyphs."""
+def find_candidates(
+    page: Any, to_view: ToView, glyphs: Sequence[Glyph], text_objects: Mapping[int, Box]
+) -> list[Candidate]:
+    """Return the shapes that may decorate some of these glyphs.
+
+    The boxes of the ``text_objects`` take in their spaces, which have no glyphs.
+    """
     sizes = np.array([glyph.look.size for glyph in glyphs])
     bases = np.array([glyph.base for glyph in glyphs])
     middles = np.array([(glyph.box[0] + glyph.box[2]) / 2 for glyph in glyphs])
@@ -51,7 +60,7 @@ def find_candidates(page: Any, to_view: ToView, glyphs: Sequence[Glyph]) -> list
         pdfium.FPDFPage_GetObject(page, n) for n in range(pdfium.FPDFPage_CountObjects(page))
     )
 
-    candidates = []
+    candidates, wordless = [], []
     for path, box in _list_paths(objects, to_view) if glyphs else ():
         left, top, right, bottom = box
         thin = bottom - top <= _THIN * sizes
@@ -60,15 +69,52 @@ def find_candidates(page: Any, to_view: ToView, glyphs: Sequence[Glyph]) -> list
         behind &= bottom - top <= _TALLEST * sizes
         numbers = np.flatnonzero((crossing | behind) & (left < middles) & (middles < right))
         if not numbers.size:
+            wordless.append((path, box))
             continue
         own = sorted((glyphs[number] for number in numbers.tolist()), key=lambda glyph: glyph.x)
         size, is_thin = float(sizes[numbers].max()), bool(thin[numbers].all())
         cap = bottom - top if is_thin else 0  # pdfium counts a line's width into its length
-        starts_with_letter = own[0].x - left <= _BEFORE * size + cap
-        ends_with_letter = right - own[-1].box[2] <= _AFTER * size + cap
-        if starts_with_letter and ends_with_letter:
+        before, after = _BEFORE * size + cap, _AFTER * size + cap
+        first, last = own[0], own[-1]
+        string_start = text_objects.get(first.text_object, first.box)[0]
+        string_end = text_objects.get(last.text_object, last.box)[2]
+        starts_with_text = first.x - left <= before or abs(string_start - left) <= before
+        ends_with_spaces = 0 <= right - string_end <= after + _SPACE * size
+        ends_with_text = right - last.box[2] <= after or ends_with_spaces
+        is_short = is_thin and right - last.box[2] <= WELL_PAST * size + cap
+        if starts_with_text and (ends_with_text or is_short):
             candidates.append(Candidate(path, box, own, is_thin))
-    return candidates
+    return [*candidates, *_list_further_pieces(candidates, wordless)]
+
+
+def _list_further_pieces(
+    candidates: Sequence[Candidate], wordless: Sequence[tuple[Any, Box]]
+) -> Iterator[Candidate]:
+    """Yield the pieces with which underlines go on under spaces or a tab.
+
+    Word processors draw these apart. Left in the ground, they would show where the words ended.
+    """
+    by_height = defaultdict(list)
+    for path, box in wordless:
+        by_height[_round_height(box)].append((path, box))
+    due = [candidate.box for candidate in candidates if candidate.is_thin]
+    while due:
+        line = due.pop()
+        level = by_height[_round_height(line)]
+        by_height[_round_height(line)] = [piece for piece in level if not _joins(piece[1], line)]
+        for path, box in level:
+            if _joins(box, line):
+                due.append(box)
+                yield Candidate(path, box, (), is_thin=True)
+
+
+def _round_height(box: Box) -> tuple[float, float]:
+    _, top, _, bottom = box
+    return round(top, 1), round(bottom, 1)
+
+
+def _joins(piece: Box, line: Box) -> bool:
+    return piece[0] <= line[2] + _JOINED and line[0] <= piece[2] + _JOINED
 
 
 def _list_paths(

@@ -78,6 +78,7 @@ class PageGlyphs:
         self._text_page, self._view = text_page, view
         self.glyphs = list(self._read())
         boxes = np.array([glyph.box for glyph in self.glyphs], float).reshape(-1, 4)
+        self._boxes = boxes
         self._across = (boxes[:, 0] + boxes[:, 2]) / 2
         self._down = (boxes[:, 1] + boxes[:, 3]) / 2
 
@@ -87,6 +88,14 @@ class PageGlyphs:
         level = (top - _SLACK <= self._down) & (self._down <= bottom + _SLACK)
         inside = level & (left <= self._across) & (self._across <= right)
         return [self.glyphs[number] for number in np.flatnonzero(inside).tolist()]
+
+    def has_neighbour(self, glyph: Glyph, reach: float) -> bool:
+        """Return whether the ink of another glyph comes within so many points of a glyph's."""
+        left, top, right, bottom = glyph.box
+        lefts, tops, rights, bottoms = self._boxes.T
+        level = (tops < bottom + reach) & (top - reach < bottoms)
+        near = level & (lefts < right + reach) & (left - reach < rights)
+        return int(near.sum()) > 1
 
     def measure_end(self, glyph: Glyph) -> float:
         """Return where a glyph's advance ends."""

@@ -4,6 +4,9 @@ The caller names the words, as its reading has them. Text that is none of them, 
 covered words, is in neither part. What type cannot imitate stays in the ground: bullets, turned or
 translucent words, and other scripts.
 
+A sign stays there by its pixels where it stands clear of other glyphs, so that the words of its
+string can still be set.
+
 Every letter that is to be set is compared with the page's pixels. If one is partly hidden or is
 another letter, or if the page shows anything that neither part has, the page is not parted.
 """
@@ -49,6 +52,7 @@ from shared.ports.program import Emit, ProgramSource
 
 _MOST_GLYPHS = 30_000  # of a page: each word is looked for among all of them
 _INK = 16  # levels by which a letter differs from its ground at least
+_UNREADABLE = 2.4  # points: a lower string is hidden text to the reader, and a speck to the eye
 _FRINGE = 2  # pixels by which a letter's soft edge reaches beyond its box
 _LEAST_LOST = 4  # pixels: fewer make no full stop
 _EDGE = 0.3  # of a glyph's box: the margin in which a whole glyph has ink on each side
@@ -99,7 +103,7 @@ def draw_grounds(
 
 
 class _PageParts:
-    """One page while it is parted. A text object is wholly in the ground or wholly out of it."""
+    """One page while it is parted. Only signs stay in the ground without their text objects."""
 
     def __init__(self, page: Any, text_page: Any, dpi: float, shapes: GlyphShapes) -> None:
         if text_page.count_chars() > _MOST_GLYPHS:
@@ -109,6 +113,7 @@ class _PageParts:
         self._glyphs = PageGlyphs(text_page.raw, self._view)
         self._text_objects = dict(text_boxes(page, self._view.box))
         self._in_ground: set[int] = set()
+        self._signs_in_ground: list[Glyph] = []
         self._to_set: dict[int, list[Glyph]] = {}  # by the start of a word
 
     def part(self, words: Sequence[_Word]) -> tuple[list[list[Run]], Image.Image]:
@@ -119,8 +124,10 @@ class _PageParts:
 
         left_out = self._list_left_out()
         bare = self._draw(left_out)
-        depth = _measure_depth(self._draw(()), bare)
+        whole = self._draw(())
+        depth = _measure_depth(whole, bare)
         self._require_whole_letters(depth)
+        self._keep_partly_hidden_signs(depth, bare)
         self._require_same_colours(depth, bare)
         self._require_same_letters()
         self._keep_covered(depth.shape)
@@ -129,6 +136,7 @@ class _PageParts:
         if self._list_left_out() != left_out:
             bare = self._draw(self._list_left_out())
         ground, decorations = self._lift_decorations(bare)
+        ground = self._add_signs(ground, whole)
         runs = [
             list(self._make_runs(start, glyphs, decorations))
             for start, glyphs in self._to_set.items()
@@ -146,9 +154,18 @@ class _PageParts:
             if glyphs:
                 self._to_set[word.start] = glyphs
                 taken.update(glyph.index for glyph in glyphs)
-            else:
+            elif any(map(str.isalnum, word.text)) or not all(map(self._is_free_sign, within)):
                 others += within
+            else:
+                self._signs_in_ground += within
         self._keep(glyph for glyph in others if glyph.index not in taken)
+
+    def _is_free_sign(self, glyph: Glyph) -> bool:
+        """Return whether a glyph is a sign whose pixels hold no edge of any other glyph."""
+        if any(map(str.isalnum, glyph.text)):
+            return False
+        # pdfium moves each of the two by up to a pixel, and the sign's box is rounded outwards.
+        return not self._glyphs.has_neighbour(glyph, (_FRINGE + 1) / self._scale)
 
     def _keep(self, glyphs: Iterable[Glyph]) -> None:
         """Leave these glyphs in the ground, with every word that shares a text object with them."""
@@ -186,21 +203,39 @@ class _PageParts:
         return clipped
 
     def _require_whole_letters(self, depth: Pixels) -> None:
+        letters = [glyph for glyph in self._list_glyphs() if any(map(str.isalnum, glyph.text))]
+        if self._list_cut_off(letters, depth > _INK):
+            raise _NotParted("letter-partly-hidden")
+
+    def _keep_partly_hidden_signs(self, depth: Pixels, bare: Pixels) -> None:
+        """Set whole, a sign that is partly hidden would say more than its source does."""
+        signs = [glyph for glyph in self._list_glyphs() if not any(map(str.isalnum, glyph.text))]
+        # The tail of a small comma fills so little of a pixel that any ink at all must count.
+        for sign in self._list_cut_off(signs, depth > 0):
+            [(left, top, right, bottom)] = self._to_pixels([sign.box], depth.shape, 0)
+            beneath = bare[top:bottom, left:right].astype(np.int16)
+            is_own_colour = np.abs(beneath - list(sign.look.colour.to_bytes(3))).max(axis=2) <= _INK
+            # An underscore on a drawn line adds no ink to it, and is not hidden.
+            lies_on_line = sign.text == "_" and is_own_colour.any(axis=0).all()
+            if not lies_on_line:
+                self._keep([sign])
+
+    def _list_cut_off(self, glyphs: Sequence[Glyph], ink: NDArray[np.bool_]) -> list[Glyph]:
         """A glyph's box is that of its ink. So one without ink at a side is cut off or covered."""
-        boxes = [glyph.box for glyph in self._list_glyphs()]
         # pdfium moves each glyph to a whole pixel, which can take a full stop out of its box.
-        left, top, right, bottom = self._to_pixels(boxes, depth.shape, 1).T
-        count_ink = _make_counter(depth > _INK)
+        left, top, right, bottom = self._to_pixels([glyph.box for glyph in glyphs], ink.shape, 1).T
+        count_ink = _make_counter(ink)
         across = np.minimum((_EDGE * (right - left)).astype(int) + _FRINGE, right - left)
         down = np.minimum((_EDGE * (bottom - top)).astype(int) + _FRINGE, bottom - top)
+        is_cut_off = np.zeros(len(glyphs), np.bool_)
         for side in (
             (left, top, left + across, bottom),
             (right - across, top, right, bottom),
             (left, top, right, top + down),
             (left, bottom - down, right, bottom),
         ):
-            if not count_ink(*side).all():
-                raise _NotParted("letter-partly-hidden")
+            is_cut_off |= count_ink(*side) == 0
+        return [glyphs[number] for number in np.flatnonzero(is_cut_off).tolist()]
 
     def _require_same_colours(self, depth: Pixels, bare: Pixels) -> None:
         """A word under a translucent box, or in a pattern, is not in the colour that it claims."""
@@ -266,12 +301,13 @@ class _PageParts:
                 self._keep([glyph])
 
     def _keep_signs(self, depth: Pixels) -> None:
-        """Leave lone signs such as bullets in the ground. Nothing else may be lost."""
+        """Leave bullets, which a reading drops, in the ground. Nothing else may be lost."""
         lost = depth > _INK
         kept = [
             self._text_objects[address] for address in self._in_ground & self._text_objects.keys()
         ]
-        self._clear(lost, [glyph.box for glyph in self._list_glyphs()] + kept)
+        glyphs = [*self._list_glyphs(), *self._signs_in_ground]
+        self._clear(lost, [glyph.box for glyph in glyphs] + kept)
 
         by_object = defaultdict(list)
         for glyph in self._glyphs.glyphs:
@@ -284,8 +320,25 @@ class _PageParts:
             if letters <= 1 and lost[top:bottom, left:right].any():
                 self._in_ground.add(address)
                 self._clear(lost, [box])
+            elif letters and box[3] - box[1] < _UNREADABLE:
+                self._clear(lost, [box])
+        for address in spelling:
+            # Only one that begins its string: the place of a later one could tell a name's length.
+            sign = by_object[address][0]
+            [(left, top, right, bottom)] = self._to_pixels([sign.box], lost.shape, 0)
+            if lost[top:bottom, left:right].any() and self._is_free_sign(sign):
+                self._signs_in_ground.append(sign)
+                self._clear(lost, [sign.box])
         if lost.sum() >= _LEAST_LOST:
             raise _NotParted("sign-lost")
+
+    def _add_signs(self, ground: Pixels, whole: Pixels) -> Pixels:
+        """Return a ground with the page's own pixels where signs stay in it."""
+        with_signs = ground.copy()
+        boxes = [sign.box for sign in self._signs_in_ground]
+        for left, top, right, bottom in self._to_pixels(boxes, ground.shape, 1).tolist():
+            with_signs[top:bottom, left:right] = whole[top:bottom, left:right]
+        return with_signs
 
     def _clear(self, mask: NDArray[np.bool_], boxes: Sequence[Box]) -> None:
         for left, top, right, bottom in self._to_pixels(boxes, mask.shape, _FRINGE).tolist():
@@ -293,7 +346,8 @@ class _PageParts:
 
     def _lift_decorations(self, bare: Pixels) -> tuple[Pixels, dict[int, list[Decoration]]]:
         """Return the ground without decorations, and those of each glyph by its index."""
-        candidates = find_candidates(self._page, self._view.box, self._list_glyphs())
+        glyphs = self._list_glyphs()
+        candidates = find_candidates(self._page, self._view.box, glyphs, self._text_objects)
         while candidates:
             ground = self._draw(self._list_left_out(), [found.path for found in candidates])
             plain, decorations = [], defaultdict[int, list[Decoration]](list)
