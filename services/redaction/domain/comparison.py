@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
+from services.redaction.domain._backdrops import find_words_on_backdrop
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, Reading
@@ -88,10 +89,12 @@ def under_boxes(
     covered = []
     for box in boxes:
         label = f"[{box.label.strip('[]') or 'Covered'}]"
+        staying = find_words_on_backdrop(reading, box)
         covered += [
             Replacement(word.start, word.end, label)
             for word in reading.pages[box.page - 1].words
             if box.x0 < word.x1 and word.x0 < box.x1 and box.y0 < word.y1 and word.y0 < box.y1
+            if word.start not in staying
         ]
     labels, joined = {one.text for one in covered}, list[Replacement]()
     for one in sorted([*made, *covered]):

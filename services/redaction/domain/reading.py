@@ -228,7 +228,8 @@ class Reading:
     ``spots``, of its pixels if it is a picture and else empty; or it has none. ``comment_anchors``
     are the start of a Word comment, and the range of the paragraphs or the table that it is on.
     ``has_earlier_sentences`` says that a release up to 0.5.0 read it: see ``file_sentences``.
-    ``stamps`` are those across print of which something was read.
+    ``stamps`` are those across print of which something was read. ``backdrops`` are the places
+    among the ``spots`` of pictures with typed words on them; up to 0.6.0 none were recorded.
     """
 
     file_type: str
@@ -254,3 +255,4 @@ class Reading:
     comment_anchors: tuple[tuple[int, int, int], ...] = ()
     has_earlier_sentences: bool = False
     stamps: tuple[Stamp, ...] = ()
+    backdrops: tuple[int, ...] = ()

@@ -24,7 +24,7 @@ from services.redaction.domain.sheets import Sheet
 
 _OPTIONAL = (
     "bold page_starts blacked_out page_breaks handwritten doubtful engine recognised picture_sizes "
-    "spot_hashes comment_anchors stamps"
+    "spot_hashes comment_anchors stamps backdrops"
 ).split()
 _SENTENCE_RULES = 2  # those of `shared.text`; releases up to 0.5.0 wrote no number
 
@@ -79,6 +79,7 @@ def from_bytes(data: bytes) -> Reading:
         comment_anchors=tuple(map(tuple, raw.get("comment_anchors", ()))),
         spot_hashes=tuple(raw.get("spot_hashes", ())),
         stamps=tuple(map(_stamp, raw.get("stamps", ()))),
+        backdrops=tuple(raw.get("backdrops", ())),
         notes=tuple((start, end) for start, end in raw["notes"]) if "notes" in raw else None,
         has_earlier_sentences="sentences" not in raw,
     )

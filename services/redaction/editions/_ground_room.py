@@ -11,10 +11,38 @@ from services.redaction.editions.ink import Shades
 from services.redaction.editions.segments import Segment
 
 _ABOVE, _BELOW = 0.72, 0.3  # ems from the base line: the letters' rows, and those of an underline
+_ON_BASE = 0.1  # ems above the base line: a form's line may touch the feet of its answer
 _PLAIN = 10  # levels by which one shade varies
 _CLOSE = 0.55  # ems: what ends so soon after a line's last word ends with it
+_SIGN = 2.5  # ems that a bullet and the gap after it take
 _AT_WALL = 2.0  # points between the edge of a ruled line and its middle, at most
 _EDGE = 2  # pixels: the soft edge of a line, and the rounding of a place
+
+
+def list_lines_under(
+    ground: Shades, scale: float, base: float, size: float
+) -> list[tuple[float, float]]:
+    """Return from where to where solid lines run just under a base line, in points."""
+    foot = int((base - _ON_BASE * size) * scale)
+    if not 0 < foot < ground.shape[0]:
+        return []
+    band = ground[foot : int((base + _BELOW * size) * scale) + 1].astype(np.int16)
+    is_lined = (np.abs(band - ground[foot - 1]) > _PLAIN).any(axis=0)
+    edges = np.flatnonzero(np.diff(is_lined, prepend=False, append=False)) / scale
+    return [(left, right) for left, right in edges.reshape(-1, 2).tolist() if right - left > size]
+
+
+def find_sign_before(
+    ground: Shades, scale: float, segment: Segment, base: float, size: float
+) -> float | None:
+    """Return where a sign begins that stands in the ground just before a segment, if one does."""
+    first = math.ceil(segment.x0 * scale) + 1
+    start = max(first - int(_SIGN * size * scale), 0)
+    top, foot = max(int((base - _ABOVE * size) * scale), 0), int((base - _ON_BASE * size) * scale)
+    band = ground[top:foot, start : first + 1]
+    columns = np.flatnonzero((np.abs(band.astype(np.int16) - band[:, -1:]) > _PLAIN).any(axis=0))
+    # What comes from further away is a cell's shade or a picture.
+    return (start + int(columns[0])) / scale if columns.size and columns[0] else None
 
 
 def measure_room(
@@ -26,7 +54,7 @@ def measure_room(
     not move with them, and it could tell how long a hidden one is.
     """
     first, last = math.ceil(segment.x0 * scale) + 1, int(segment.x1 * scale) - 1
-    top, foot = max(int((base - _ABOVE * size) * scale), 0), int(base * scale)
+    top, foot = max(int((base - _ABOVE * size) * scale), 0), int((base - _ON_BASE * size) * scale)
     if not (0 <= first < ground.shape[1] and top < foot <= ground.shape[0]):
         raise NotTypeset("line-off-page")
     band = ground[top : int((base + _BELOW * size) * scale) + 1].astype(np.int16)

@@ -9,17 +9,18 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from operator import attrgetter
 from statistics import median
 
 from services.redaction.domain._typed_page import Decoration, Run, Substitute, TypedWords
-from services.redaction.domain.page_remarks import is_note
+from services.redaction.domain.page_remarks import is_note, list_comment_places
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions._ground_room import measure_room
+from services.redaction.editions._fillers import shorten_fillers
+from services.redaction.editions._ground_room import find_sign_before, measure_room
 from services.redaction.editions._label_key import LabelKey
 from services.redaction.editions._type import BLACK, Bar, NotTypeset, Piece, Type, measure
 from services.redaction.editions.content import bracketed
@@ -104,6 +105,7 @@ class LineSetter:
         self, lines: Sequence[Sequence[Segment]], stops: Stops, ground: Shades, scale: float
     ) -> None:
         """Set all segments but those that were recognised in the ground."""
+        lines = [list(map(shorten_fillers, line)) for line in lines]
         typed = [segment for line in lines for segment in line if not segment.recognised]
         untouched = [segment for segment in typed if segment.items is None]
         for segment in typed:
@@ -116,28 +118,57 @@ class LineSetter:
 
         margin = max((segment.x1 for segment in untouched), default=self._page.width)
         sizes = {run.size for segment in typed for run in self._list_staying(segment)}
-        for strip in _keep_in_columns(self._place_strips(lines, typed, stops), untouched):
+        beside = Surroundings(lines, stops, self._page.source)
+        for strip in _keep_in_columns(self._place_strips(lines, typed, beside), untouched):
             runs = self._list_runs(strip.segment)
             if runs and strip.items:
                 main = max(runs, key=attrgetter("size"))
                 room = measure_room(ground, scale, strip.segment, main.base, main.size)
+                sign = find_sign_before(ground, scale, strip.segment, main.base, main.size)
+                self._refuse_floating_sign(strip, sign, beside)
                 self._set_again(strip, list(self._list_tokens(strip, runs, sizes)), room, margin)
             elif strip.items:
-                raise NotTypeset("note-alone-replaced")
+                self._label_comment(strip, ground, scale)
             elif runs and not all(
                 word.start in strip.segment.notes for word in strip.segment.words
             ):
                 # Nothing is set, but a line under the rest of a name would still tell its length.
                 measure_room(ground, scale, strip.segment, runs[0].base, runs[0].size)
 
+    def _label_comment(self, strip: Strip, ground: Shades, scale: float) -> None:
+        """Set the label of a comment that stands alone, just after the place of its icon."""
+        icon, *other_words = strip.segment.words
+        is_comment = bool(list_comment_places(self._text, [(icon.start, icon.end)]))
+        if other_words or not is_comment:
+            raise NotTypeset("note-alone-replaced")
+        start, base, size = icon.x1 + _OFF_WALL, strip.base, strip.label_size
+        after_icon = Segment((icon._replace(x0=start, x1=start + size),), None)
+        _, end = measure_room(ground, scale, after_icon, base, size)
+        text, plain = bracketed(strip.items[0].text), Substitute(PLAIN_FACE, 1.0)
+        label = _Token(
+            text, icon.start, is_glued=False, base=base, size=size, look=plain, is_label=True
+        )
+        self._set_again(replace(strip, start=start, anchor=None), [label], (start, end), start)
+
+    def _refuse_floating_sign(self, strip: Strip, sign: float | None, beside: Surroundings) -> None:
+        """The bullet of a line that is centred or set to the right tells that line's length."""
+        segment = strip.segment
+        wall, _ = segment.walls
+        if sign is None or beside.stops.several(segment.x0) or (wall and wall > sign - _OFF_WALL):
+            return
+        first, *others = segment.words
+        with_sign = replace(segment, words=(first._replace(x0=sign), *others))
+        unplaced = replace(strip, segment=with_sign, anchor=None)
+        if beside.align(unplaced, [with_sign], self._page.width).anchor:
+            raise NotTypeset("sign-moves-with-words")
+
     def _place_strips(
-        self, lines: Sequence[Sequence[Segment]], typed: Sequence[Segment], stops: Stops
+        self, lines: Sequence[Sequence[Segment]], typed: Sequence[Segment], beside: Surroundings
     ) -> list[Strip]:
-        page, text = self._page, self._text
+        page, text, stops = self._page, self._text, beside.stops
         heights = [w.y1 - w.y0 for segment in typed if segment.items is None for w in segment.words]
         usual = median(heights or [12.0])
         em = usual_size(typed, usual, page.source, text)
-        beside = Surroundings(lines, stops, page.source)
         strips = []
         for line in lines:
             touched = [s for s in line if s.items is not None and not s.recognised]
@@ -170,6 +201,11 @@ class LineSetter:
             elif not is_note(word, self._notes) and word.start not in segment.notes:
                 raise NotTypeset("word-in-ground")
         return runs
+
+    def set_blank(self, word: Word) -> None:
+        """Set a run of underscores on which an answer stands. It takes no room from that."""
+        self._set_in_place(Segment((word,), None))
+        self._extents.pop()
 
     def _set_in_place(self, segment: Segment) -> None:
         shown = [word for word in segment.words if word.start not in segment.notes]

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
+from operator import attrgetter
 
 import numpy as np
 from PIL import Image
@@ -16,7 +17,14 @@ from PIL import Image
 from services.redaction.domain._typed_page import TypedWords
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions._backdrop_covers import (
+    BackdropCover,
+    add_plates,
+    clear_backdrops,
+    spare_words,
+)
 from services.redaction.editions._chosen_areas import erase_outside
+from services.redaction.editions._form_lines import FormLines
 from services.redaction.editions._label_key import FORMS, KEY_SIZE, WHOLE, LabelKey
 from services.redaction.editions._region_covers import (
     list_label_sizes,
@@ -42,11 +50,11 @@ from services.redaction.editions.pixels import Region, _shows_picture, as_image
 from services.redaction.editions.segments import Segment, Segmenter, Stops
 from services.redaction.editions.strip_places import LEGIBLE
 from services.redaction.imaging._font_subsets import BOLD_FACE, PLAIN_FACE
-from services.redaction.imaging.ruled_lines import Rules
 
 TYPED = b"T"
 """Begins what is cached of a typed page. A painted one begins with a bracket."""
 _AROUND = 1.0  # points by which a cell's wall reaches above and below a line
+_LABEL_ROOM = 5.0  # points above and below its middle that a box's label takes
 _MIDDLE = 0.31  # of its size: how far a label's base line lies below its middle
 
 
@@ -62,8 +70,9 @@ class PageSetter:
         chosen_areas: Sequence[Region] | None,
     ) -> None:
         self._reading, self._replacements, self._grounds = reading, replacements, grounds
-        self._regions, self._chosen_areas = regions, chosen_areas
-        self._segmenter = Segmenter(reading, replacements, regions)
+        self._regions = spare_words(reading, replacements, regions, grounds)
+        self._chosen_areas = chosen_areas
+        self._segmenter = Segmenter(reading, replacements, self._regions)
         self._pictures: dict[str, BuiltPage] = {}
         self._last_grey: tuple[int, Image.Image, float] | None = None
 
@@ -96,15 +105,22 @@ class PageSetter:
     def _set_page(self, page: Page) -> tuple[TypedContent, BuiltPage | None]:
         """Return a page's content, and its picture if words were covered in its ground."""
         grey, dpi = self._open_grey(page)
-        runs = self._grounds.load_words(page.number)
-        from_origins = _start_at_origins(page, runs, self._list_boxes(page))
-        lines, stops = self._segmenter.lines(from_origins, Rules(grey, dpi, _AROUND))
-        self._require_chosen(page, lines)
+        boxes = self._list_boxes(page)
+        grey = clear_backdrops(grey, boxes, dpi)
+        runs = add_plates(self._grounds.load_words(page.number), boxes)
+        from_origins = _start_at_origins(page, runs, boxes)
+        words = PageWords(self._reading, from_origins, runs, self._grounds.substitutes)
+        rules = FormLines(grey, dpi, _AROUND)
+        blanks = rules.find(words, self._segmenter, boxes)
+        others = [word for word in from_origins.words if word not in blanks]
+        lines, stops = self._segmenter.lines(replace(page, words=others), rules)
+        self._require_chosen(page, [*lines, [Segment(tuple(blanks), None)]])
         made, key = Type(), LabelKey(self._reading.text[page.start : page.end])
-        words = PageWords(self._reading, page, runs, self._grounds.substitutes)
         setter = LineSetter(words, self._replacements, key, made)
+        for blank in blanks:
+            setter.set_blank(blank)
         setter.set_lines(lines, stops, np.asarray(grey), dpi / 72)
-        for region in list_labelled(self._list_boxes(page)):
+        for region in list_labelled(boxes):
             _label_box(page, region, key, made)
 
         picture, placed = self._cover_recognised(page, lines, stops, key, dpi)
@@ -230,18 +246,37 @@ def _label_box(page: Page, region: Region, key: LabelKey, made: Type) -> None:
     """Set a box's label in its middle, or a letter for it. Where neither fits, it is only read."""
     right, bottom = min(region.x1, page.width), min(region.y1, page.height)
     label, at = bracketed(region.label), locate_in_text(page, region)
+    left = region.x0
+    if isinstance(region, BackdropCover):
+        left, right = _find_free_stretch(region, right, made)
+        # The picture's note stands among the words by its place, which could tell a name's length.
+        at = max(word.end - 1 for word in page.words if word.start in region.spared)
     for form in FORMS:
         shown = label if form == WHOLE else key.abbreviate(label)
         for size in list_label_sizes(page):
             width = measure(shown, BOLD_FACE, size)
-            if width <= right - region.x0 and PLATE_HEIGHT * size <= bottom - region.y0:
-                x, base = (region.x0 + right - width) / 2, (region.y0 + bottom) / 2 + _MIDDLE * size
+            if width <= right - left and PLATE_HEIGHT * size <= bottom - region.y0:
+                x, base = (left + right - width) / 2, (region.y0 + bottom) / 2 + _MIDDLE * size
                 piece = Piece(f"{label} ", x, x + width, base, size, at, BOLD_FACE)
                 made.add_label(piece, shown if shown != label else "")
                 return
-    made.add_invisible(
-        Placed(label, region.x0, region.y0, right, min(bottom, region.y0 + LEGIBLE), at)
-    )
+    made.add_invisible(Placed(label, left, region.y0, right, min(bottom, region.y0 + LEGIBLE), at))
+
+
+def _find_free_stretch(region: Region, right: float, made: Type) -> tuple[float, float]:
+    """Return the widest stretch across a box's middle on which no words are set.
+
+    It goes by what is set, and not by the source's words, whose places could tell a name's length.
+    """
+    middle = (region.y0 + region.y1) / 2
+    level = [piece for piece in made.pieces if abs(piece.base - middle) < _LABEL_ROOM + piece.size]
+    stretches, start = [], region.x0
+    for piece in sorted(level, key=attrgetter("x0")):
+        if start < piece.x0 < right:
+            stretches.append((start, piece.x0))
+        if piece.x0 < right:
+            start = min(max(start, piece.x1), right)
+    return max([*stretches, (start, right)], key=lambda stretch: stretch[1] - stretch[0])
 
 
 def _add_key(page: Page, key: LabelKey, written: Collection[str], made: Type) -> float:

@@ -51,9 +51,9 @@ class Source:
     grounds: Grounds
 
     @classmethod
-    def read(cls, content: bytes) -> Source:
-        """Read a PDF without text recognition, for a page edition."""
-        reading = read_document(SANDBOX, BytesSource(content), ocr=False).reading
+    def read(cls, content: bytes, *, ocr: bool = False) -> Source:
+        """Read a PDF for a page edition. One with pictures needs text recognition."""
+        reading = read_document(SANDBOX, BytesSource(content), ocr=ocr).reading
         reading = replace(reading, edition=EditionKind.PAGE)
         grounds = Grounds.draw(SANDBOX, BytesSource(content), reading, pipeline.DPI)
         return cls(content, reading, grounds)

@@ -264,26 +264,33 @@ class Assembly:
         size: tuple[float, float],
         found: Iterable[Found],
         hashes: Mapping[Found, str] | None = None,
+        backdrops: Sequence[Found] = (),
     ) -> None:
         """Offer regions of a page already sent; parts outside the page are cut away.
 
-        ``hashes`` are those of the pictures among them.
+        ``hashes`` are those of the pictures among them. ``backdrops`` have typed words on them.
         """
         width, height = round(size[0], 2), round(size[1], 2)
         rows: list[list[Any]] = []
+        behind_words: list[int] = []
         for (x0, y0, x1, y1), kind in found:
             left, right = (round(min(max(x, 0.0), width), 2) for x in (x0, x1))
             top, bottom = (round(min(max(y, 0.0), height), 2) for y in (y0, y1))
             if left < right and top < bottom:
                 known = (hashes or {}).get(((x0, y0, x1, y1), kind))
                 rows.append([page, left, top, right, bottom, kind.value, *filter(None, [known])])
+                if ((x0, y0, x1, y1), kind) in backdrops:
+                    behind_words.append(self._spots + len(rows) - 1)
         if rows and self._spots + len(rows) > SPOTS_APART:
             rows = [[page, *around([row[1:5] for row in rows]), SpotKind.PICTURE.value]]
+            behind_words = []
         self._spots += len(rows)
         if self._spots > MAX_SPOTS:
             raise ProgramRefusal("file-too-large")
         if rows:
             self.emit({"spots": rows})
+        if behind_words:
+            self.emit({"backdrops": behind_words})
 
     def stamps(self, page: int, size: tuple[float, float], found: Iterable[FoundStamp]) -> None:
         """Keep the stamps of a page for the end of the text, without what is off the page."""

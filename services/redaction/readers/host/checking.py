@@ -80,6 +80,7 @@ class ReadingCheck:
         self._pages: list[Page] = []
         self._spots: list[Spot] = []
         self._hashes: list[str] = []
+        self._backdrops: set[int] = set()
         self._formatting = UNFORMATTED
 
     def take(self, name: str, untrusted_value: Any) -> None:
@@ -93,6 +94,9 @@ class ReadingCheck:
             self._take_page(untrusted_value)
         elif name == "spots":
             self._take_spots(untrusted_value)
+        elif name == "backdrops":
+            for untrusted_number in _checked_list(untrusted_value):
+                self._backdrops.add(checked_int(untrusted_number, 0, len(self._spots) - 1))
         elif name == "formatting":
             if not is_formatting(untrusted_value, self._length):
                 raise crash("formatting")
@@ -122,6 +126,7 @@ class ReadingCheck:
             attachments=attachments,
             spots=tuple(self._spots),
             spot_hashes=tuple(self._hashes) if any(self._hashes) else (),
+            backdrops=tuple(sorted(self._backdrops)),
             formatting=self._formatting,
             bold=_ranges(untrusted_end.get("bold", []), len(text)),
             page_starts=_places(untrusted_end.get("page_starts", []), len(text)),

@@ -237,8 +237,20 @@ class _PageReader:
         hashes = picture_hashes.hash_pictures(
             {*found} - {*redacted}, size, pixels, self._draw_upright
         )
-        self._assembly.spots(self._index + 1, size, found + redacted, hashes)
+        backdrops = self._list_backdrops(found, words)
+        self._assembly.spots(self._index + 1, size, found + redacted, hashes, backdrops)
         return self._warnings
+
+    def _list_backdrops(self, found: list[Found], words: list[RawWord]) -> list[Found]:
+        """Return the regions that are pictures of the file with typed words on them."""
+        typed = [word for word in words if word.items and not word.note]
+        return [
+            (box, kind)
+            for box, kind in found
+            if kind in {SpotKind.PICTURE, SpotKind.LOGO}
+            and _is_same(box, self._drawn.images)
+            and mark.find_words_under(box, typed)
+        ]
 
     def _draw_upright(self, dpi: float = picture_hashes.DPI) -> Image.Image:
         width, height, pixels = draw(self._page, dpi, grey=False)
@@ -417,8 +429,8 @@ class _PageReader:
             dpi = usable_dpi(self._view.width, self._view.height, word_visibility.DPI)
             draw = partial(draw_grey, self._page, dpi, translucent=text.translucent)
             text.words, unseen = word_visibility.split_by_sight(text.words, dpi, draw)
-            if unseen:
-                text.hidden += unseen
+            text.hidden += unseen
+            if any(letter.isalnum() for word in unseen for letter in word.text):
                 text.warnings.add("covered-text")
 
     def _compare(self, text: PageText) -> None:

@@ -3,8 +3,9 @@
 Text under a black box, behind a picture, white on white, or on a layer that is switched off has
 none. Such words are kept for detection and never count as part of what the page shows.
 
-Where two words stand in one place, the ink may be the other's: a caption on a black box would lend
-its own to the name below. There the page is drawn again with one of them at a time.
+The ink in a word's place may be another's: a pattern that lies over it, or a caption on a black
+box. So a word shows only if the page looks different without it. Where words stand in one place,
+the page is drawn with one of them at a time.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from collections.abc import Callable, Collection, Sequence
 from itertools import chain
 from operator import sub
 
-from services.redaction.readers.base.lines import RawWord
+from services.redaction.readers.base.lines import Box, RawWord
 from services.redaction.readers.recognition.ocr import GreyImage
 
 DPI = 72
@@ -34,15 +35,18 @@ DrawWithout = Callable[[Collection[int]], GreyImage]
 def split_by_sight(
     words: list[RawWord], dpi: float, draw: DrawWithout
 ) -> tuple[list[RawWord], list[RawWord]]:
-    """The words that show and those that do not; words without letters are taken to show."""
-    drawn = draw(())
-    lettered = [
-        (word, _rows(word, drawn, dpi / 72)) for word in words if any(map(str.isalnum, word.text))
-    ]
+    """The words that show and those that do not."""
+    drawn, scale = draw(()), dpi / 72
+    lettered, signs = [], []
+    for word in words:
+        if any(map(str.isalnum, word.text)):
+            lettered.append((word, _rows(word, drawn, scale)))
+        else:
+            # A comma or an underscore has no ink in the middle of its line.
+            signs.append((word, _list_rows((word.x0, word.y0, word.x1, word.y1), drawn, scale)))
     unseen = {id(word) for word, rows in lettered if rows and not _has_ink(rows, drawn.pixels)}
     layers = _layers([(word, rows) for word, rows in lettered if id(word) not in unseen], drawn)
-    if len(layers) > 1:
-        unseen |= _inkless(layers, draw)
+    unseen |= _inkless([*layers, signs] if signs else layers, drawn, draw)
     return [w for w in words if id(w) not in unseen], [w for w in words if id(w) in unseen]
 
 
@@ -56,6 +60,12 @@ def _rows(word: RawWord, drawn: GreyImage, scale: float) -> Rows:
         margin = _MARGIN_ACROSS * across if len(word.text) > 1 else 0  # the stem of "L" is its edge
         left, right = word.x0 + margin, word.x1 - margin
         top, bottom = word.y0 + _MARGIN_DOWN * down, word.y1 - _MARGIN_DOWN * down
+    return _list_rows((left, top, right, bottom), drawn, scale)
+
+
+def _list_rows(box: Box, drawn: GreyImage, scale: float) -> Rows:
+    """Return the rows of a box, from its middle on."""
+    left, top, right, bottom = box
     x0, x1 = max(int(left * scale), 0), min(int(right * scale) + 1, drawn.width)
     y0, y1 = max(int(top * scale), 0), min(int(bottom * scale) + 1, drawn.height)
     if x1 - x0 < 2 or y1 - y0 < 2:  # noqa: PLR2004 - nothing to compare
@@ -103,7 +113,7 @@ def _is_free(places: Rows, taken: bytearray) -> bool:
     return all(taken.find(1, start, end) < 0 for start, end in places)
 
 
-def _inkless(layers: Sequence[Sequence[Placed]], draw: DrawWithout) -> set[int]:
+def _inkless(layers: Sequence[Sequence[Placed]], drawn: GreyImage, draw: DrawWithout) -> set[int]:
     """The words, by identity, that leave no ink when no other layer is drawn.
 
     Each is drawn with all of its text objects; one that has none cannot be left out to see.
@@ -113,7 +123,7 @@ def _inkless(layers: Sequence[Sequence[Placed]], draw: DrawWithout) -> set[int]:
     bare = draw(every).pixels
     found: set[int] = set()
     for layer, own in zip(layers, items, strict=True):
-        alone = draw(every - own).pixels
+        alone = (drawn if own == every else draw(every - own)).pixels
         found |= {
             id(word) for word, rows in layer if rows and word.items and _is_alike(rows, bare, alone)
         }
