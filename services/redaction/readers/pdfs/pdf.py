@@ -51,6 +51,7 @@ from services.redaction.readers.pdfs.pdf_file import (
     open_page,
     open_pdf,
     share_of_page,
+    text_boxes,
     usable_dpi,
 )
 from services.redaction.readers.pdfs.pdf_shapes import box_of
@@ -428,7 +429,8 @@ class _PageReader:
         if text.words:
             dpi = usable_dpi(self._view.width, self._view.height, word_visibility.DPI)
             draw = partial(draw_grey, self._page, dpi, translucent=text.translucent)
-            text.words, unseen = word_visibility.split_by_sight(text.words, dpi, draw)
+            texts = dict(text_boxes(self._page, self._view.box))
+            text.words, unseen = word_visibility.split_by_sight(text.words, dpi, draw, texts)
             text.hidden += unseen
             if any(letter.isalnum() for word in unseen for letter in word.text):
                 text.warnings.add("covered-text")

@@ -33,9 +33,9 @@ DrawWithout = Callable[[Collection[int]], GreyImage]
 
 
 def split_by_sight(
-    words: list[RawWord], dpi: float, draw: DrawWithout
+    words: list[RawWord], dpi: float, draw: DrawWithout, texts: Collection[int] = ()
 ) -> tuple[list[RawWord], list[RawWord]]:
-    """The words that show and those that do not."""
+    """The words that show and those that do not. ``texts`` are all text objects of the page."""
     drawn, scale = draw(()), dpi / 72
     lettered, signs = [], []
     for word in words:
@@ -46,7 +46,7 @@ def split_by_sight(
             signs.append((word, _list_rows((word.x0, word.y0, word.x1, word.y1), drawn, scale)))
     unseen = {id(word) for word, rows in lettered if rows and not _has_ink(rows, drawn.pixels)}
     layers = _layers([(word, rows) for word, rows in lettered if id(word) not in unseen], drawn)
-    unseen |= _inkless([*layers, signs] if signs else layers, drawn, draw)
+    unseen |= _inkless([*layers, signs] if signs else layers, drawn, draw, texts)
     return [w for w in words if id(w) not in unseen], [w for w in words if id(w) in unseen]
 
 
@@ -113,14 +113,17 @@ def _is_free(places: Rows, taken: bytearray) -> bool:
     return all(taken.find(1, start, end) < 0 for start, end in places)
 
 
-def _inkless(layers: Sequence[Sequence[Placed]], drawn: GreyImage, draw: DrawWithout) -> set[int]:
+def _inkless(
+    layers: Sequence[Sequence[Placed]], drawn: GreyImage, draw: DrawWithout, texts: Collection[int]
+) -> set[int]:
     """The words, by identity, that leave no ink when no other layer is drawn.
 
     Each is drawn with all of its text objects; one that has none cannot be left out to see.
     """
     items = [frozenset[int]().union(*(word.items for word, _ in layer)) for layer in layers]
     every = frozenset[int]().union(*items)
-    bare = draw(every).pixels
+    # A line that begins with a space of its own names only that among its objects.
+    bare = draw(every.union(texts)).pixels
     found: set[int] = set()
     for layer, own in zip(layers, items, strict=True):
         alone = (drawn if own == every else draw(every - own)).pixels

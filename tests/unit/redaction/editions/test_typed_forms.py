@@ -16,6 +16,9 @@ from services.redaction.domain.comparison import under_boxes
 from services.redaction.domain.passages import WITHHELD
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import Region, cover_spot
+from services.redaction.readers.base.lines import RawWord
+from services.redaction.readers.pdfs.word_visibility import split_by_sight
+from services.redaction.readers.recognition.ocr import GreyImage
 from shared.pdf.fonts import FONT_FILES
 from tests.builders.editions.typed import (
     NAME,
@@ -211,7 +214,7 @@ def test_a_sign_in_the_string_of_its_line_is_shown_and_the_words_are_type(sign):
 
 def pale_small_commas(page):
     """Their tails hardly tint a pixel."""
-    page.setFont("Times-Roman", 5)
+    page.setFont("Times-Roman", 6)
     page.setFillGray(0.75)
     for row in range(8):
         page.drawString(40 + 0.13 * row, 200 - 9.17 * row, "seen, heard, fed, washed; and home.")
@@ -250,6 +253,18 @@ def test_signs_that_leave_little_or_no_ink_do_not_make_a_picture_of_the_page(dra
     assert list_ways(copy)[0] == "type"
     assert source.reading.text.index("seen") in source.grounds.load_words(1)
     assert ("_" in extract_strings(copy)) == (drawing is underscores_on_a_rule)
+
+
+def test_a_word_whose_own_text_object_is_unknown_is_not_taken_for_hidden():
+    """A line that begins with a space of its own names only that among its objects."""
+    space, letters = 1, 2
+
+    def draw_without(left_out):
+        row = [255] * 40 if letters in left_out else [0, 255] * 20
+        return GreyImage(width=40, height=12, pixels=bytes(row * 12))
+
+    word = RawWord("seen", 0, 0, 40, 12, 12, items=frozenset([space]))
+    assert split_by_sight([word], 72, draw_without, [space, letters]) == ([word], [])
 
 
 def test_a_covered_decimal_point_is_not_set():
