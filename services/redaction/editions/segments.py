@@ -4,9 +4,8 @@ A segment is a run of words without a column gap or a cell boundary in it: a lin
 or one cell of a table. It is the unit of masking: as soon as one word of a segment is touched, the
 whole segment is set again, so that no distance inside it can tell the width of what is gone.
 
-A wide gap alone is not a column gap: in justified text it may be what is left over beside a name.
-The gaps of a line count when every run of words after one starts where other lines start
-something too.
+A wide gap alone is not a column gap: it may be what is left over beside a name. ``page_columns``
+says which words stand in a column.
 
 Recognised words are never set again, so a recognised segment has no remnants of words, and every
 wide gap ends it.
@@ -18,7 +17,7 @@ import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cached_property, partial
 from itertools import groupby, pairwise
 from operator import attrgetter
 from statistics import median
@@ -30,6 +29,7 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word, Words
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
+from services.redaction.editions.page_columns import LEFT, Column, Columns, Run
 from services.redaction.editions.pixels import Region
 from services.redaction.imaging.ruled_lines import Rules
 
@@ -73,7 +73,8 @@ class Segment:
 
     ``walls`` are the drawn lines to its left and right, where there are any. ``recognised`` words
     were read from pixels. The words of a ``fixed`` segment must stay where they are. ``notes`` has,
-    by a word's start, what the text layer says in its place, which may be nothing.
+    by a word's start, what the text layer says in its place, which may be nothing. ``column`` is
+    where it stands, if it is in a column beside something that is hidden.
     """
 
     words: tuple[Word, ...]
@@ -82,6 +83,7 @@ class Segment:
     recognised: bool = False
     fixed: bool = False
     notes: Mapping[int, str] = field(default_factory=dict, compare=False)
+    column: Column | None = None
 
     @property
     def names_a_ring(self) -> bool:
@@ -171,13 +173,7 @@ class Segmenter:
             walls.append(self._find_walls(page, words, rules) if touched else [])
             split.append(self._split(words, walls[-1]))
         stops = self._stops(split + recognised, _SAME_STOP[page.source])
-        ends = Stops(
-            [line[-1][-1].x1 for line in split if not any(map(self._touched, line))], _BEARING
-        )
-        lines = [
-            [self._segment(page, run, between) for run in self._joined(line, stops, ends, between)]
-            for line, between in zip(split, walls, strict=True)
-        ]
+        lines = self._cut_typed(page, split, walls, stops)
         lines = self._under_watermarks(page, [w for line in typed for w in line], lines, rules)
         lines += [[self._cut_recognised(page, run) for run in line] for line in recognised]
         boxes = [region for region in self._regions if region.page == page.number]
@@ -323,23 +319,98 @@ class Segmenter:
         walled = _wall_after(walls, left.x1)
         return self._cell(left) != self._cell(right) or (walled is not None and walled <= right.x0)
 
-    def _joined(
-        self, line: list[list[Word]], stops: Stops, ends: Stops, walls: Sequence[float]
-    ) -> list[list[Word]]:
-        """A touched line in one piece, unless other lines confirm all its gaps as columns.
+    def _cut_typed(
+        self,
+        page: Page,
+        split: Sequence[list[list[Word]]],
+        walls: Sequence[Sequence[float]],
+        stops: Stops,
+    ) -> list[list[Segment]]:
+        """Return the segments of the typed lines, which are ``split`` at every wide gap."""
+        lines = [[Run(words, self._touched(words)) for words in line] for line in split]
+        cut = [[Segment(tuple(run.words), None) for run in line] for line in lines]
+        touched = [n for n, line in enumerate(lines) if any(run.is_touched for run in line)]
+        if not touched:
+            return cut
 
-        The last may be set to the right, where untouched lines have their ``ends``.
+        # The wide gaps show where the tables are. Within those, narrower gaps part cells too.
+        list_earlier = partial(self._list_runs_before, page)
+        rough = Columns(lines, self._text, page.width, list_earlier)
+        lines = [
+            [cell for run in line for cell in rough.part_cells(run, self._touched)]
+            for line in lines
+        ]
+        columns = Columns(lines, self._text, page.width, list_earlier)
+        for number in touched:
+            cut[number] = self._cut_touched(page, lines[number], columns, stops, walls[number])
+        return cut
+
+    def _list_runs_before(self, page: Page) -> list[Run]:
+        """Return the runs of the page before another.
+
+        All count as touched, so that a page does not depend on what is hidden on that one.
         """
-        if not any(self._touched(run) for run in line):
-            return line
-        flush_right = ends.at(line[-1][-1].x1) is not None
-        columns = all(stops.at(run[0].x0) is not None for run in line[1 : len(line) - flush_right])
-        runs = [list(line[0])]
-        for run in line[1:]:
-            if columns or self._apart(runs[-1][-1], run[0], walls):
-                runs.append([])
-            runs[-1].extend(run)
-        return runs
+        earlier = [other for other in self._reading.pages if other.number == page.number - 1]
+        words = sorted((word for other in earlier for word in other.words), key=_LINE)
+        lines = (self._split(list(line), []) for _, line in groupby(words, _LINE))
+        return [Run(run, is_touched=True) for line in lines for run in line]
+
+    def _cut_touched(
+        self,
+        page: Page,
+        line: Sequence[Run],
+        columns: Columns,
+        stops: Stops,
+        walls: Sequence[float],
+    ) -> list[Segment]:
+        """Return a line's segments. Words that stand in no column join those before them."""
+        found = self._find_columns(line, columns, stops, walls)
+        parts: list[tuple[list[Word], Column | None]] = []
+        for run, column in zip(line, found, strict=True):
+            if not parts or column or self._apart(parts[-1][0][-1], run.words[0], walls):
+                parts.append(([], column))
+            parts[-1][0].extend(run.words)
+
+        segments: list[Segment] = []
+        for words, column in parts:
+            follows_a_change = bool(segments) and segments[-1].items is not None
+            if self._touched(words) or (follows_a_change and self._must_move(words, column)):
+                segments.append(replace(self._set_anew(page, words, walls), column=column))
+            else:
+                segments.append(Segment(tuple(words), None, column=column))
+        return segments
+
+    def _find_columns(
+        self, line: Sequence[Run], columns: Columns, stops: Stops, walls: Sequence[float]
+    ) -> list[Column | None]:
+        """Return for each run of a touched line the column in which it stands, if any."""
+        if columns.is_set_on_page(line[0]):
+            return [None] * len(line)  # ``strip_places`` centres it, or sets it right, again.
+        found = [columns.find_shared(run) or _find_stop(run, stops) for run in line]
+        if None not in found:
+            return found
+        first, *others = found
+        if columns.is_justified(line):
+            # A word of it may meet another line's by chance, and all its spaces tell of the name.
+            return [first, *(None for _ in others)]
+
+        for number, run in enumerate(line):
+            wall = _wall_before(walls, run.x0)
+            is_ruled_off = wall is not None and (not number or wall >= line[number - 1].x1 - 1)
+            if found[number] is None and not is_ruled_off:
+                found[number] = columns.find_in_table(run)
+        if found[0] is None and len(found) > 1 and found[1] and found[1].alignment != LEFT:
+            # The whole line is centred or set to the right, so its start tells of the name.
+            found[1] = None
+        return found
+
+    def _must_move(self, words: Sequence[Word], column: Column | None) -> bool:
+        """Return whether words that follow a change are set again at a rounded place.
+
+        A tick box is not, because it cannot be typed.
+        """
+        said = "".join(self._text[word.start : word.end] for word in words)
+        return bool(column and column.rounded) and any(map(str.isalnum, said))
 
     def _touched(self, words: Sequence[Word]) -> bool:
         first, last = min([w.start for w in words]), max([w.end for w in words])
@@ -353,15 +424,11 @@ class Segmenter:
         at = bisect_right(self._cell_starts, word.start) - 1
         return at if at >= 0 and word.start < self._cell_ends[at] else -1
 
-    def _segment(self, page: Page, words: list[Word], walls: Sequence[float]) -> Segment:
-        if not self._touched(words):
-            return Segment(tuple(words), None)
-        return self._set_anew(page, words, walls)
-
     def _set_anew(
         self, page: Page, words: list[Word], walls: Sequence[float], again: str = ""
     ) -> Segment:
         items: list[Item] = []
+        self._shown.difference_update(self._list_repeated(words[0]))
         for word in words:
             if not any(box.page == page.number and box.hides(word) for box in self._regions):
                 items.extend(self._parts(word, again))
@@ -369,6 +436,19 @@ class Segmenter:
         left = _wall_before(walls, min(word.x0 for word in words))
         fixed = any(item.word and item.at in self.not_retyped for item in items)
         return Segment(tuple(words), tuple(items), (left, right), fixed=fixed)
+
+    def _list_repeated(self, first: Word) -> Iterator[int]:
+        """Yield the replacements whose words begin over again with a segment's ``first`` word.
+
+        A name that stands in two rows or cells running has one replacement, if the text has only
+        a space between them. Each of them needs its label.
+        """
+        for index in self.touching(first.start, first.end):
+            item = self._items[index]
+            earlier = self._text[item.start : first.start].split()
+            later = self._text[first.start : item.end].split()
+            if earlier[:1] == later[:1] and set(later) <= set(earlier):
+                yield index
 
     def covered(self, page: Page, word: Word) -> bool:
         """Whether a region a person drew on this page touches the word."""
@@ -401,6 +481,12 @@ class Segmenter:
         began_before = self._items[indexes[0]].start < word.start
         _keep(parts, self._text[at : word.end], at, glued=bool(parts) or began_before)
         return parts
+
+
+def _find_stop(run: Run, stops: Stops) -> Column | None:
+    """Return the place at which several lines that begin alike have a run."""
+    stop = stops.at(run.x0)
+    return None if stop is None else Column(stop, LEFT, rounded=run.is_touched)
 
 
 def climbs(words: Sequence[Word], usual: float) -> bool:

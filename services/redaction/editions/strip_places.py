@@ -4,9 +4,9 @@
   (or the page's edge), never to the end of what is hidden.
 * Neighbours are whatever stands at the same height, on whichever line: the other column of a page,
   the answer that a form holds apart from its question.
-* A strip begins where other lines begin. A segment that starts where no other line does was
-  centred or set to the right, so that its start would tell its length: it is centred or set to the
-  right again, by a line of the page or its cell, or else moves beside its left neighbour.
+* A strip stands in its segment's column. A segment without one was centred or set to the right, so
+  that its start would tell its length: it is centred or set to the right again, by a line of the
+  page or its cell, or else moves beside its left neighbour.
 * Size and height come from surviving words only.
 """
 
@@ -20,6 +20,7 @@ from operator import itemgetter
 from statistics import median
 
 from services.redaction.domain.reading import Page, PageSource, Word
+from services.redaction.editions.page_columns import LEFT
 from services.redaction.editions.segments import Item, Segment, Stops, climbs
 
 _RIGHT_MARGIN = 12.0
@@ -47,6 +48,7 @@ _HIGH = frozenset("'\"`^*\u2018\u2019\u201c\u201d\u00b0")
 _MIDDLE = frozenset("-~=+<>\u2010\u2011\u2012\u2013\u2014\u2022\u00b7")
 SPACE = 0.28  # of the font size, between any two things on a strip
 _LETTER = 0.55  # of the font size: how wide a letter of a label is
+_ROOMY = 1.3  # times that estimate, which allows for brackets and for wide type
 _FURTHEST = 0.7  # of the page's width: where a strip begins at the latest
 LEGIBLE = 6.5  # points: no label is set smaller; words only when nothing else is left
 
@@ -200,6 +202,8 @@ class Surroundings:
         The anchor is a place that the page, a cell or an untouched line gives, never the segment.
         """
         segment, margin = strip.segment, self.stops.margin
+        if segment.column and not segment.column.rounded:
+            return strip
         floating = [
             s for s in row
             if s.items is not None and s.walls == segment.walls and self.stops.at(s.x0) is None
@@ -230,7 +234,7 @@ class Surroundings:
 
     def _is_in_column(self, segment: Segment) -> bool:
         flush_right = segment.items is None and self._ends.several(segment.x1)
-        return flush_right or self.stops.several(segment.x0)
+        return flush_right or segment.column is not None or self.stops.several(segment.x0)
 
     def down(self, segment: Segment, height: float) -> tuple[float, float]:
         """From where to where a segment on its side is masked: between lines that run across.
@@ -295,23 +299,60 @@ def strips_of(
     """Where the touched segments of a row are set anew, from left to right."""
     strips: list[Strip] = []
     reached = stops.margin
+    starts = _find_starts(row, stops, line_at.size)
     for at, segment in enumerate(row):
         if segment.items is None:
             reached = segment.x1 + line_at.size * SPACE
             continue
         if is_turned(segment, usual) or climbs(segment.words, usual):
             continue
-        stop = stops.at(segment.x0)
         before, after = segment.walls
         beside = reached if before is None else max(reached, before + _OFF_WALL)
-        start = beside if stop is None else stop
-        limit = _limit(row[at + 1 :], stops, width)
+        start = beside if (own := starts[at]) is None else own
+        following = (later - 2.0 for later in starts[at + 1 :] if later is not None)
+        limit = next(following, width - _RIGHT_MARGIN)
         if after is not None:
             limit = min(limit, after - 1.0)
+        column = segment.column
+        is_name = len(segment.items) <= _SHORT and any(item.label for item in segment.items)
+        if is_name and column and column.rounded:
+            # A short name may have been set to the right. Its label takes the room to its left.
+            start = min(start, max(limit - _ROOMY * _wide(segment) * line_at.size, beside))
+        anchor = (column.x, column.alignment) if column and column.alignment != LEFT else None
         place = (start, limit, line_at.base, line_at.size)
-        strips.append(Strip(segment, segment.items, *place))
+        strips.append(Strip(segment, segment.items, *place, anchor=anchor))
         reached = min(max(reached, start) + _wide(segment) * line_at.size, _FURTHEST * width)
     return strips
+
+
+def _find_starts(row: Sequence[Segment], stops: Stops, size: float) -> list[float | None]:
+    """Return where each segment of a row may begin. It is None for one without a column."""
+    starts: list[float | None] = []
+    taken = _RIGHT_MARGIN  # The room up to here belongs to what stands further left.
+    is_after_change = False
+    for segment in row:
+        column = segment.column
+        start: float | None
+        if segment.items is None:
+            start = segment.x0
+        elif column is None:
+            start = stops.at(segment.x0)
+        elif column.alignment == LEFT:
+            start = column.x
+        else:
+            # It reaches to the left as far as its labels need, and shares that room with a change.
+            needed = column.x - column.alignment * _ROOMY * _wide(segment) * size
+            wall, _ = segment.walls
+            least = (taken + column.x) / 2 if is_after_change and wall is None else taken
+            start = max(needed, least, 0.0 if wall is None else wall + _OFF_WALL)
+        starts.append(start)
+
+        is_after_change = segment.items is not None
+        if segment.items is None:
+            taken = segment.x1 + size * SPACE
+        elif column:
+            taken = column.x
+    return starts
 
 
 def _keep_in_columns(strips: Sequence[Strip], untouched: Sequence[Segment]) -> list[Strip]:
@@ -334,14 +375,6 @@ def _wide(segment: Segment) -> float:
     """About how wide a touched segment is set, in font sizes: by what it shows only."""
     letters = sum(len(item.text) + 1 for item in segment.items or ())
     return max(_LETTER * letters + 1, 4.0)
-
-
-def _limit(after: Sequence[Segment], stops: Stops, width: float) -> float:
-    for segment in after:
-        fixed = segment.x0 if segment.items is None else stops.at(segment.x0)
-        if fixed is not None:
-            return fixed - 2.0
-    return width - _RIGHT_MARGIN
 
 
 def blanks_of(

@@ -100,7 +100,8 @@ class Witness:
         assert self.grounds is not None
         if not self._typed:
             self._models = may_use_models(reading)
-        number, kept, ground = changes.number, [], 0
+            self._notes = list_notes(reading)
+        number, kept, words, ground = changes.number, [], [], 0
         if number in self.grounds:  # else it is a closing page
             ground = self.grounds.identify(number)
             page = next(page for page in reading.pages if page.number == number)
@@ -110,10 +111,11 @@ class Witness:
                 for word in self._list_kept(page)
                 if overlaps(reading.recognised, word.start, word.end)
             ]
+            own_words = (word for word in page.words if not is_note(word, self._notes))
+            words = [describe_word(reading.text, word, 1) for word in own_words]
         places = [(box.x0, box.y0, box.x1, box.y1) for box in boxes if box.page == number]
-        self._typed.append(
-            _describe_changes(changes) | {"kept": kept, "ground": ground, "boxes": places}
-        )
+        claim = {"kept": kept, "ground": ground, "boxes": places, "words": words}
+        self._typed.append(_describe_changes(changes) | claim)
 
     def _list_kept(self, page: Page) -> list[Word]:
         return [

@@ -21,6 +21,7 @@ import pypdfium2.raw as pdfium
 from PIL import Image
 
 from services.redaction.proof.cmaps import character_map
+from services.redaction.proof.column_check import MOVED, Shown, has_moved_word
 from services.redaction.proof.evidence import Evidence, TypedClaim
 from services.redaction.proof.memo import make_key
 from services.redaction.proof.page_proof import PIXELS, PageProof
@@ -130,6 +131,9 @@ class TypedProof:
             raise _Unexpected
         if any(_stands_in(box, word, height) for box in claim.boxes for word in words):
             yield Finding(0, PIXELS, NOT_OPAQUE, number)
+        shown = [Shown(word.text, word.x0, height - word.base) for word in words]
+        if has_moved_word(claim.words, shown):
+            yield Finding(0, PIXELS, MOVED, number)
         yield from self._check_picture(number, page, claim)
 
     def _list_visible(self, text: bytes, resources: Any) -> Iterator[_Word]:

@@ -74,11 +74,13 @@ class TypedClaim:
     """A page that is said to be type over a ground, which is a page of ``Evidence.grounds``.
 
     ``changes`` were made to the ground. No word may be set inside the ``boxes``, given in points.
+    ``words`` are those of the source's page, also in points.
     """
 
     ground: int
     changes: Changes
     boxes: tuple[tuple[float, ...], ...] = ()
+    words: tuple[Seen, ...] = ()
 
 
 @dataclass(slots=True)
@@ -161,8 +163,10 @@ def _read_typed(given: object) -> dict[int, TypedClaim]:
     for page in given if isinstance(given, list) else ():
         with suppress(TypeError, KeyError, ValueError):
             boxes = tuple((float(a), float(b), float(c), float(d)) for a, b, c, d in page["boxes"])
+            short = [word for word in page.get("words", ()) if len(word[0]) <= _LONGEST]
+            words = tuple(map(_word, short[:_MOST_WORDS]))
             claims[int(page["number"])] = TypedClaim(
-                int(page["ground"]), _read_changes(page), boxes
+                int(page["ground"]), _read_changes(page), boxes, words
             )
     return claims
 

@@ -63,7 +63,7 @@ class Source:
         register = Register("", (Entry(label, EntryKind.PERSON, names=(name,)),))
         spans = [
             Span(*found.span(), Category.PERSON, label, Reason.DIRECT_ID, "register", 1.0, label)
-            for found in re.finditer(re.escape(name), self.reading.text)
+            for found in re.finditer(r"\s".join(map(re.escape, name.split(" "))), self.reading.text)
         ]
         return pipeline.Wanted(REVIEWER, register, spans, "Document 1", **more)
 

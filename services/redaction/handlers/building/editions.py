@@ -108,6 +108,7 @@ _FOUND_AS = {
     "cover-not-opaque": "a cover that can be seen through",
     "ink-lost": "ink of the original that is missing",
     "ink-added": "ink that the original does not have",
+    "word-moved": "a word that has left its column",
     "hidden-ink-as-label": "a label that shows covered ink",
     "picture-not-proved": "a picture that was not proved",
 }

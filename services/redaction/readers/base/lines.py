@@ -21,6 +21,7 @@ _COLUMN_GAP = 0.65
 _SPACED_RUN = 4
 _FRAGMENT, _MOSTLY, _BESIDE = 2, 0.6, 2
 _CLEARLY_WIDER = 1.8
+_WIDEST_SPACING = 1.25  # of the size of type
 _SAME_EDGE, _EVEN = 2.0, 0.5
 _TOUCHING = 0.5
 _BEARINGS = 0.15  # of a typewritten character: the white on both sides of its ink
@@ -169,9 +170,9 @@ class Line:
 
 def _measure_pitch(words: Sequence[RawWord]) -> float:
     """Return the width of every character in a line of typewriting, or 0 for other type."""
-    longest = max(words, key=lambda word: len(word.text))
-    if sum(map(str.isalpha, longest.text)) < _LEAST_LETTERS:
+    if sum(letter.isalpha() for word in words for letter in word.text) < _LEAST_LETTERS:
         return 0.0  # figures have one width in any type
+    longest = max(words, key=lambda word: len(word.text))
     pitch = (longest.x1 - longest.x0) / (len(longest.text) - _BEARINGS)
     if pitch <= 0:
         return 0.0
@@ -343,18 +344,27 @@ def _letter_gap(words: list[RawWord]) -> float:
     gaps = [word.x0 - before.x1 for before, word in pairwise(words)]
     small = median(gaps)
     wide = sum([gap > _CLEARLY_WIDER * small for gap in gaps])
-    return small if small > 0 and wide > 1 else 0.0
+    # Letters that stand further apart are marks in the columns of a table.
+    is_spacing = 0 < small <= _WIDEST_SPACING * words[0].size
+    return small if is_spacing and wide > 1 else 0.0
 
 
 def _pulled_together(words: list[RawWord], widest: float) -> list[RawWord]:
     joined = [words[0]]
-    for word in words[1:]:
+    for before, word in pairwise(words):
         last = joined[-1]
-        if 0 <= word.x0 - last.x1 <= widest and not (word.opens_cell or word.note or last.note):
+        # A whole word is not letter-spaced. It may be a name before a row of marks.
+        has_whole_word = _is_whole_word(before) or _is_whole_word(word)
+        stands_apart = has_whole_word or word.opens_cell or word.note or last.note
+        if 0 <= word.x0 - last.x1 <= widest and not stands_apart:
             joined[-1] = _as_one(last, word)
         else:
             joined.append(word)
     return joined
+
+
+def _is_whole_word(word: RawWord) -> bool:
+    return sum(map(str.isalpha, word.text)) > _LEAST_LETTERS
 
 
 def _as_one(first: RawWord, word: RawWord) -> RawWord:

@@ -182,7 +182,10 @@ class GlyphShapes:
 
     def _substitute(self, font: SourceFont, face: str) -> Substitute:
         samples = self._samples[font].items()
-        ratios = [shape.width / _draw_shape(text, face).width for text, shape in samples]
+        # A face that was made to stand in for a font has the same advances, but not the same ink.
+        ratios = [
+            shape.advance / choose_subset(face, text).measure(text) for text, shape in samples
+        ]
         # In coarse steps, so that it does not follow which letters the file happens to have.
         return Substitute(face, round(median(ratios or [1.0]), 1))
 
