@@ -57,6 +57,8 @@ _AFTER_TITLE = re.compile(
     r"(?P<surname>[A-Z][A-Za-z]+)(?=[\t\n]|   |\Z)"
 )
 _LINE_HEADING = re.compile(r"(?<=\n)(?P<first>[A-Z][a-z]+)(?: [a-z]+){1,2}:")
+_NAME_AND_MARKS = re.compile(r"(?P<name>[^\s,]{2,}(?: [^\s,]{2,})+)(?:[ \t]+[A-Z])+")
+_END_OF_CELL = re.compile(r" ?(?:[\t\r\n|]| [ \t]|\Z)|  ")
 _MEASURE = re.compile(r"(?:(?<![\w/:.-])\d+(?:\.\d+)?(?: ?[a-z%/]+)?\s+|/ ?)\Z")  # not a date
 _PAGE = 3_000  # characters
 _OWN_GUESSES = frozenset((RULES, LEARNED, MODEL))
@@ -110,7 +112,7 @@ def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> 
             ended.append(moved(span, span.start, pieces[-2].end))
         else:
             ended += _end_guessed_name(text, span, pieces, crossed)
-    return ended
+    return [_drop_marks(text, span) for span in ended]
 
 
 def find_surnames_after_titles(text: str) -> Iterator[Span]:
@@ -123,6 +125,22 @@ def find_surnames_after_titles(text: str) -> Iterator[Span]:
             yield made_by(_TITLED)(
                 start, end, Category.PERSON, "Person", Reason.THIRD_PARTY, RULES, _FIRM
             )
+
+
+def _drop_marks(text: str, span: Span) -> Span:
+    """Return a guess without the bare letters that end its cell or line after a whole name.
+
+    No initial follows a forename and a surname, so those are the marks of the next columns.
+    """
+    if span.category not in PEOPLE or span.detector not in {REGISTER, *_OWN_GUESSES}:
+        return span
+    found = _NAME_AND_MARKS.fullmatch(text, span.start, span.end)
+    if found is None or span.rule == REGISTER or not _END_OF_CELL.match(text, span.end):
+        return span
+    first, *_, last = map(fold_word, found["name"].split())
+    if not is_given_name(first) or is_given_name(last):
+        return span
+    return moved(span, span.start, found.end("name"))
 
 
 def _cut(start: int, end: int, gaps: Sequence[Gap]) -> list[Range]:

@@ -156,3 +156,16 @@ def test_a_short_name_in_capitals_is_no_initials(name):
     guess = Span(6, len(text), Category.PERSON, "Person", Reason.THIRD_PARTY, "learned", 0.85)
     written = name.title()
     assert list_mentions(f"{written} said so.", list_names(text, [guess])) == [written]
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("Maureen Okonkwoh X", "Maureen Okonkwoh"),
+        ("Sarah Jane B", "Sarah Jane B"),
+        ("Stacey B", "Stacey B"),
+    ],
+)
+def test_a_mark_after_a_whole_name_is_no_initial(line, name):
+    """In a printed log, one space parts a name that fills its column from the next cell."""
+    assert list_people(f"Name             Came Refused\n{line}\n") == [name]
