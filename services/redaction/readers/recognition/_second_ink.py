@@ -11,7 +11,7 @@ from functools import reduce
 from statistics import median
 from typing import NamedTuple, cast
 
-from PIL import Image, ImageChops, ImageFilter
+from PIL import Image, ImageChops, ImageFilter, ImageStat
 
 from services.redaction.imaging.pixels import above, below, grown, opened
 from services.redaction.readers.base.lines import RawWord
@@ -19,6 +19,8 @@ from services.redaction.readers.recognition.background import paper_of
 
 SCALE = 2
 """Pixels to a point."""
+RULE_REACH = 14
+"""Pixels to either side: a straight line that runs on so far is a rule."""
 
 _GRAIN = 4  # pixels to a cell of the ground
 _GROUND_REACH = 15  # cells to either side: a shade that runs on so far is no letter
@@ -30,7 +32,6 @@ _CLEARLY = 8  # of 255: so much more of the second ink than of paper is nearby
 _SMEAR = 0.25  # of the print's own colour
 _NEARBY = 2  # pixels
 _RULE_SIDE = 4  # pixels from a rule's middle to the paper beside it
-_RULE_REACH = 14  # pixels to either side
 
 
 class Inks(NamedTuple):
@@ -41,6 +42,24 @@ class Inks(NamedTuple):
     coloured: Image.Image
     rules: Image.Image
     leaning_rules: Image.Image
+    depths: Image.Image  # in RGB, and no mask: the print is grey in it
+
+    def measure_tint(self, box: tuple[int, int, int, int], mask: Image.Image) -> float:
+        """Return by how many shades the ink in a box differs from the print's colour on average.
+
+        The ``mask`` is as large as the box, and says which of its pixels count.
+        """
+        if mask.getbbox() is None:
+            return 0.0
+        means = ImageStat.Stat(self.depths.crop(box), mask).mean
+        return max(means) - min(means)
+
+    def has_one_colour(self, box: tuple[int, int, int, int]) -> bool:
+        """Return whether the coloured ink in a box is coloured as a whole.
+
+        A screen gives black letters a red fringe and a blue one, which cancel each other.
+        """
+        return self.measure_tint(box, self.coloured.crop(box)) > _COLOURED
 
 
 def part_inks(page: Image.Image, words: Sequence[RawWord]) -> Inks:
@@ -79,7 +98,7 @@ def part_inks(page: Image.Image, words: Sequence[RawWord]) -> Inks:
     leaning = ImageChops.lighter(
         _find_rules(grey, 0, 1, sway=_NEARBY), _find_rules(unbroken, 0, 1, sway=_NEARBY)
     )
-    return Inks(printed, second, coloured, rules, leaning)
+    return Inks(printed, second, coloured, rules, leaning, Image.merge("RGB", balanced))
 
 
 def _multiply(band: Image.Image, factor: float) -> Image.Image:
@@ -133,5 +152,5 @@ def _find_rules(grey: Image.Image, across: int, down: int, sway: int = 0) -> Ima
     after = ImageChops.offset(grey, -_RULE_SIDE * down, -_RULE_SIDE * across)
     thin = above(ImageChops.subtract(ImageChops.darker(before, after), grey), _SEEN / 2)
     widened = grown(thin, (sway * down, sway * across))
-    long = opened(widened, (_RULE_REACH * across, _RULE_REACH * down))
+    long = opened(widened, (RULE_REACH * across, RULE_REACH * down))
     return grown(long, (_NEARBY, _NEARBY))

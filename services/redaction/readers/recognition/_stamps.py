@@ -16,11 +16,12 @@ from PIL import Image, ImageChops, ImageFilter, ImageOps
 
 from services.redaction.domain.reading import SpotKind
 from services.redaction.imaging.components import Component, draw_runs, find_components
-from services.redaction.imaging.pixels import above, dark_on_light, ground_of, grown
+from services.redaction.imaging.pixels import above, dark_on_light, grown
 from services.redaction.readers.base.assemble import Assembly, Found, FoundStamp
 from services.redaction.readers.base.lines import Box, RawWord, around
 from services.redaction.readers.marks.mark import get_box, is_within, pad_box
 from services.redaction.readers.recognition import ocr
+from services.redaction.readers.recognition._crossed_words import OUTSIZE, find_crossings, to_pixels
 from services.redaction.readers.recognition._pen_across_print import find_pen_across_print
 from services.redaction.readers.recognition._pictured_ticks import read_mark
 from services.redaction.readers.recognition._print_beside import PrintBeside
@@ -39,6 +40,7 @@ _PART_OF_LETTER = 30
 _LEAST_COLOUR = 20  # in one stroke
 _LEAST_LOOSE = 8  # in one stroke, between the lines
 _LEAST_INK = 250  # in a stamp
+_WORD_AREA = 24 * 60  # the box of a word of five letters in 12-point type
 
 # These are lengths in pixels.
 _FILL_SIDE = 14
@@ -53,14 +55,13 @@ _READ_SIDE = 400  # recognition reads a watermark better when it is small
 _GLANCE_SIDE = 150  # enough to tell how a stamp lies
 
 _FILLED = 0.75  # of its box: so much ink is a highlight or a shaded cell
-_OUTSIZE = 1.8  # of the usual word's height
 _LEAST_LONG = 2.5  # of the usual word's height
-_INKED_WORD = 0.03  # of a word's box: with less of the print's ink it is not print
 _ON_PRINT = 0.1  # of a stamp's ink
 _FRAMED = 0.85  # of a row of pixels: so much ink is a side of a frame
 _MOST_LEFT = 0.08  # of a stamp's ink, which may lie outside the words that were read
 _MANY_STROKES = 6  # so many are offered even if recognition finds no writing in them
 _MOST_READ = 8  # stamps on a page; further ones are offered without a reading
+_MOST_PIECES = 4  # of a stamp that is offered: each is a question for the officer
 _BY_HAND = 0.7  # of a writing's ink: so much lies in the words of a signature
 _HELD = 0.8  # of a writing's ink: a region that holds so much leaves only the ends of strokes
 
@@ -132,8 +133,11 @@ def _find_in_second_ink(inks: Inks, words: Sequence[RawWord], known: Sequence[Bo
     """Return the writing in a second ink that lies on print."""
     handwritten = [get_box(word) for word in words if word.handwritten]
     found = _Writings([], [], [], [])
+    crossed, clear = find_crossings(inks, words)
+    # A word's own letters are no part of a stamp, whatever their colour or shade.
+    inks = inks._replace(second=ImageChops.subtract(inks.second, clear))
     readings = 0
-    for strokes, box, ink, level in _list_writings_on_print(inks, words, known):
+    for strokes, box, ink, level in _list_writings_on_print(inks, crossed, words, known):
         if _measure_share(ink, box, handwritten) >= _BY_HAND:
             # Recognition did not pass over it, so it stands beside the print that it touches.
             if _measure_share(ink, box, known) < _HELD:
@@ -141,30 +145,33 @@ def _find_in_second_ink(inks: Inks, words: Sequence[RawWord], known: Sequence[Bo
             continue
         readings += 1
         said, is_whole = _read(level) if readings <= _MOST_READ else (None, False)
-        if said == [] and len(strokes) < _MANY_STROKES:
-            continue  # a ring or an arrow
+        says_nothing = said is not None and all(len(word.text) == 1 for word in said)
+        if says_nothing and len(strokes) < _MANY_STROKES:
+            continue  # a ring or an arrow, which may be read as lone signs such as "C"
         bands = list(_list_bands(ink, box))
         legible = [word.text for word in said or () if not word.unread]
         if text := " ".join(legible):
             found.stamps.append(FoundStamp(text, bands))
         if not is_whole:
-            found.unread_stamps.append(around(bands))
+            found.unread_stamps.extend(_join_bands(bands, clear))
     return found
 
 
 def _list_writings_on_print(
-    inks: Inks, words: Sequence[RawWord], known: Sequence[Box]
+    inks: Inks, crossed: Image.Image, words: Sequence[RawWord], known: Sequence[Box]
 ) -> Iterator[tuple[list[Component], _PixelBox, Image.Image, Image.Image]]:
-    """Yield each writing's strokes, its box, its ink, and that ink set level."""
+    """Yield each writing's strokes, its box, its ink, and that ink set level.
+
+    ``crossed`` is a mask of the printed words that have other ink across them.
+    """
     printed = [word for word in words if not (word.doubtful or word.handwritten)]
-    print_boxes = _draw_printed_words(inks, words)
     shortest = _LEAST_LONG * SCALE * median(word.y1 - word.y0 for word in printed)
     for strokes in _list_writings(inks, words):
         box = pad_box(around(stroke.box for stroke in strokes), 0)
         ink = draw_runs((run for stroke in strokes for run in stroke.runs), box)
         if is_within(_scale(box, 1 / SCALE), known):
             continue
-        if _count(ImageChops.darker(ink, print_boxes.crop(box))) < _ON_PRINT * _count(ink):
+        if _count(ImageChops.darker(ink, crossed.crop(box))) < _ON_PRINT * _count(ink):
             continue  # a heading in colour, or an answer by hand
         if all(read_mark(draw_runs(stroke.runs, stroke.box)) for stroke in strokes):
             continue  # ticks and crosses
@@ -174,6 +181,23 @@ def _list_writings_on_print(
         if _count(level) > _FILLED * level.width * level.height:
             continue  # a shaded cell that its letters and rules have cut into pieces
         yield strokes, box, ink, level
+
+
+def _join_bands(bands: Sequence[Box], clear: Image.Image) -> list[Box]:
+    """Return a few boxes that hold a stamp's bands, and little of the ``clear`` print beside them.
+
+    One box round a slanting stamp would take whole lines that the stamp only passes through.
+    """
+
+    def count_lost(boxes: Iterable[Box]) -> int:
+        return sum(_count(clear.crop(pad_box(_scale(box, SCALE), 0))) for box in boxes)
+
+    choices: list[list[Box]] = []
+    for count in range(1, _MOST_PIECES + 1):
+        step = math.ceil(len(bands) / count)
+        choices.append([around(bands[top : top + step]) for top in range(0, len(bands), step)])
+    least = min(map(count_lost, choices))
+    return next(boxes for boxes in choices if count_lost(boxes) <= least + _WORD_AREA)
 
 
 def _measure_share(ink: Image.Image, place: _PixelBox, boxes: Sequence[Box]) -> float:
@@ -198,10 +222,6 @@ def _scale(box: Sequence[float], factor: float) -> Box:
 def _scale_word(word: RawWord, factor: float) -> RawWord:
     x0, y0, x1, y1 = _scale(get_box(word), factor)
     return replace(word, x0=x0, y0=y0, x1=x1, y1=y1)
-
-
-def _to_pixels(word: RawWord, margin: int = 0) -> _PixelBox:
-    return pad_box(_scale(get_box(word), SCALE), margin)
 
 
 def _list_writings(inks: Inks, words: Sequence[RawWord]) -> list[list[Component]]:
@@ -262,11 +282,11 @@ def _is_answer(stroke: Component, ticked: Sequence[RawWord]) -> bool:
 
 def _erase_words(ink: Image.Image, words: Sequence[RawWord]) -> Image.Image:
     """Return the ink between the lines. An outsize word may be a part of a watermark, and stays."""
-    tallest = _OUTSIZE * median(word.y1 - word.y0 for word in words)
+    tallest = OUTSIZE * median(word.y1 - word.y0 for word in words)
     loose = ink.copy()
     for word in words:
         if word.turned or word.y1 - word.y0 <= tallest:
-            loose.paste(0, _to_pixels(word, SCALE))
+            loose.paste(0, to_pixels(word, SCALE))
     return loose
 
 
@@ -292,22 +312,6 @@ def _group_strokes(strokes: Sequence[Component], size: tuple[int, int]) -> list[
     for stroke in strokes:
         groups[area_of_cell[stroke.box[0] // _CELL, stroke.box[1] // _CELL]].append(stroke)
     return [group for group in groups if _add_up(group) >= _LEAST_INK]
-
-
-def _draw_printed_words(inks: Inks, words: Sequence[RawWord]) -> Image.Image:
-    """Return a mask of the boxes of those words that are in the ink of the print."""
-    on_words = Image.new("L", inks.print.size)
-    letters = ImageChops.subtract(inks.print, inks.rules)
-    any_ink = ImageChops.lighter(inks.print, inks.second)
-    for word in words:
-        place = _to_pixels(word)
-        own = letters.crop(place)
-        if word.handwritten or _count(own) <= _INKED_WORD * own.width * own.height:
-            continue
-        has_light_letters = ground_of(any_ink, place, SCALE) > 0
-        if not has_light_letters:
-            on_words.paste(255, place)
-    return on_words
 
 
 def _set_level(ink: Image.Image) -> Image.Image:
@@ -350,7 +354,7 @@ def _read(level: Image.Image) -> tuple[list[RawWord] | None, bool]:
     left = above(letters, 127)
     inked = _count(left)
     for word in words:
-        left.paste(0, _to_pixels(word, SCALE))
+        left.paste(0, to_pixels(word, SCALE))
     is_sure = not any(word.doubtful for word in words)
     return words, is_sure and _count(left) <= _MOST_LEFT * inked
 

@@ -22,6 +22,7 @@ from services.redaction.engine.guessed_words import allow_for_misreading
 from services.redaction.engine.past_notes import detect_past_notes
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.lines import RawWord
+from services.redaction.readers.marks.mark import find_words_under
 from services.redaction.readers.recognition import ocr
 from services.redaction.readers.recognition._stamps import add_stamps
 from shared.domain.audience import Audience
@@ -112,9 +113,9 @@ def test_a_stamp_that_cannot_be_read_is_offered_whole(monkeypatch, answer):
     monkeypatch.setattr(ocr, "recognise", lambda *_: answer)
     page, words = print_page()
     stamped, ink = stamp(page, "Copy for Imogen", GREY, 34, 15)
-    text, _, [(box, kind)] = search(scan(stamped), words)
-    assert (text, kind) == ("", SpotKind.STAMP)
-    assert is_covered(ink, [box])
+    text, _, regions = search(scan(stamped), words)
+    assert (text, {kind for _, kind in regions}) == ("", {SpotKind.STAMP})
+    assert is_covered(ink, [box for box, _ in regions])
 
 
 def test_headings_rules_ticks_rings_and_highlights_in_colour_are_no_stamps():
@@ -157,6 +158,64 @@ def test_the_leaning_rules_of_a_photographed_table_are_no_stamp():
     for left in (200, 222, 244, 266, 288, 310):
         ImageDraw.Draw(page).line((left, 45, left + 26, 250), GREY, 3)
     assert search(scan(page), words) == ("", [], [])
+
+
+@pytest.mark.parametrize("colour", [(70, 120, 134), (40, 70, 130), (0, 0, 238)])
+def test_links_above_and_below_a_line_of_a_screenshot_are_no_stamp(colour):
+    """The underline and the thin strokes of a small link have too little colour to be told by."""
+    screen, words = Image.new("RGB", (SIZE[0] * 2 // 3, SIZE[1] * 2 // 3), "white"), []
+    pen = ImageDraw.Draw(screen)
+    font = ImageFont.truetype(FONT_FILES / "faces/arimo-regular.ttf", 12)
+    heading = ["From: duty.desk@x.gov.uk", "Date: Monday 14 March", "To: early.help@x.gov.uk"]
+    for number, line in enumerate([*heading, *LINES]):
+        x, y = 20.0, 10 + 14 * number
+        for text in line.split():
+            x0, y0, x1, y1 = pen.textbbox((x, y), text, font)
+            pen.text((x, y), text, colour if "@" in text else "black", font)
+            if "@" in text:
+                pen.line((x0, y + 12, x1, y + 12), colour)
+            box = [0.75 * edge for edge in (x0, y0, x1, y1)]
+            words.append(RawWord(text, *box, size=9, group=number, recognised=True))
+            x += font.getlength(f"{text} ")
+    assert search(screen.resize(SIZE, Image.Resampling.LANCZOS), words) == ("", [], [])
+
+
+def test_pale_print_beside_a_signature_is_no_stamp():
+    """A scanner that stores a signature in grey does so with the print near it too."""
+    page, words = print_page()
+    pale = Image.new("L", SIZE)
+    font = ImageFont.truetype(FONT_FILES / "faces/arimo-bold.ttf", 24)
+    x0, y0 = round(2 * words[-2].x0), round(2 * words[-2].y0)
+    page.paste("white", (x0, y0 - 2, SIZE[0], SIZE[1]))
+    ImageDraw.Draw(page).text((x0, 220), "un", "black", font)
+    ImageDraw.Draw(pale).text((x0 + font.getlength("un"), 220), "answered", 255, font)
+    box = [edge / 2 for edge in ImageDraw.Draw(pale).textbbox((x0, 220), "unanswered", font)]
+    words[-2:] = [RawWord("unanswered", *box, size=12, group=5, recognised=True)]
+    ImageDraw.Draw(pale).line([(x0 + 12 * n, 254 + n % 2 * 30) for n in range(12)], 255, 4)
+    page.paste((120, 120, 120), mask=pale)
+    assert search(scan(page, "L"), words) == ("", [], [])
+
+
+def test_a_stamp_that_keeps_within_a_line_is_still_found():
+    """Recognition may be sure of the print there, and its boxes then hold both inks."""
+    page, words = print_page()
+    page, ink = stamp(ImageChops.offset(page, 0, 11), "IMOGEN THACKRAY", BLUE, 11, 0)
+    for word in words:
+        word.y0, word.y1 = word.y0 + 3.5, word.y1 + 7.5
+    _, boxes, regions = search(scan(page), words)
+    assert is_covered(ink, [*boxes, *(box for box, _ in regions)])
+
+
+def test_a_slanting_stamp_that_is_offered_leaves_the_print_in_its_corners(monkeypatch):
+    """One box round it would take words that no other ink comes near."""
+    monkeypatch.setattr(ocr, "recognise", lambda *_: None)
+    page, words = print_page()
+    stamped, ink = stamp(page, "COPY FOR IMOGEN THACKRAY", RED, 18, 20)
+    _, _, regions = search(scan(stamped), words)
+    boxes = [box for box, _ in regions]
+    assert is_covered(ink, boxes)
+    [in_corner] = [word for word in words if word.text == "called"]
+    assert not any(find_words_under(box, [in_corner]) for box in boxes)
 
 
 def read_stamp(said):
