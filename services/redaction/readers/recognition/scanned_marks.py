@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from itertools import zip_longest
+from itertools import accumulate, zip_longest
 from operator import sub
 from statistics import median_high
 
@@ -23,6 +23,8 @@ _LINE, _ANSWER, _RING_WIDTH = 20, 48, 120  # points: the height of a cover, and 
 _MOST_OPTIONS = 9
 _HOLES = 0.03  # of a solid bar
 _SLICE = 6  # points
+_EDGE = 2  # points: print whose edges are blurred further cannot be read
+_BEYOND = 2 * _SLICE  # points from a strip's edge, within which the paper shows
 
 
 def find_scanned_marks(
@@ -106,6 +108,10 @@ def _is_as_named(one: Mark, page: Image.Image, grey: Image.Image) -> bool:
     ground = ImageStat.Stat(shades).median[0] if any(shades) else 0
     if not one.on_words and ground > max(_DARK, ImageStat.Stat(grey).median[0]):
         return False  # paper in a dim light
+    # Words under near black were struck out, even with a soft brush, and must not be shown.
+    is_struck_out = one.on_words and ground < _CONTRAST
+    if not is_struck_out and not _has_sharp_edges(grey, (x0, y0, x1, y1), ground):
+        return False  # a shadow
     return any(shades) and sum(shades[ground + _BLUR :]) <= _HOLES * sum(shades)
 
 
@@ -132,6 +138,37 @@ def _has_ends(grey: Image.Image, box: tuple[int, int, int, int]) -> bool:
 
     ends = ((x0 - _SLICE - 1, x0 + 1), (x1 + 1, x1 - _SLICE - 1))
     return any(measure(outside) - measure(inside) > _BLUR for outside, inside in ends)
+
+
+def _has_sharp_edges(grey: Image.Image, box: tuple[int, int, int, int], ground: int) -> bool:
+    """Return whether a dark strip stops abruptly on two opposite sides, as a bar does.
+
+    A shadow fades. Where it lies against the edge of a sheet, it is sharp on that side alone.
+    """
+    x0, y0, x1, y1 = box
+    across, down = (x1 - x0) // 3, (y1 - y0) // 3
+    # The middle third of each side is enough, and leaves out the round corners that a pen makes.
+    # A strip may be one line of a higher bar, so its edges are looked for all across the page.
+    upright = grey.crop((x0 + across, 0, x1 - across, grey.height))
+    level = grey.crop((0, y0 + down, grey.width, y1 - down)).transpose(Image.Transpose.TRANSPOSE)
+    for band, middle in ((upright, (y0 + y1) // 2), (level, (x0 + x1) // 2)):
+        rows = (band.crop((0, y, band.width, y + 1)).tobytes() for y in range(band.height))
+        shades = [sorted(row)[3 * len(row) // 4] for row in rows]  # of what lies between letters
+        if all(_rises_abruptly(way, ground) for way in (shades[middle::-1], shades[middle:])):
+            return True
+    return False
+
+
+def _rises_abruptly(shades: Sequence[int], ground: int) -> bool:
+    """Return whether shades that leave a ground make most of their way to the paper in one step."""
+    leaving = (index for index, shade in enumerate(shades) if shade > ground + _TINGE)
+    start = next(leaving, None)
+    if start is None:
+        return False
+    # Only the lightest shade so far counts, or a letter in a shadow would make a step.
+    edge = list(accumulate(shades, max))[max(start - _EDGE, 0) : start + _BEYOND]
+    steepest = max(map(sub, edge[_EDGE:], edge), default=0)
+    return 2 * steepest > max(edge) - ground
 
 
 def _is_in_line(one: Mark, words: Sequence[RawWord]) -> bool:
