@@ -64,6 +64,7 @@ from services.redaction.readers.pdfs.scanned_pages import (
     draw_scan,
     needs_enlarging,
 )
+from services.redaction.readers.pdfs.sheets_of_writing import find_sheets
 from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import read_ticks
 from services.redaction.readers.pdfs.underlines import Underline, find_underlines, select_answers
@@ -287,6 +288,8 @@ class _PageReader:
         images = [turn.box(box, size) for box in self._drawn.images]
         found = self._found + unread_regions.drawn_by_pen(curves, words, turn.size(size))
         is_typed = self._source is PageSource.TEXT
+        sheets = find_sheets(images, words, turn.size(size), self._draw_without_typed_words)
+        images = [(0, 0, *turn.size(size)) if box in sheets else box for box in images]
         pictures = images if is_typed else unread_regions.list_pictures(images, turn.size(size))
         beside = PrintBeside(words, turn.size(size), self._draw_without_typed_words, pictures)
         if self._source is not PageSource.NONE:
@@ -315,6 +318,7 @@ class _PageReader:
                 return found
             if unread_regions.has_faint_marks(picture, found, words):
                 self._warnings.add("faint-marks")
+        if sheets or not is_typed:
             found += add_stamps(
                 self._assembly, self._index + 1, turn.size(size), self._draw_upright, words, found
             )

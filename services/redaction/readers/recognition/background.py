@@ -167,6 +167,17 @@ def as_plain_paper(page: Image.Image, read: Sequence[RawWord]) -> Image.Image | 
     return plain if _is_flat(plain.crop(text).histogram(), paper) and colour <= _PALE else None
 
 
+def draw_paper(grey: Image.Image) -> Image.Image:
+    """Return a mask of all that has the shade of a grey page's paper."""
+    paper = paper_of(grey)
+    return grey.point(lambda shade: 255 * (abs(shade - paper) <= _SAME))
+
+
+def draw_pale(page: Image.Image) -> Image.Image:
+    """Return a mask of all that has less colour than skin, on a page in colour."""
+    return below(page.convert("HSV").getchannel("S"), _PALE + 1)
+
+
 def without_panels(
     page: Image.Image, read: Sequence[RawWord], skin: Callable[[Image.Image], Image.Image]
 ) -> Image.Image:

@@ -33,6 +33,7 @@ from services.redaction.readers.marks.mark import get_box, is_option, pad_box
 from services.redaction.readers.recognition.background import (
     A_TEXT,
     as_plain_paper,
+    draw_paper,
     paper_of,
     without_panels,
 )
@@ -113,7 +114,8 @@ def find_spots(
     known = [box for box, _ in found]
     small = _find_small_pictures(page, bare, words)
     found += [(box, SpotKind.PICTURE) for box in small if not _within(box, known)]
-    if not pictures and len(read) < A_TEXT and _is_close_up(page):  # with a date on it, say
+    has_no_text = not pictures and len(read) < A_TEXT  # it may have a date on it
+    if has_no_text and (_is_close_up(page) or _is_scene(bare, found, words)):
         found = [((0, 0, *size), SpotKind.PICTURE)]
     faces = [
         face
@@ -446,6 +448,28 @@ def _is_close_up(page: Image.Image) -> bool:
     """Whether most of a page is skin, which would pass for paper; tinted paper has one shade."""
     skin = ImageStat.Stat(page.convert("L"), _skin(page))
     return skin.count[0] > page.width * page.height / 2 and _spread_of(skin.h) > _ONE_SHADE
+
+
+def _is_scene(bare: Image.Image, found: Sequence[Found], words: Sequence[RawWord]) -> bool:
+    """Return whether most of a page is pictures, and the rest is more than words on paper.
+
+    The rest is then the light parts of the same photograph, which were taken for paper.
+    """
+    pictured = draw_boxes(bare.size, (box for box, kind in found if kind is SpotKind.PICTURE))
+    if 2 * pictured.histogram()[255] <= bare.width * bare.height:
+        return False
+    writing = draw_boxes(bare.size, map(get_box, words))
+    paper = ImageChops.subtract(draw_paper(bare), pictured)
+    explained = ImageChops.lighter(ImageChops.lighter(pictured, writing), paper)
+    return paper.getbbox() is None or explained.histogram()[0] > writing.histogram()[255]
+
+
+def draw_boxes(size: tuple[int, int], boxes: Iterable[Box]) -> Image.Image:
+    """Return a mask of some boxes with their soft edges, one pixel to the point."""
+    mask = Image.new("L", size)
+    for box in boxes:
+        mask.paste(255, pad_box(box, _WORD_MARGIN))
+    return mask
 
 
 def _spread_of(shades: list[int]) -> int:
