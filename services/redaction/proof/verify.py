@@ -43,7 +43,7 @@ from services.redaction.proof.word_counts import _list_lost_words
 from services.redaction.proof.wording import list_missing
 from services.redaction.proof.workbook import table_faults, workbook_faults
 
-VERIFIER = "lockgate-proof/9"
+VERIFIER = "lockgate-proof/10"
 _BEYOND_ASCII = 128
 _CHECKS = (
     "file-name", "raw-bytes", "utf16", "hex", "base64", "streams", "containers", "metadata",
