@@ -16,6 +16,7 @@ from pikepdf import Dictionary, Name, Pdf, Stream
 from services.storage.web.encrypted_file import EncryptedFile
 
 _NOTE = b"picture"
+_CODING = ("/Filter", "/DecodeParms")
 
 
 def _list_pictures(pdf: Pdf) -> dict[int, Any]:
@@ -28,10 +29,9 @@ def _list_pictures(pdf: Pdf) -> dict[int, Any]:
 def defer_pictures(pdf: Pdf, source: int) -> None:
     """Put a note in place of each picture's bytes, in memory only."""
     for one in _list_pictures(pdf).values():
-        note = b"%b %d %d %d" % (_NOTE, source, *one.objgen)
-        one.write(
-            note, filter=one.get("/Filter"), decode_parms=one.get("/DecodeParms"), type_check=False
-        )
+        # The note stays in the file, before the update. It must not keep the picture's filter, or
+        # the verifier would find a stream that it cannot decode.
+        one.write(b"%b %d %d %d" % (_NOTE, source, *one.objgen))
 
 
 def append_pictures(made: EncryptedFile, sources: Sequence[EncryptedFile]) -> None:
@@ -45,8 +45,11 @@ def append_pictures(made: EncryptedFile, sources: Sequence[EncryptedFile]) -> No
                 continue
             with open_pdf(sources[int(source)]) as pdf:
                 for (*_, number, generation), one in some:
-                    data = pdf.get_object(int(number), int(generation)).read_raw_bytes()
-                    head = Dictionary({**dict(one.items()), "/Length": len(data)}).unparse()
+                    picture = pdf.get_object(int(number), int(generation))
+                    data = picture.read_raw_bytes()
+                    coding = {key: picture[key] for key in _CODING if key in picture}
+                    entries = {**dict(one.items()), **coding, "/Length": len(data)}
+                    head = Dictionary(entries).unparse()
                     table.append(b"%d 1\n%010d 00000 n \n" % (one.objgen[0], made.size))
                     made.write(
                         b"%d 0 obj\n%b\nstream\n%b\nendstream\nendobj\n"

@@ -7,8 +7,12 @@ import zipfile
 import pikepdf
 import pypdfium2
 import pytest
+from PIL import Image
 
 from services.commands.demo import files
+from services.commands.demo.cast import register_json
+from services.redaction.editions.pdf_writer import PagePdf, Placed
+from services.redaction.proof.verify import verify_files
 from services.storage.handlers import download_rules
 from services.storage.web import single_pdf
 from services.storage.web.encrypted_file import EncryptedFile
@@ -139,3 +143,12 @@ def test_a_scans_picture_is_in_it_byte_for_byte():
     pages = pypdfium2.PdfDocument(scan)[0], pypdfium2.PdfDocument(_bind(scan))[1]
     before, after = (bytes(next(one.get_objects([3])).get_data()) for one in pages)
     assert before == after
+
+
+def test_the_verifier_can_read_all_of_a_pdf_with_a_deflated_picture():
+    """Every typed page has one. The verifier also reads the objects that an update replaced."""
+    copy = PagePdf(out := io.BytesIO(), title="Document 1")
+    copy.page(200, 100, Image.new("L", (8, 8), 255), [[Placed("Seen at home", 10, 40, 90, 52)]])
+    copy.finish()
+    report = verify_files(register_json(), [("bundle.pdf", _bind(out.getvalue()))], ocr=False)
+    assert report.findings == ()
