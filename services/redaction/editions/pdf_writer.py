@@ -1,7 +1,7 @@
 """Writes a PDF of page pictures with an invisible text layer, object by object, to a stream.
 
 Guarantees: nothing but what is passed in reaches the file; no clock, no random number; memory does
-not grow with the number of pages beyond a few bytes each. One font without glyphs carries the text
+not grow with the number of pages beyond a few bytes each. One font without ink carries the text
 layer: its character map is the identity over whole blocks of 256 characters, so that it does not
 say which letters a document ever held.
 """
@@ -18,11 +18,17 @@ from xml.sax.saxutils import escape
 
 from PIL import Image
 
+from services.redaction.editions._blank_font import (
+    ADVANCE,
+    ASCENT,
+    DESCENT,
+    SPACE_ADVANCE,
+    make_program,
+    pack_glyph_numbers,
+)
 from services.redaction.editions.encode import EncodedImage, encode_image
 from services.redaction.editions.pdf_objects import PdfObjects
 
-_UNIT = 500  # advance of every character, in thousandths of the font size
-_SPACE = 280  # that of a space, which follows a word outside its box: about the gap to the next
 _BRACKET = re.compile(r"[\[\]]")
 _TOUCHING = 0.3  # points between two texts that are one word
 LEFTWARD = re.compile("[\u05d0-\u05ea\u0621-\u064a\u0671-\u06d3]")  # Hebrew and Arabic letters
@@ -195,6 +201,8 @@ class PagePdf:
         self._object(_PLACES, f"<< /Nums [{places}] >>")
 
     def _font(self) -> None:
+        """Writes the layer's font. Its encoding is allowed only for a font that is embedded."""
+        program, glyph_numbers = self._file.reserve(), self._file.reserve()
         self._object(
             _FONT,
             "<< /Type /Font /Subtype /Type0 /BaseFont /Layer /Encoding /Identity-H "
@@ -202,15 +210,19 @@ class PagePdf:
         )
         self._object(
             _CID_FONT,
-            "<< /Type /Font /Subtype /CIDFontType2 /BaseFont /Layer /CIDToGIDMap /Identity "
+            "<< /Type /Font /Subtype /CIDFontType2 /BaseFont /Layer "
+            f"/CIDToGIDMap {glyph_numbers} 0 R "
             "/CIDSystemInfo << /Registry (Adobe) /Ordering (Identity) /Supplement 0 >> "
-            f"/FontDescriptor {_DESCRIPTOR} 0 R /DW {_UNIT} /W [32 [{_SPACE}]] >>",
+            f"/FontDescriptor {_DESCRIPTOR} 0 R /DW {ADVANCE} /W [32 [{SPACE_ADVANCE}]] >>",
         )
         self._object(
             _DESCRIPTOR,
-            "<< /Type /FontDescriptor /FontName /Layer /Flags 5 /FontBBox [0 -200 500 800] "
-            "/ItalicAngle 0 /Ascent 800 /Descent -200 /CapHeight 700 /StemV 80 >>",
+            "<< /Type /FontDescriptor /FontName /Layer /Flags 5 "
+            f"/FontBBox [0 {DESCENT} {ADVANCE} {ASCENT}] /ItalicAngle 0 /Ascent {ASCENT} "
+            f"/Descent {DESCENT} /CapHeight 700 /StemV 80 /FontFile2 {program} 0 R >>",
         )
+        self._stream(program, f"/Length1 {len(make_program())} ", make_program())
+        self._raw_stream(glyph_numbers, "/Filter /FlateDecode", pack_glyph_numbers())
         self._stream(_MAP, "", (_TO_UNICODE % _ranges(sorted(self._blocks))).encode())
 
     def _image(self, number: int, encoded: EncodedImage) -> None:
@@ -252,8 +264,8 @@ def _shown(word: Placed, page_height: float) -> bytes:
     codes = _hex(text).encode()
     size = max(y1 - y0, 1.0)
     inside = text.rstrip(" ")
-    advance = _UNIT * len(_wide(inside)) / 2 - (_UNIT - _SPACE) * inside.count(" ")
-    natural = size * max(advance, _SPACE) / 1000
+    advance = ADVANCE * len(_wide(inside)) / 2 - (ADVANCE - SPACE_ADVANCE) * inside.count(" ")
+    natural = size * max(advance, SPACE_ADVANCE) / 1000
     stretch = 100 * max(x1 - x0, 0.5) / natural
     base = page_height - y1 + 0.2 * size
     # PDF readers take mirrored letters to be in reading order from the right.
