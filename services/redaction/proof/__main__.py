@@ -46,12 +46,10 @@ def main(
 
     With ``handles``, an ``fd`` is a position among them. ``known`` is for ``verify_files``.
     """
-
-    def with_handle(item: dict[str, Any]) -> dict[str, Any]:
-        return item if handles is None or "fd" not in item else {**item, "fd": handles[item["fd"]]}
-
     try:
-        request = json.load(requests, object_hook=with_handle)
+        request = json.load(requests)
+        if handles is not None:
+            _put_in_handles(request, handles)
         if isinstance(request, dict) and set(request) == {"read"}:
             json.dump({"readings": _read_pages(request["read"])}, answers)
             return _CLEAN
@@ -68,6 +66,22 @@ def main(
     memo = {at: one.memo.new for at, one in options["evidence"].items() if one.memo.new}
     json.dump(report.as_dict() | ({"memo": memo} if memo else {}), answers)
     return _CLEAN if report.clean else _FOUND
+
+
+def _put_in_handles(holder: Any, handles: Sequence[int]) -> None:
+    """Replace each ``fd`` of a request, or of a part of one, with the descriptor at that position.
+
+    Only the parts that can have a descriptor are visited. Others have a document's words as their
+    keys, and "fd" may be one of those.
+    """
+    if isinstance(holder, list):
+        for item in holder:
+            _put_in_handles(item, handles)
+    elif isinstance(holder, dict):
+        if "fd" in holder:
+            holder["fd"] = handles[holder["fd"]]
+        for key in ("read", "files", "evidence", "grounds"):
+            _put_in_handles(holder.get(key), handles)
 
 
 def _read_pages(given: Any) -> dict[int, str]:

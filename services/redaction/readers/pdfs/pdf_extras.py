@@ -10,6 +10,7 @@ import pikepdf
 from services.redaction.domain.reading import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
 from services.redaction.readers.marks.mark import Mark
+from services.redaction.readers.pdfs._print_settings import is_print_settings
 from services.redaction.readers.pdfs.pdf_annotations import describe_annotation
 from services.redaction.readers.pdfs.pdf_answers import Answer, answers_on
 from shared.ports.program import ProgramRefusal, ProgramSource
@@ -134,7 +135,10 @@ class Extras:
                     self._add("Hidden layer", _text(group.get("/Name")))
 
     def write(self, assembly: Assembly) -> None:
-        """Add the texts as notes under their part names and hand out the attached files."""
+        """Add the texts as notes under their part names and hand out the attached files.
+
+        A printer's settings are left out.
+        """
         for part in dict.fromkeys(name for name, _ in self._items):
             assembly.part(part)
             for name, text in self._items:
@@ -148,7 +152,8 @@ class Extras:
                 data = stream.read_bytes()
                 if len(data) > _MAX_ATTACHMENT:
                     raise ProgramRefusal("file-too-large")
-                assembly.attachment(name, len(data), pieces_of(data))
+                if not is_print_settings(name, data):
+                    assembly.attachment(name, len(data), pieces_of(data))
 
 
 def _entries(value: Any) -> list[Any]:

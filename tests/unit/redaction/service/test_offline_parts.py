@@ -7,6 +7,7 @@ import json
 import zipfile
 from dataclasses import replace
 from datetime import datetime
+from random import Random
 
 import pikepdf
 import pypdfium2
@@ -214,3 +215,44 @@ def test_serial_dates_and_a_meetings_times_pass_the_rules_for_dates(command, tmp
     text = text_of(copy_of(meetings.msg(fields), "meeting"))
     assert "Day 0 - 2" in text
     assert "With [Child A]" in " ".join(text.split())
+
+
+def test_the_word_fd_and_a_long_wrapped_row_stop_no_copy(redact):
+    """A request to the verifier counts each word, and also calls its file descriptors "fd"."""
+    row = Random(1).randbytes(400).hex()
+    note = f"The fd column is empty, as is the next fd column.\n\n{row}".encode()
+    _, report, (_, copy) = redact(files.eml("See the note.", attachments={"note.txt": note}))
+    assert report["status"] == "released"
+    assert "The fd column is empty" in copy
+    assert row in "".join(filter(str.isalnum, copy))
+
+
+PRINT_SETTINGS = (
+    b"<<\r\n  /AutoRotatePages /All\r\n  /CalGrayProfile (Dot Gain 20%)\r\n"
+    b"  /NeverEmbed [ true /Arial-Black ]\r\n  /Description <<\r\n"
+    b"    /DEU <FEFF00560065007200770065006e00640065006e>\r\n"
+    b"    /ENU (Use these settings for \\(business\\) documents.)\r\n  >>\r\n"
+    b">> setdistillerparams\r\n<<\r\n  /PageSize [612.000 792.000]\r\n>> setpagedevice\r\n"
+)
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "is_record"),
+    [
+        ("Standard.joboptions", PRINT_SETTINGS, False),
+        ("Standard.joboptions", b"The school rang twice.", True),
+        ("Standard.joboptions", PRINT_SETTINGS + b"The school rang twice.", True),
+        ("Standard.joboptions", b"<< The school rang twice. >> setdistillerparams", True),
+        ("Standard.joboptions", b"<< /A 1 >> (The school rang twice.) setdistillerparams", True),
+        ("exhibit.txt", PRINT_SETTINGS, True),
+    ],
+    ids=["settings", "named so", "words after", "words inside", "words between", "named otherwise"],
+)
+def test_a_printers_settings_in_a_pdf_are_no_record(redact, name, content, is_record):
+    """They are known by their name and their content together, and never by one of them."""
+    with pikepdf.open(io.BytesIO(files.pdf_text([["She was seen at home."]]))) as letter:
+        letter.attachments[name] = content
+        letter.save(out := io.BytesIO())
+    ended, report, copies = redact(out.getvalue())
+    assert (ended.exit_code, report["held_back"]) == (0, [])
+    assert len(copies) == (2 if is_record else 1)
