@@ -5,7 +5,8 @@ attachments, and last an ``end`` object. ``{"task": "render", "dpi": n, "pages":
 emits, for each page, its size as an object and then its pixels. The task ``ground`` draws a PDF's
 typed pages without their words (``pdfs._grounds``). Ends in a result or a refusal code.
 A file that LibreOffice must convert is read only when the request names ``soffice``. With
-``asks`` the caller recognises pixels for it. The hint ``paper`` asks for diagrams and alt text.
+``asks`` the caller recognises pixels for it. The hint ``paper`` asks for diagrams and alt text,
+and lets a PDF of plain prose be typeset again.
 """
 
 from __future__ import annotations

@@ -95,8 +95,8 @@ def test_a_drawn_answer_is_told_and_shown(read, markup, told):
 
 @pytest.mark.parametrize("name", DECORATION)
 def test_rules_and_bullets_are_neither_strikes_nor_ticks(read, name):
-    """Those that plain prose has leave the text edition."""
-    reading = read(typeset(DECORATION[name])).reading
+    """Those that plain prose has leave a paper its text edition."""
+    reading = read(typeset(DECORATION[name]), hint="paper").reading
     assert not {"lines-through-text", "drawn-tick-boxes"} & set(reading.warnings)
     if "bullets" in name or name in {"line to write on", "border behind a caption"}:
         assert reading.edition is EditionKind.TEXT

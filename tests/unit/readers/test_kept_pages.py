@@ -1,4 +1,4 @@
-"""Only plain prose is typeset again, and design is shown without being put into words."""
+"""Only a paper of plain prose is typeset again, and design is shown without being put into words."""
 
 from __future__ import annotations
 
@@ -58,10 +58,23 @@ FORM = (
 
 
 @pytest.mark.parametrize("name", [*PROSE, *LAID_OUT])
-def test_only_plain_prose_is_typeset_again(read, name):
+def test_a_paper_is_typeset_again_only_if_it_is_plain_prose(read, name):
     """Anything else keeps its pages."""
-    reading = read(typeset((PROSE | LAID_OUT)[name])).reading
+    reading = read(typeset((PROSE | LAID_OUT)[name]), hint="paper").reading
     assert reading.edition is (EditionKind.TEXT if name in PROSE else EditionKind.PAGE)
+
+
+@pytest.mark.parametrize(
+    "markup",
+    [
+        PROSE["justified"],
+        "Are you at home?\n#align(right)[No.]\nIs she with you?\n#align(right)[Yes.]",
+    ],
+    ids=["prose", "messages"],
+)
+def test_a_record_keeps_its_pages(read, markup):
+    """Only the side on which a message stands says who sent it."""
+    assert read(typeset(markup)).reading.edition is EditionKind.PAGE
 
 
 @pytest.mark.parametrize("colour", ["luma(205)", "rgb(255, 190, 190)"])

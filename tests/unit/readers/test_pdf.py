@@ -24,7 +24,7 @@ def test_pdf_words_have_ranges_and_boxes_on_the_page(read):
     """Every word's range covers its own text and its box lies on the page, in order."""
     reading = read(files.pdf_text([LINES, ["Second page."]])).reading
     assert reading.file_type == "pdf"
-    assert reading.edition is EditionKind.TEXT
+    assert reading.edition is EditionKind.PAGE
     assert [page.number for page in reading.pages] == [1, 2]
     words = [reading.text[w.start : w.end] for w in reading.pages[0].words]
     assert words == " ".join(LINES).split()
@@ -327,7 +327,7 @@ def test_pdf_font_that_lies_is_caught_by_the_pixels(read):
     lines = [f"{line} Amelia Okafor came to school late again." for line in LINES * 2]
     honest = read(files.pdf_text([lines]), ocr=True).reading
     assert "text-disagrees-with-pixels" not in honest.warnings
-    assert honest.edition is EditionKind.TEXT
+    assert (honest.pages[0].source, honest.warnings) == (PageSource.TEXT, ())
     reading = read(files.pdf_lying_font(lines), ocr=True).reading
     assert "text-disagrees-with-pixels" in reading.warnings
     assert reading.pages[0].source is PageSource.OCR
@@ -355,7 +355,7 @@ def test_pdf_joined_letters_of_a_font_that_does_not_name_them_are_read(read):
     data = files.pdf_meaning(["Charlo@e Mar#n"], {0x40: 0x1A9, 0x23: 0x19F}, "ABCDEE+Calibri")
     reading = read(data).reading
     assert reading.text == "Charlotte Martin"
-    assert reading.edition is EditionKind.TEXT
+    assert (reading.pages[0].source, reading.warnings) == (PageSource.TEXT, ())
     assert "Martin" in read(files.pdf_unnamed_glyph("Mar#n", 0x19F, "ABCDEE+Calibri")).reading.text
 
 
@@ -455,7 +455,7 @@ def test_pdf_lines_that_run_leftward_are_lines(read):
     first, second = reading.pages[0].words[:2]
     assert first.x0 > second.x1
     assert first.line == second.line
-    assert reading.edition is EditionKind.TEXT
+    assert (reading.pages[0].source, reading.warnings) == (PageSource.TEXT, ())
 
 
 @pytest.mark.parametrize(("side", "source"), [(40, PageSource.TEXT), (250, PageSource.NONE)])

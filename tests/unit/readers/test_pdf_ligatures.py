@@ -5,7 +5,7 @@ from __future__ import annotations
 import pypdfium2
 import pytest
 
-from services.redaction.domain.reading import EditionKind, PageSource
+from services.redaction.domain.reading import PageSource
 from services.redaction.readers.pdfs.pdf_words import ViewMatrix, read_words
 from tests.builders import files
 from tests.builders.drawn_pages import LINES
@@ -44,7 +44,7 @@ def test_letters_that_only_look_like_known_ligatures_stay(read):
 def test_any_character_stored_for_a_ligature_yields_to_the_pixels(read, stored):
     """Where the same character is drawn as itself, it stays."""
     reading = read(make_ligature_pdf(NOTE, stored), ocr=True).reading
-    assert (reading.text, reading.edition) == (NOTE, EditionKind.TEXT)
+    assert (reading.text, reading.warnings) == (NOTE, ())
 
 
 def test_a_ligature_is_read_on_a_later_page_and_in_a_single_word(read):

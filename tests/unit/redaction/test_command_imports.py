@@ -40,18 +40,24 @@ def list_loaded(code: str, *arguments: str | Path) -> set[str]:
     return set(done.stdout.splitlines()[-1].split())
 
 
-def test_the_command_leaves_unloaded_what_a_note_and_a_typed_letter_do_not_need(tmp_path):
-    """Both are released; parsers, engines and the verifier stay in their own processes."""
-    files = {"register.json": json.dumps(REGISTER).encode(), "a.txt": LINE.encode()}
-    for name, content in (files | {"b.pdf": pdf_text([[LINE]])}).items():
-        (tmp_path / name).write_bytes(content)
+@pytest.mark.parametrize(
+    ("content", "needed"),
+    [(LINE.encode(), set()), (pdf_text([[LINE]]), {"cv2", "numpy"})],
+    ids=["note", "typed letter"],
+)
+def test_the_command_leaves_unloaded_what_a_note_and_a_typed_letter_do_not_need(
+    tmp_path, content, needed
+):
+    """Parsers, engines and the verifier stay in their own processes. Only pages need pixels."""
+    (tmp_path / "register.json").write_text(json.dumps(REGISTER))
+    (tmp_path / "given").write_bytes(content)
     loaded = list_loaded(
         "from services.cli import main; main()", "redact", "--audience", "REVIEWER",
         "--register", tmp_path / "register.json", "--out", tmp_path / "out",
-        tmp_path / "a.txt", tmp_path / "b.pdf",
+        tmp_path / "given",
     )  # fmt: skip
-    assert len(list((tmp_path / "out").glob("*.pdf"))) == 2
-    assert loaded & (OF_THE_SERVICES | OF_OTHER_PROCESSES) == set()
+    assert len(list((tmp_path / "out").glob("*.pdf"))) == 1
+    assert loaded & (OF_THE_SERVICES | OF_OTHER_PROCESSES) == needed
 
 
 def test_recognition_loads_its_models_without_the_onnx_package():

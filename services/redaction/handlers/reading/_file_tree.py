@@ -14,7 +14,7 @@ from functools import partial
 from typing import Protocol
 
 from services.redaction.detectors.scoring.language import language_warnings
-from services.redaction.domain.reading import PageSource, Reading
+from services.redaction.domain.reading import EditionKind, PageSource, Reading
 from services.redaction.domain.reading_json import to_bytes
 from services.redaction.domain.recognised import list_handwritten_pages
 from services.redaction.domain.records import Item, Review, Spot
@@ -35,7 +35,7 @@ MAX_DEPTH = 4
 MAX_ITEMS = 200
 TABLE_ENDINGS = (".csv", ".tsv")
 READER = Actor("redaction", "read")
-READERS = 6
+READERS = 7
 """Raised when the readers hand out other files than before, or recognise pages otherwise.
 
 It is part of the id of all that reading seals. An attempt uses what the one before it sealed, but
@@ -108,7 +108,8 @@ class TreeReader:
     """Reads one version of one document, once.
 
     ``recall`` gives the reading of a file in the case with the same digest, if that can be reused.
-    ``ocr`` says whether the readers recognise text.
+    ``ocr`` says whether the readers recognise text. ``read_paper`` is given if the document is one
+    of the partnership's papers. It does not read the files inside, which may be records.
     """
 
     def __init__(
@@ -121,11 +122,13 @@ class TreeReader:
         report: Progress,
         recall: Callable[[str], Reading | None],
         ocr: bool,
+        read_paper: ReadFile | None = None,
     ) -> None:
         self._review = review
         self._vault = vault
         self._read = read
         self._read_table = read_table
+        self._read_paper = read_paper
         self._report = report
         self._recall = recall
         self._ocr = ocr
@@ -158,7 +161,7 @@ class TreeReader:
         digest = self._make_digest(file)
         attachments: list[_SealedFile] = []
         try:
-            reading = self._reuse(digest) or self._run_reader(file, source, attachments)
+            reading = self._reuse(file, digest) or self._run_reader(file, source, attachments)
         except Invalid as refusal:
             if refusal.code == "file-encrypted":
                 unlocked = self._find_unlocked(file)
@@ -180,19 +183,32 @@ class TreeReader:
             how_read += " without OCR"
         return hashlib.sha256(how_read.encode()).hexdigest()
 
-    def _reuse(self, digest: str) -> Reading | None:
+    def _choose_reader(self, file: _SealedFile) -> ReadFile:
+        if file.is_table:
+            return self._read_table
+        if self._read_paper and file.path == "0":
+            return self._read_paper
+        return self._read
+
+    def _reuse(self, file: _SealedFile, digest: str) -> Reading | None:
         if digest in self._reusable:
             return self._reusable[digest]
         if self._review.sent_version:
             # An officer asked to have it read again, so no stored reading will do.
             return None
-        return self._recall(digest)
+        # A paper's PDF may be typeset again, and a record of the same bytes keeps its pages. So
+        # neither takes the other's reading.
+        if self._choose_reader(file) is self._read_paper:
+            return None
+        recalled = self._recall(digest)
+        is_typeset_again = recalled is not None and recalled.edition is EditionKind.TEXT
+        return None if is_typeset_again else recalled
 
     def _run_reader(
         self, file: _SealedFile, source: Source, attachments: list[_SealedFile]
     ) -> Reading:
         """Read a file in the sandbox. What is inside it is sealed and added to ``attachments``."""
-        reader = self._read_table if file.is_table else self._read
+        reader = self._choose_reader(file)
         on_attachment = partial(self._seal_attachment, file, attachments)
         with measured("read") as record_pages_read:
             reading = reader(source, on_progress=self._report, on_attachment=on_attachment).reading

@@ -37,6 +37,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.spans import Detect
 from services.redaction.domain.workbench_records import PageViews
+from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.recipients import CaseRecipients, announce_needed
 from services.redaction.handlers.documents.reviews import unreadable
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
@@ -163,6 +164,7 @@ def on_document_accepted(
 
     ``read_table`` reads the files that are named as tables, which nothing in their text need show.
     ``read_paper`` reads the partnership's own documents, with their diagrams and alt text.
+    Only it lets a PDF be typeset again.
     ``ocr`` says whether they recognise text: a reading made without is not reused for one with it.
     With ``verifier``, scanned pages are read a second time, and what only that finds is proposed.
     ``publisher`` is the partnership's name, which is not proposed in its own papers.
@@ -179,11 +181,13 @@ def on_document_accepted(
     if not _is_waiting_for(event, review):
         return
 
-    is_partnerships = review.agency == PARTNERSHIP
+    with units() as lookup:
+        is_read_as_paper = _is_read_as_paper(review, lookup)
     files = TreeReader(
         review,
         vault,
-        read=read_paper if read_paper and is_partnerships else read,
+        read=read,
+        read_paper=read_paper if is_read_as_paper else None,
         read_table=read_table or read,
         report=partial(_report_progress, review, units),
         recall=partial(find_recognised_reading, event.case, units=units, vault=vault),
@@ -279,6 +283,14 @@ def _is_waiting_for(event: Event, review: Review) -> bool:
 def _is_still_waiting(current: Review, being_read: Review) -> bool:
     """Return False if the document was withdrawn, or got a new version, while it was being read."""
     return current.state is ReviewState.WAITING and current.version == being_read.version
+
+
+def _is_read_as_paper(review: Review, uow: UnitOfWork) -> bool:
+    """Return whether the document is read as the partnership's own writing."""
+    if review.file_type == "pdf":
+        # The partnership also hands in other people's records, which must keep their pages.
+        return is_paper(review, uow)
+    return review.agency == PARTNERSHIP
 
 
 def _unpack(review: Review, read: ReadFile, vault: Vault) -> list[Item]:

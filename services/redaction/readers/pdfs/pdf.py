@@ -1,8 +1,9 @@
 """PDF: words page by page, a second opinion on each page, and all that hides beside the pages.
 
 A page is trusted as text only when two extractors agree, nothing on it is hidden, and pictures on
-it are either read or negligible; otherwise its words come from the pixels. Only a file whose pages
-are all trusted and plain prose is typeset again. For any other the page edition is recommended.
+it are either read or negligible; otherwise its words come from the pixels. A record always keeps
+its pages. One of the partnership's papers is typeset again if all its pages are trusted and are
+plain prose.
 """
 
 from __future__ import annotations
@@ -129,6 +130,10 @@ class _Shared:
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     """Read the whole document."""
+    if not assembly.formatting.is_paper:
+        # Where a record's words stand can say who sent a message, or which heading they answer.
+        # No test for plain prose notices every such layout.
+        assembly.edition = EditionKind.PAGE
     document = open_pdf(source)
     extras = Extras(source)
     total = len(document)

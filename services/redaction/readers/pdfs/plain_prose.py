@@ -1,4 +1,7 @@
-"""Whether the words of a typed page are plain prose, which loses nothing if typeset again."""
+"""Whether a typed page of one of the partnership's papers is plain prose, to be typeset again.
+
+It is never asked of a record, which keeps its pages.
+"""
 
 from __future__ import annotations
 
