@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import tempfile
 from collections.abc import Iterator
-from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -37,10 +36,9 @@ def born_digital(file: str, pages: int, edition: str, *, engine: bool) -> Result
     if not engine:
         without_engine()
     sandbox, source = ProcessSandbox(), BytesSource(content)
-    result, reading_cost = cost_of(lambda: read_document(sandbox, source, ocr=False))
+    hint = "" if edition == "page" else "paper"  # only a paper's PDF is typeset again
+    result, reading_cost = cost_of(lambda: read_document(sandbox, source, ocr=False, hint=hint))
     reading = result.reading
-    if edition == "page":
-        reading = replace(reading, edition=EditionKind.PAGE)
     spans, detect_cost = cost_of(lambda: DETECT(reading.text, register))
     wanted = pipeline.Wanted(PANEL, register, spans, "Document 1")
 
