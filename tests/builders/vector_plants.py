@@ -16,8 +16,8 @@ from tests.builders.vectors import Build, Plant, planted
 class SourceFile:
     """One file: how it is built, which archive it is handed in with, and how it must end.
 
-    ``others`` says the same of the editions that are made of it for other recipients, or when a
-    person works on its pages.
+    ``others`` says the same of the editions that are made of it for other recipients, or when it is
+    one of the partnership's papers.
     """
 
     build: Build
@@ -341,21 +341,19 @@ PLANTS: tuple[Plant, ...] = (
 
 NEEDLES = planted(PLANTS)
 
-_PAGE = {"page": "released"}
-_STOPPED = {"page": "verifier-found"}
 _TEXT = {"text": "released"}
 FILES: dict[str, SourceFile] = {
     "around.pdf": SourceFile(pdfs.around),
     "form.pdf": SourceFile(pdfs.form, "pages.zip"),
-    "script.pdf": SourceFile(pdfs.script, "flow.zip", others=_PAGE),
+    "script.pdf": SourceFile(pdfs.script, "flow.zip", others=_TEXT),
     "boxed.pdf": SourceFile(pdfs.boxed, "pages.zip"),
-    "orphan.pdf": SourceFile(pdfs.orphan, "flow.zip", others=_PAGE),
-    "revisions.pdf": SourceFile(pdfs.revisions, "flow.zip", others=_PAGE),
-    "xobject.pdf": SourceFile(pdfs.xobject, "flow.zip", others=_PAGE),
+    "orphan.pdf": SourceFile(pdfs.orphan, "flow.zip", others=_TEXT),
+    "revisions.pdf": SourceFile(pdfs.revisions, "flow.zip", others=_TEXT),
+    "xobject.pdf": SourceFile(pdfs.xobject, "flow.zip", others=_TEXT),
     "pattern.pdf": SourceFile(pdfs.pattern, "flow.zip"),
     "pattern-page.pdf": SourceFile(pdfs.pattern_on_page),
     "mask.pdf": SourceFile(pdfs.soft_mask, "flow.zip"),
-    "type3.pdf": SourceFile(pdfs.type3, "flow.zip", others=_STOPPED),
+    "type3.pdf": SourceFile(pdfs.type3, ends="verifier-found", others=_TEXT),
     "outlined.pdf": SourceFile(pdfs.outlined, "flow.zip"),
     "unseen.pdf": SourceFile(pdfs.unseen, "pages.zip"),
     "scan.pdf": SourceFile(pdfs.scan_with_layer),
@@ -364,13 +362,13 @@ FILES: dict[str, SourceFile] = {
     "photo.pdf": SourceFile(pdfs.photo, "scans.zip"),
     "copied.pdf": SourceFile(pdfs.copied, "flow.zip"),
     "typed.pdf": SourceFile(pdfs.typed, "pages.zip"),
-    "ligature.pdf": SourceFile(pdfs.ligature, "flow.zip", others=_PAGE),
+    "ligature.pdf": SourceFile(pdfs.ligature, "flow.zip", others=_TEXT),
     "lying.pdf": SourceFile(pdfs.lying),
     "locked.pdf": SourceFile(pdfs.locked, ends="file-encrypted"),
     "damaged.pdf": SourceFile(pdfs.damaged, ends="file-damaged"),
     "felt-pen.pdf": SourceFile(pdfs.felt_pen, "scans.zip"),
     "white-out.pdf": SourceFile(pdfs.white_out, "scans.zip"),
-    "hebrew.pdf": SourceFile(pdfs.hebrew, "flow.zip", others=_PAGE),
+    "hebrew.pdf": SourceFile(pdfs.hebrew, "flow.zip", others=_TEXT),
     "cropped.docx": SourceFile(office.cropped, "pictures.zip"),
     "letter.docx": SourceFile(office.letter),
     "extras.docx": SourceFile(office.extras, "office.zip"),

@@ -23,7 +23,7 @@ from services.redaction.commands import redact
 from services.redaction.domain.reading import EditionKind
 from services.redaction.domain.register import load_register
 from services.redaction.engine import pipeline
-from services.redaction.readers.host.client import render_pages
+from services.redaction.readers.host.client import read_document, render_pages
 from shared.domain.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
@@ -45,6 +45,7 @@ KEPT_WORDS = {"note.txt": "gate", "letter.docx": "Seen", "around.pdf": "weather"
 NEED_OCR = {
     *(one.plant.file for one in NEEDLES.values() if one.plant.seen in LOOKS),
     "photo.jpeg",  # held back unread without it
+    "type3.pdf",  # likewise
 }
 BATCHES = {
     "no-ocr": [name for name in FILES if name not in NEED_OCR],
@@ -177,20 +178,19 @@ def redacted(room: Path, scratch: Path, files: list[str], *, ocr: bool) -> Outco
 def other_editions(run: redact.Run, file: str, data: bytes) -> dict[str, str]:
     """What else can be made of a file, and how each ends: released, or the reason it is held back.
 
-    A sheet for a reviewer is a typeset PDF for the Panel; a text becomes pages when a person draws
-    a box or looks at a page. Needles that come out are added to the end, so that it is none.
+    A sheet for a reviewer is a typeset PDF for the Panel; a PDF of prose is typeset if it is a
+    paper. Needles that come out are added to the end, so that it is none.
     """
     ends = {}
     for part in redact.parts_of(run, BytesSource(data)):
-        if part.reading.edition is not EditionKind.TEXT:
-            continue
         everybody = Audience.parse("PANEL")
         wanted = pipeline.Wanted(everybody, run.register, part.spans, "Document 1")
         if part.reading.file_type in {"xlsx", "csv"}:
             ends[f"text{part.path}"] = built(run, file, part, wanted)
-        elif part.reading.pages:
-            numbers = [page.number for page in part.reading.pages]
-            ends[f"page{part.path}"] = built(run, file, part, replace(wanted, reviewed=numbers))
+        elif part.reading.file_type == "pdf":
+            paper = read_document(run.sandbox, part.source, ocr=run.ocr, hint="paper").reading
+            assert (paper.edition, paper.text) == (EditionKind.TEXT, part.reading.text)
+            ends[f"text{part.path}"] = built(run, file, replace(part, reading=paper), wanted)
     return ends
 
 

@@ -519,3 +519,10 @@ def test_progress_counts_every_page(sandbox):
     source = BytesSource(files.pdf_text([["One"], ["Two"]]))
     read_document(sandbox, source, ocr=False, on_progress=lambda *at: heard.append(at))
     assert heard == [(1, 2), (2, 2)]
+
+
+def test_without_recognition_a_person_must_check_a_page_with_a_type_3_font(read):
+    """One letter of such a font can draw a whole name, which the page's copy would show."""
+    reading = read(vector_pdfs.type3({"pdf-type3": "Kelmarsh"})).reading
+    assert "Kelmarsh" not in reading.text
+    assert reading.pages[0].source is PageSource.NONE

@@ -142,11 +142,14 @@ def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:
     warnings: set[str] = set(extras.warnings)
     if shared.opinion.pages != total:
         warnings.add("extractors-disagree")
+    can_recognise = ocr and recognition.engine() is not None
     for index in range(total):
         fields = fields_on(document, index)
         page = open_page(document, index)
         reader = _PageReader(page, index, shared, fields, extras.answers(index))
-        warnings |= reader.read(extras.marks.get(index, []))
+        # One letter of a Type 3 font can draw a whole name. Only recognition would notice that.
+        has_unchecked_font = not can_recognise and extras.has_drawn_font(index)
+        warnings |= reader.read(extras.marks.get(index, []), has_unchecked_font=has_unchecked_font)
         if page not in shared.open_pages:
             page.close()
         assembly.progress(index + 1, total)
@@ -193,7 +196,7 @@ class _PageReader:
         self._ticks: list[Box] = []
         self._underlines: list[Underline] = []
 
-    def read(self, notes: list[Mark]) -> set[str]:
+    def read(self, notes: list[Mark], *, has_unchecked_font: bool) -> set[str]:
         """Place the page's words and send the page; answers its warnings."""
         signs = self._shared.opinion.find_shared_signs(self._index) | self._shared.ligatures.signs
         text = self._upright(signs)
@@ -219,6 +222,8 @@ class _PageReader:
             self._assembly.edition = EditionKind.PAGE
         if self._source is PageSource.OCR and self._marks:
             lines = lines_of(insert_marks(words, self._marks))
+        if has_unchecked_font and self._assembly.edition is EditionKind.PAGE:
+            self._unread()
         if lacking:
             self._warnings.add("answers-not-shown")
             self._unread()

@@ -47,6 +47,21 @@ class Extras:
         is_form = "/AcroForm" in self._pdf.Root
         return answers_on(pages[index]) if is_form and index < len(pages) else []
 
+    def has_drawn_font(self, index: int) -> bool:
+        """Return whether a page, or a form that it can draw, has a Type 3 font."""
+        pages = self._pdf.pages
+        waiting = [pages[index].obj] if index < len(pages) else []
+        seen: set[tuple[int, int]] = set()
+        while waiting:
+            resources = waiting.pop().get("/Resources")
+            if any(font.get("/Subtype") == "/Type3" for font in _named(resources, "/Font")):
+                return True
+            for drawing in _named(resources, "/XObject"):
+                if drawing.objgen not in seen:
+                    seen.add(drawing.objgen)
+                    waiting.append(drawing)
+        return False
+
     def _collect(self) -> None:
         root = self._pdf.Root
         for index, page in enumerate(self._pdf.pages):
@@ -158,6 +173,15 @@ class Extras:
 
 def _entries(value: Any) -> list[Any]:
     return list(_limited(value)) if isinstance(value, pikepdf.Array) else []
+
+
+def _named(resources: Any, kind: str) -> list[Any]:
+    """Return the resources of one kind, without any that is malformed."""
+    by_name = resources.get(kind) if isinstance(resources, pikepdf.Dictionary) else None
+    if not isinstance(by_name, pikepdf.Dictionary):
+        return []
+    found = (resource for _, resource in by_name.items())
+    return [item for item in found if isinstance(item, pikepdf.Dictionary | pikepdf.Stream)]
 
 
 def _limited(array: Any) -> Iterator[Any]:
