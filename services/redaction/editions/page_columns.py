@@ -155,6 +155,8 @@ class Columns:
     ) -> bool:
         """Return whether a name is so long that only a space parts it from the next column."""
         name, following = run.words[number - 1 : number + 1]
+        if following.x0 < name.x1:
+            return False  # The line runs down the page.
         rest = self._spell(run.words[number:])
         is_in_row = len(self._page.get_row(run)) > 1 or _MARK.fullmatch(rest)
         if not is_in_row or not is_touched([name]) or is_touched([following]):

@@ -26,7 +26,6 @@ from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
-from services.redaction.editions._backdrop_covers import BackdropCover, spare_words
 from services.redaction.editions._stamp_covers import STAMP, cover_stamps
 from services.redaction.editions._typesetting import Typesetting
 from services.redaction.editions.built_pages import BuildCache, hash_inputs
@@ -233,8 +232,10 @@ def _build_pages(
             has_comments=wanted.has_comments,
         )
         if witness is not None and grounds and typed:
-            covers = spare_words(reading, made, regions, grounds)
-            wordless = [box for box in covers if not isinstance(box, BackdropCover)]
+            from services.redaction.editions import _backdrop_covers  # noqa: PLC0415 - loads OpenCV
+
+            covers = _backdrop_covers.spare_words(reading, made, regions, grounds)
+            wordless = [box for box in covers if type(box) is not _backdrop_covers.BackdropCover]
             for changes in typed.values():
                 witness.hear_typed(reading, changes, wordless)
             witness.words = _count_typed_words(reading, made, covers, typed)

@@ -27,7 +27,7 @@ _TITLE_SIZE = 1.6
 _HEADING_WORDS = 14
 _PITCH = 1.45
 _NEIGHBOURS = 4
-_SPACE, _FIELD_GAP = 0.5, 2.0  # of the size of type
+_SPACE, _FIELD_GAP, _INDENT = 0.5, 2.0, 4.0  # of the size of type
 
 
 def place(assembly: Assembly, lines: Sequence[Line], walls: Sequence[Box] = ()) -> list[Placed]:
@@ -193,7 +193,7 @@ def _paragraphs(lines: Sequence[Line]) -> list[list[Line] | Table]:
             around = boxes[max(at - _NEIGHBOURS, 0) : at + _NEIGHBOURS + 2]
             near = [box for box in around if box[0] < right and box[2] > left]  # the same column
             span = min((left, *(b[0] for b in near))), max((right, *(b[2] for b in near)))
-        apart = _is_of_form(before) or _is_of_form(line)
+        apart = _is_of_form(before) or _is_of_form(line) or _ends_with_a_cell(before)
         if apart or _starts_anew(before, line, pitches[at], usual, span):
             groups.append([])
         groups[-1].append(line)
@@ -208,7 +208,8 @@ def _starts_anew(
     first = before.words[0].text
     if len(before.words) == 1 and BULLET.match(first) and line.box[0] >= before.box[0]:
         return bool(BULLET.match(line.words[0].text))  # a bullet drawn apart from its text
-    if abs(before.size - line.size) > 0.08 * before.size or before.bold != line.bold:
+    is_restyled = abs(before.size - line.size) > 0.08 * before.size or before.bold != line.bold
+    if is_restyled or _stands_aside(before, line):
         return True
     if BULLET.match(line.words[0].text) and len(line.words) > 1:
         return True
@@ -223,6 +224,19 @@ def _is_of_form(line: Line) -> bool:
         word.x0 - before.x1 > _FIELD_GAP * min(word.size, before.size)
         for before, word in pairwise(line.words)
     )
+
+
+def _stands_aside(before: Line, line: Line) -> bool:
+    """Return whether a line is on the other side of the page, or in another column."""
+    return line.box[0] > before.box[2] or line.box[2] < before.box[0] - _INDENT * line.size
+
+
+def _ends_with_a_cell(line: Line) -> bool:
+    """Return whether a line's last word stands far apart, as a mark in a table's row does."""
+    *others, last = line.segments()
+    if not others or len(last) > 1:
+        return False
+    return last[0].x0 - others[-1][-1].x1 > _FIELD_GAP * line.size
 
 
 def _had_room(before: Line, line: Line, edge: float) -> bool:

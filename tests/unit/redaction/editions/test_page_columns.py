@@ -353,3 +353,19 @@ def test_the_verifier_stops_a_builder_that_moves_a_cross(monkeypatch):
     assert prove(source, "Nora Ash") == set()
     monkeypatch.setattr(Segmenter, "_find_columns", lambda _, line, *__: [None] * len(line))
     assert prove(source, "Nora Ash") == {"word-moved"}
+
+
+def test_the_text_keeps_apart_what_stands_on_either_side_and_each_row():
+    """A relative and a screen reader get the text, in which a worry ran on into a strength."""
+
+    def sides(page):
+        page.drawString(40, 214, "The house is clean.")
+        page.drawString(220, 200, "He has the children overnight.")
+        page.drawString(40, 186, "Meals are regular.")
+        for y, name, x in ((130, "The health visitor", 340), (116, "The school nurse", 270)):
+            page.drawString(40, y, name)
+            page.drawString(x, y, "X")
+
+    lines = Source.read(type_pages(sides)).reading.text.splitlines()
+    assert "He has the children overnight." in lines
+    assert "The health visitor X" in lines
