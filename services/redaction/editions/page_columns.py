@@ -11,6 +11,7 @@ their place would tell the length of a name. This module tells the two apart, by
 
 from __future__ import annotations
 
+import math
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -31,7 +32,8 @@ _STEP = 6.0
 _ROWS_APART = 3.0  # line heights of white between two rows of one table, at most
 _CLOSE_HEIGHTS, _CLOSE_LETTERS = 0.7, 1.6  # A gap that is wider than both is more than a space.
 _PROSE = 0.4  # of the page's width
-_FAR_OFF = 4.0  # line heights
+_FEW_WORDS = 3
+_FEW_SPACES, _FAR_OFF = 2.0, 4.0  # line heights
 _TYPEWRITTEN = 0.55  # of the line height: how wide a typewritten letter is
 _MARK = re.compile(r"\S{1,5}")
 _FIELD_NAME = re.compile(r"[^\W\d][^:]{0,30}:\s*\S")
@@ -50,14 +52,10 @@ class Column(NamedTuple):
 
 @dataclass(eq=False, slots=True)
 class Run:
-    """The words of one line between two gaps. It is touched if any of them is hidden.
-
-    A run ``is_close`` if the gap before it is so narrow that it counts only within a table.
-    """
+    """The words of one line between two gaps. It is touched if any of them is hidden."""
 
     words: Sequence[Word]
     is_touched: bool
-    is_close: bool = False
     x0: float = field(init=False)
     x1: float = field(init=False)
     top: float = field(init=False)
@@ -146,7 +144,7 @@ class Columns:
         if all(len(row) == 1 for row in rows) or self.is_justified([run]):
             return [run]
         return [
-            Run(words[start:end], is_touched(words[start:end]), is_close=start > 0)
+            Run(words[start:end], is_touched(words[start:end]))
             for start, end in pairwise([0, *cuts, len(words)])
         ]
 
@@ -171,12 +169,18 @@ class Columns:
             alignment: list(_list_witnesses(run, before, alignment, self._page))
             for alignment in _SLACK
         }
+        # Words after a few spaces may reach any place by chance. A tab leaves more room.
+        is_far_off = not before or _measure_gap(before[-1], run) > _FAR_OFF
+        if not is_far_off:
+            # A sentence is seldom centred or set to the right, so its end proves nothing.
+            rows = self._list_neighbours(run) if len(run.words) <= _FEW_WORDS else iter(())
+            cells = {cell for row in rows if len(row) > 1 for cell in row}
+            for alignment in (CENTRE, RIGHT):
+                witnesses[alignment] = [other for other in witnesses[alignment] if other in cells]
         if any(witnesses.values()):
             return _choose_column(run, witnesses)
         if not before:
             return None
-        # Words after a few spaces may reach the page's middle by chance. A tab leaves more room.
-        is_far_off = run.x0 - before[-1].x1 > _FAR_OFF * (run.bottom - run.top)
         if is_far_off and (column := self._find_page_place(run)):
             return column
         return self._find_on_page_before(run, before)
@@ -186,15 +190,17 @@ class Columns:
         said = self._spell(run.words)
         if _FIELD_NAME.match(said):
             return None  # "Age: 4" says the same wherever it stands.
-        if run.is_close and not _MARK.fullmatch(said):
-            return None  # It may be the next sentence.
+        before = self._page.list_before(run)
+        follows_closely = bool(before) and _measure_gap(before[-1], run) <= _FEW_SPACES
+        if follows_closely and not _MARK.fullmatch(said):
+            return None  # It may be the rest of a sentence.
         own_gaps = _measure_gaps(self._page.get_row(run))
         for row in self._list_neighbours(run):
             gaps = _measure_gaps(row)
             # The same number of spaces after each word makes no columns.
             is_ragged = bool(own_gaps) and _are_even([*gaps, *own_gaps])
             if gaps and not is_ragged:
-                return Column(_round(run.x0), LEFT, rounded=True)
+                return round_place(run)
         return None
 
     def is_justified(self, line: Sequence[Run]) -> bool:
@@ -296,24 +302,30 @@ def _holds_a_name(run: Run, rows: _Rows) -> bool:
 
 
 def _choose_column(run: Run, witnesses: dict[float, list[Run]]) -> Column:
-    """Return the column for which most speaks. Words of one width fit every alignment."""
+    """Return the column that the nearest line shows. Words of one width fit every alignment."""
+    telling = {
+        alignment: [other for other in others if _differ_in_width(run, other)]
+        for alignment, others in witnesses.items()
+    }
 
-    def count_telling(alignment: float) -> int:
-        return sum(_differ_in_width(run, other) for other in witnesses[alignment])
-
-    def weigh(alignment: float) -> tuple[int, int, float]:
-        distances = [abs(other.top - run.top) for other in witnesses[alignment]]
-        return count_telling(alignment), len(distances), -min(distances, default=0.0)
+    def weigh(alignment: float) -> tuple[float, int]:
+        distances = [abs(other.top - run.top) for other in telling[alignment]]
+        return -min(distances, default=math.inf), len(witnesses[alignment])
 
     alignment = max(witnesses, key=weigh)
     untouched = [other for other in witnesses[alignment] if not other.is_touched]
     if untouched:
         highest = min(untouched, key=lambda other: other.top)
         return Column(highest.locate(alignment), alignment)
-    if alignment == LEFT and count_telling(LEFT):
+    if alignment == LEFT and telling[LEFT]:
         # Where a name begins says nothing of its length. A whole point hides its first letter.
         return Column(round(run.x0), LEFT)
     return Column(_round(run.locate(alignment)), alignment, rounded=True)
+
+
+def round_place(run: Run) -> Column:
+    """Return where a run begins, too roughly to tell the width of a name before it."""
+    return Column(_round(run.x0), LEFT, rounded=True)
 
 
 def _round(x: float) -> float:
@@ -347,6 +359,11 @@ def _stand_alike(first: Sequence[Run], second: Sequence[Run]) -> bool:
         max(abs(run.x0 - other.x0), abs(run.x1 - other.x1)) <= _SLACK[LEFT]
         for run, other in zip(first, second, strict=True)
     )
+
+
+def _measure_gap(before: Run, run: Run) -> float:
+    """Return the room between two runs, in line heights."""
+    return (run.x0 - before.x1) / max(run.bottom - run.top, 1.0)
 
 
 def _measure_gaps(row: Sequence[Run]) -> list[float]:

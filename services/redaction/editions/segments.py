@@ -29,7 +29,7 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading, Word, Words
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.page_columns import LEFT, Column, Columns, Run
+from services.redaction.editions.page_columns import LEFT, Column, Columns, Run, round_place
 from services.redaction.editions.pixels import Region
 from services.redaction.imaging.ruled_lines import Rules
 
@@ -399,6 +399,9 @@ class Segmenter:
             is_ruled_off = wall is not None and (not number or wall >= line[number - 1].x1 - 1)
             if found[number] is None and not is_ruled_off:
                 found[number] = columns.find_in_table(run)
+            follows_a_column = number > 1 and found[number - 1] and not line[number - 1].is_touched
+            if found[number] is None and follows_a_column and not run.is_touched:
+                found[number] = round_place(run)  # No name stands between that column and it.
         if found[0] is None and len(found) > 1 and found[1] and found[1].alignment != LEFT:
             # The whole line is centred or set to the right, so its start tells of the name.
             found[1] = None

@@ -228,7 +228,10 @@ def _is_of_form(line: Line) -> bool:
 
 def _stands_aside(before: Line, line: Line) -> bool:
     """Return whether a line is on the other side of the page, or in another column."""
-    return line.box[0] > before.box[2] or line.box[2] < before.box[0] - _INDENT * line.size
+    left, right = line.box[0] - before.box[0], line.box[2] - before.box[2]
+    keeps_alignment = min(abs(left), abs(right), abs(left + right) / 2) <= _INDENT * line.size
+    hangs = any(abs(word.x0 - line.box[0]) < _SPACE * line.size / 2 for word in before.words)
+    return not (keeps_alignment or hangs)
 
 
 def _ends_with_a_cell(line: Line) -> bool:

@@ -369,3 +369,36 @@ def test_the_text_keeps_apart_what_stands_on_either_side_and_each_row():
     lines = Source.read(type_pages(sides)).reading.text.splitlines()
     assert "He has the children overnight." in lines
     assert "The health visitor X" in lines
+
+
+def test_a_few_spaces_make_no_column_of_a_place_that_a_far_line_has_by_chance():
+    """A title's middle, and a table below, lie where the words after the name happen to."""
+    name, rest = "Siobhan Gallagher", "have read this plan"
+    start = 40 + stringWidth(f"I, {name}      ", "Helvetica", 11)
+
+    def declaration(page):
+        page.drawCentredString(start + stringWidth(rest, "Helvetica", 11) / 2, 220, "The plan")
+        page.drawString(40, 120, f"I, {name}      {rest}")
+        page.drawString(40, 106, "Ward 5")
+        page.drawString(300, 106, "Bed 3")
+
+    source = Source.read(type_pages(declaration))
+    copy = source.build(source.want(name))
+    assert locate(copy, "have")[0] - locate(copy, "A]")[2] < 4
+
+
+def test_the_nearest_line_says_how_a_name_is_aligned():
+    """Two cells further up end where the name does, by chance."""
+    name = "Siobhan Gallagher"
+    end = 150 + stringWidth(name, "Helvetica", 11)
+
+    def form(page):
+        for y, heading in ((220, "Seen"), (206, "Not seen")):
+            page.drawString(40, y, "Visit")
+            page.drawRightString(end, y, heading)
+        for y, field, answer in ((120, "Name of child", name), (106, "Father", "Not known")):
+            page.drawString(40, y, field)
+            page.drawString(150, y, answer)
+
+    source = Source.read(type_pages(form))
+    assert locate(source.build(source.want(name)), "[Child")[0] == pytest.approx(150, abs=0.6)
