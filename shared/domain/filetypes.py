@@ -11,6 +11,7 @@ import struct
 from collections.abc import Collection
 
 from shared.domain.delimited import TOLD, delimiter_of
+from shared.domain.tab_stops import is_typed_to_stops
 from shared.domain.ziptable import BadZip, ReadAt, read_table
 
 CONVERTED = frozenset(("doc", "rtf", "odt", "xls", "xlsb", "ods", "ppt", "odp"))
@@ -119,6 +120,8 @@ CSV_TOLD = TOLD
 _CONTROL = frozenset(range(32)) - {7, 8, 9, 10, 12, 13, 27}
 _MAX_CONTROL_SHARE = 0.002
 _MAX_ODD_SHARE = 0.1
+_MAX_PADDING = 4096  # a disk's block: more NULs than fill one stand where something was lost
+_LINES_JUDGED = 100
 
 
 def identify(size: int, read_at: ReadAt, hint: str = "") -> str:
@@ -283,8 +286,13 @@ def text_encoding(sample: bytes) -> str | None:
     for mark, encoding in _BOMS:
         if sample.startswith(mark):
             return encoding
-    if (wide := _utf16_without_mark(sample)) is not None:
+    unpadded = sample.rstrip(b"\0")
+    if not unpadded or len(sample) - len(unpadded) > _MAX_PADDING:
+        unpadded = sample
+    # The first of those NULs may be the second half of a letter.
+    if (wide := _utf16_without_mark(sample[: len(unpadded) + len(unpadded) % 2])) is not None:
         return wide
+    sample = unpadded
     control = sum(sample.count(bytes([byte])) for byte in _CONTROL)
     if control > _MAX_CONTROL_SHARE * len(sample) and not _has_only_stray_nuls(sample, control):
         return None
@@ -347,7 +355,14 @@ def _text_type(sample: bytes, hint: str) -> str:
         return hint
     if _HTML_FRAGMENT.match(text):
         return "html"
-    return "csv" if csv_delimiter(text, records=2) else "txt"
+    return _table_or_text(text)
+
+
+def _table_or_text(text: str) -> str:
+    delimiter = csv_delimiter(text, records=2)
+    if delimiter == "\t" and is_typed_to_stops(text.splitlines()[:_LINES_JUDGED]):
+        return "txt"  # read as records, its words would stand under other headings
+    return "csv" if delimiter else "txt"
 
 
 def _is_mail(text: str) -> bool:

@@ -71,6 +71,37 @@ def test_other_numbers_stay_numbers(read, heading, values):
     assert read(data, hint="csv").reading.text == data.decode().replace(",", "\t").strip()
 
 
+@pytest.mark.parametrize("heading", ["ContactDate", "Start", "Admitted"])
+def test_a_total_does_not_keep_a_column_of_dates_as_numbers(read, heading):
+    """A typed date among them says what they are, where the heading does not."""
+    text = read(column(heading, 45363, "13/03/2024", 45366, "tbc", 0, 4), hint="csv").reading.text
+    values = [line.partition("\t")[2] for line in text.split("\n")]
+    assert values[1:] == ["12/03/2024", "13/03/2024", "15/03/2024", "tbc", "0", "4"]
+
+
+@pytest.mark.parametrize(
+    ("heading", "values"),
+    [
+        ("Answer", ["13/03/2024", 32000]),
+        ("Answer", ["13/03/2024", 45366, 12, 300]),
+        ("Case no / date", ["13/03/2024", 45366]),
+        ("Claimed", [45363, 45364]),
+    ],
+)
+def test_numbers_that_only_stand_near_a_date_stay_numbers(read, heading, values):
+    """They are years from it, or among other numbers, or their heading asks for something else."""
+    assert AS_DATES not in read(column(heading, *values), hint="csv").reading.text
+
+
+def test_an_event_heads_dates_in_a_table_that_holds_its_dates_as_numbers(read):
+    """Sums of money under such a heading are round, or far apart."""
+    data = (
+        b"Name,DOB,Admitted,Claimed,Awarded,Mileage\n"
+        b"Amy,42803,45363,41253,45000,43121\nJo,33441,45364,38007,45250,43188\n"
+    )
+    assert "Amy\t09/03/2017\t12/03/2024\t41253\t45000\t43121" in read(data).reading.text
+
+
 def test_a_databases_word_for_no_value_does_not_end_the_column(read):
     """It heads no other table."""
     assert read(column("Date", "NULL", 45902), hint="csv").reading.text.endswith("02/09/2025")
@@ -110,6 +141,15 @@ def test_stray_nuls_leave_a_table_readable_and_its_names_whole(read, sandbox, en
     )
 
 
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("padding", [4, 500])
+def test_padding_at_the_end_of_a_table_is_dropped(read, sandbox, encoding, padding):
+    """Some programs fill the last block of a file with NULs."""
+    data = "Name,Note\r\nAmy,seen\r\nJo,away\r\n".encode(encoding) + bytes(padding)
+    assert inspect(sandbox, BytesSource(data), "csv").findings == ()
+    assert read(data).reading.text == "Name\tNote\nAmy\tseen\nJo\taway"
+
+
 def test_a_stray_nul_leaves_a_text_readable(read):
     """A short note has too few letters to outweigh one control character."""
     assert read("Zoë was\0 seen at home.".encode("cp1252")).reading.text == "Zoë was seen at home."
@@ -125,7 +165,8 @@ def test_binary_files_are_still_no_text():
     """Nor is a text of which a stretch was wiped, or wide text in another script without a mark."""
     chance = random.Random(1)
     samples = [b"x\0" + chance.randbytes(size) for size in (40, 200, 5000) for _ in range(50)]
-    samples += [b"Seen at home and well. " * 9 + bytes(8), "আমি বাড়িতে ছিলাম".encode("utf-16-le")]
+    note = b"Seen at home and well. " * 9
+    samples += [note + bytes(8) + note, note + bytes(5000), "আমি বাড়িতে ছিলাম".encode("utf-16-le")]
     for data in samples:
         assert identify(len(data), BytesSource(data).read_at, "csv") == "unknown"
 
