@@ -18,6 +18,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import EditedBlock
 from services.redaction.editions.fixed_columns import Layout, find_edges, lay_out
 from services.redaction.editions.fixed_lines import Line, Phrase, Source, Word
+from shared.domain.tab_stops import is_typed_to_stops
 
 LIST_NUMBER = re.compile(r"\W|\(?\w{1,4}[.)]|[\d.]+")
 _MAY_HAVE_GAP = re.compile(r"[ \xa0]{2}|[\t|\u2502\u2551]|--|==")
@@ -334,6 +335,10 @@ def _is_counted_by_tabs(lines: Sequence[Line]) -> bool:
     mixed = [line for line in parted if _SPACES.search(line.said.rstrip())]
     has_spaced_tick = any(_is_lone_tick(p) for line in mixed for p in _list_placed(line))
     if spaced or has_spaced_tick or 2 * len(mixed) > len(parted):
+        return False
+    # A row of one cell would end the table there, and part the later rows from their headings.
+    has_short_row = any(len(line.phrases) == 1 for line in lines)
+    if has_short_row and is_typed_to_stops([line.lead + line.said for line in lines]):
         return False
     has_tabless_headings = "\t" not in lines[0].lead + lines[0].said
     return not (has_tabless_headings and _is_in_columns(lines[0], parted))

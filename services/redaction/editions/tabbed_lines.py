@@ -19,6 +19,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import is_withheld
 from services.redaction.editions.fixed_lines import TICK
 from services.redaction.editions.fixed_width import LIST_NUMBER
+from shared.domain.tab_stops import is_pasted
 from shared.office.formatting import ANSWER
 
 _GAP = re.compile(r"\t|[ \xa0]{3}")
@@ -143,9 +144,12 @@ class _Finder:
         )
         if len(lines) < 2 or not (ticked or tabbed):  # noqa: PLR2004 - a column needs two
             return []
-        for line in lines:
-            self._measure(line)
-        places = _choose_columns(lines, self._is_tick)
+        if self._is_from_sheet(lines):
+            places = [[float(cell.tabs) for cell in line.cells] for line in lines]
+        else:
+            for line in lines:
+                self._measure(line)
+            places = _choose_columns(lines, self._is_tick)
         used = sorted({place for row in places for place in row})
         if not 1 < len(used) <= _MOST_COLUMNS:
             return []
@@ -167,6 +171,18 @@ class _Finder:
             rows.append(Block(BlockKind.ROW, line.start, line.end, 0, tuple(cells), table))
             self.rows.append((line.start, styles))
         return rows
+
+    def _is_from_sheet(self, lines: list[_Line]) -> bool:
+        """Return whether these are a sheet's rows in plain text, so that tabs count the columns."""
+        if any(line.style.face or line.style.tabs for line in lines):
+            return False
+        for line in lines:
+            if len({cell.tabs for cell in line.cells}) < len(line.cells):
+                return False  # spaces part some of its cells
+        headed = {0, *(cell.tabs for cell in lines[0].cells)}
+        if any(cell.tabs not in headed for line in lines for cell in line.cells):
+            return False
+        return is_pasted([line.lead + self._text[line.start : line.end] for line in lines])
 
     def _measure(self, line: _Line) -> None:
         """Work out where the source showed each cell of a line."""

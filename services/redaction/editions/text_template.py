@@ -292,13 +292,31 @@ _PAGES = rb"""
   }
 }
 
-#counter(page).update(d.page)
 #let notice = block(fill: luma(243), inset: 8pt, width: 100%, text(size: 9.5pt, {
   for note in d.notice { par(note) }
   if d.at("key", default: "") != "" { par(text(11pt, (looks.note)(d.key))) }
 }))
-#if d.page == 1 { heading(level: 1, d.title); notice }
-#for (at, item) in d.items.enumerate() {
+// Other paper begins a new page. So that the first is not left empty, the title and the few words
+// above a wide log or table stand on its paper.
+#let log-at = d.items.position(item => item.k not in ("paragraph", "heading"))
+#let opens-wide = d.page == 1 and log-at != none and {
+  let log = d.items.at(log-at)
+  let above = d.items.slice(0, log-at).map(item => json.encode(item, pretty: false))
+  log.k in ("fixed", "table") and log.sheet > 0 and above.sum(default: "").len() < 1500
+}
+#let opening = {
+  counter(page).update(d.page)
+  if d.page == 1 { heading(level: 1, d.title); notice }
+}
+#if opens-wide {
+  let log = d.items.at(log-at)
+  on-paper(log.sheet, {
+    opening
+    for item in d.items.slice(0, log-at) { draw(item) }
+    draw(log + (sheet: 0))
+  })
+} else { opening }
+#for (at, item) in d.items.enumerate().slice(if opens-wide { log-at + 1 } else { 0 }) {
   if item.k == "footer" and d.items.slice(at).all(one => one.k == "footer") and (
     at == 0 or d.items.at(at - 1).k != "footer"
   ) { v(1fr) }

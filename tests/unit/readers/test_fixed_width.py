@@ -133,6 +133,12 @@ def test_a_tick_stays_under_its_heading_after_spaces(copy, show):
     assert show(copy(table)) == table
 
 
+def test_answers_at_tab_stops_keep_their_headings_below_a_row_without_one(copy, show):
+    """The number of tabs before an answer depends on the length of the name."""
+    table = "NAME\t\t\tHERE\tAWAY\nNURSE\t\t\tyes\nDOCTOR\nTHE TEACHER\t\t\tyes\nTHE HEALTH VISITOR\tyes"
+    assert show(copy(table)) == table.expandtabs()
+
+
 def test_a_row_that_is_wider_than_the_page_keeps_its_columns(copy):
     """The paper grows for the columns, and the last cell wraps within its own."""
     headings = " ".join(f"CHECK{number:02}" for number in range(14))
@@ -140,6 +146,22 @@ def test_a_row_that_is_wider_than_the_page_keeps_its_columns(copy):
     assert find_drawn(pdf, "Q").x0 == pytest.approx(find_drawn(pdf, "CHECK13").x0, abs=0.1)
     assert find_drawn(pdf, "Zzz").x0 >= find_drawn(pdf, "NOTES").x0 - 0.1
     assert find_drawn(pdf, "Zzz").x1 < list(extract_pages(io.BytesIO(pdf)))[-1].width
+
+
+@pytest.mark.parametrize("above", ["", "Night checks\n\n"])
+def test_a_wide_log_begins_on_the_first_page(copy, above):
+    """The title and the notice stand on its paper."""
+    headings = " ".join(f"CHECK{number:02}" for number in range(14))
+    [page] = extract_pages(io.BytesIO(copy(f"{above}{headings}\n{'X':>105}")))
+    drawn = "".join(letter.get_text() for letter in list_letters(page))
+    assert drawn.startswith("Copy")
+    assert "CHECK13" in drawn
+
+
+def test_a_wide_table_begins_on_the_first_page_too(copy):
+    """It gets wider paper in the same way."""
+    row = ",".join(f"Observation{number}" for number in range(9))
+    assert len(list(extract_pages(io.BytesIO(copy(f"{row}\n" * 3))))) == 1
 
 
 def test_a_line_goes_on_below_where_no_column_can_widen(copy, show):

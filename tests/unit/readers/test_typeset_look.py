@@ -335,6 +335,24 @@ def test_a_tick_stays_under_its_column(typeset, read_back, data):
     ]  # fmt: skip
 
 
+@pytest.mark.parametrize("wrap", [str.encode, made.mail], ids=["text", "mail"])
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Name\t\t\tPresent\tAbsent\nLi Wu\t\t\tyes\nJo Brearley\t\t\tyes\nKayleigh Brearley\tyes",
+        "Name\t\t\tPresent\tAbsent\nLi Wu\t\t\tyes\nJo Brearley\t\t\tyes\nKayleigh Brearley\tyes\t",
+        "Name\tPresent\tAbsent\nLi Wu\tyes\t\nJo Brearley\t\tyes\nKayleigh Brearley\tyes\t",
+        "Name\t\tPresent\tAbsent\nLi Wu\t\tyes\t\nJo Brearley\t\t\tyes\nKayleigh Brearley\t\tyes\t",
+    ],
+    ids=["typed", "typed-with-a-spare-tab", "pasted", "pasted-with-an-empty-column"],
+)  # fmt: skip
+def test_an_answer_stays_under_its_heading_whether_typed_or_pasted(typeset, read_back, wrap, rows):
+    """Tab stops say which heading a typist meant, and the number of tabs says it for a sheet."""
+    shown = read_back(typeset(wrap(f"Attendance\n\n{rows}\n\nEnd of list.\n")))
+    headings, *answers = (row for row in shown if "Present" in row or "yes" in row)
+    assert [headings[row.index("yes")] for row in answers] == ["Present", "Absent", "Present"]
+
+
 def test_the_copy_is_the_same_whatever_a_label_hides_and_however_that_looked(typeset):
     """In a sentence, in a table that Word fitted to it, and before a tick."""
 
