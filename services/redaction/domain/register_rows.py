@@ -89,6 +89,18 @@ class Row:
     shown: Mapping[str, str] = field(default_factory=dict)
     line: int = field(default=0, compare=False)
     """Which row of its file it was read from, from 1."""
+    phone_cells: Sequence[tuple[str, str]] = field(default=(), compare=False)
+    """The heading and the cell of each telephone column of its file."""
+
+    def name_faulty_column(self, column: str) -> str:
+        """Return the heading under which to look for a fault. Telephones may have several."""
+        if column == "phones":
+            for heading, cell in self.phone_cells:
+                try:
+                    _with_cell(Entry("", EntryKind.PERSON), column, ";".join(cell.splitlines()))
+                except Invalid:
+                    return heading
+        return COLUMNS[column]
 
     def changed(self) -> dict[str, str]:
         """The cells that differ from what was shown."""
@@ -159,10 +171,12 @@ def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[R
     """The same from the cells of each row; a title above the headings is passed over."""
     lines = [(n, cells) for n, cells in enumerate(read, 1) if any(map(str.strip, cells))]
     columns = list(_WITHOUT_HEADINGS)
+    headings: Sequence[str] = ()
     titles = sum(1 for _ in takewhile(lambda line: count_filled(line[1]) == 1, lines[:MOST_TITLES]))
     for at, (number, cells) in enumerate(lines[: titles + 1]):
         if _is_headings(cells):
             columns, lines = _columns(number, cells), lines[at + 1 :]
+            headings = cells
             break
     if not 0 < len(lines) <= most:
         raise _unreadable(f"Enter between 1 and {most} people at a time")
@@ -173,7 +187,16 @@ def rows_of_cells(read: Sequence[Sequence[str]], most: int = MAX_ROWS) -> list[R
                     f"There are too many cells in row {number}: column {at + 1} has no heading. "
                     "Put quotation marks around an address that has commas"
                 )
-    return [replace(_new_row(_by_column(columns, cells)), line=n) for n, cells in lines]
+    rows = []
+    for number, cells in lines:
+        phone_cells = [
+            (" ".join(heading.split()), cell)
+            for column, heading, cell in zip(columns, headings, cells, strict=False)
+            if column == "phones"
+        ]
+        row = _new_row(_by_column(columns, cells))
+        rows.append(replace(row, line=number, phone_cells=phone_cells))
+    return rows
 
 
 def _by_column(columns: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
@@ -282,7 +305,9 @@ def _with_cell(entry: Entry, column: str, text: str) -> Entry:  # noqa: PLR0911 
         case "addresses":
             return replace(entry, addresses=values)
         case "phones":
-            return replace(entry, phones=tuple(map(_read_telephone, values)))
+            # Words without a figure, such as "n/a", say that there is no number.
+            numbers = (value for value in values if any(map(str.isdigit, value)))
+            return replace(entry, phones=tuple(map(_read_telephone, numbers)))
         case "dob":
             return replace(entry, dob=_day(text) if text else None)
     if not all(re.fullmatch(r"(?:[0-9][ -]?){10}", one) for one in values):

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from services.redaction.domain.comment_pointers import drop_pointer
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.register import MAX_ENTRIES, Register, dump_register, load_register
-from services.redaction.domain.register_rows import COLUMNS, read_rows, with_rows
+from services.redaction.domain.register_rows import read_rows, with_rows
 from services.redaction.domain.senders_words import SendersWords
 from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
@@ -81,7 +81,7 @@ def _register(text: str) -> Register:
     rows = read_rows(text, MAX_ENTRIES)
     register, wrong = with_rows(Register(), rows)
     said = [
-        f"Row {rows[number - 1].line}, {COLUMNS[column]}: {why}."
+        f"Row {rows[number - 1].line}, {rows[number - 1].name_faulty_column(column)}: {why}."
         for (number, column), why in wrong.items()
     ]
     if said:

@@ -11,6 +11,7 @@ import pytest
 
 from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
 from services.redaction.domain.register_rows import Row, read_rows, row_of, with_rows
+from services.redaction.engine.register_import import register_in
 from shared.domain.errors import Invalid
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, reading_site
@@ -177,8 +178,23 @@ def test_columns_of_telephone_numbers_are_imported(site: Site):
     assert "07700900123; 0113 496 0000" in boxes(officer.get(TABLE)).values()
 
 
-@pytest.mark.parametrize("typed", ["4.47701E+11", "Halifax", "900"])
+@pytest.mark.parametrize("typed", ["4.47701E+11", "Halifax 9", "900"])
 def test_a_cell_that_holds_no_whole_telephone_number_is_refused(typed: str):
     """A spreadsheet rounds a long number, and the real one would then stay readable."""
     _, wrong = with_rows(Register(), read_rows(f"Label,Role,Telephone\nAunt,relative,{typed}"))
     assert list(wrong) == [(1, "phones")]
+
+
+def test_a_telephone_cell_without_a_figure_is_passed_over():
+    """The person's other numbers are kept."""
+    rows = read_rows("Label,Role,Tel No,Mobile\nAunt,relative,0113 496 0000,n/a")
+    register, wrong = with_rows(Register(), rows)
+    assert not wrong
+    assert register.entries[0].phones == ("0113 496 0000",)
+
+
+def test_an_error_names_the_telephone_column_as_its_file_does():
+    """A sheet may have several, and none that is headed Telephone."""
+    pasted = "Label,Role,Tel No,Mobile\nAunt,relative,0113 496 0000,900"
+    with pytest.raises(Invalid, match="Row 2, Mobile: Enter a telephone number"):
+        register_in(pasted.encode(), pytest.fail)
