@@ -131,3 +131,30 @@ def test_a_calendar_in_a_mail_says_the_same_as_outlook(read, lines, shown):
     )
     assert len(read(mail).attachments) == 1
     assert read(calendar(*lines)).reading.text == shown
+
+
+@pytest.mark.parametrize(
+    ("start", "duration", "end"),
+    [
+        (";TZID=GMT Standard Time:20240614T100000", "PT90M", "End: 14/06/2024 11:30"),
+        (":20240614T223000Z", "PT1H", "End: 15/06/2024 00:30"),
+        (":20240331T003000", "PT1H", "End: 31/03/2024 02:30"),  # the clocks go forward
+        (";TZID=Ship:20240614T100000", "P1DT1H", "End: 15/06/2024 11:00 Ship"),
+        (";VALUE=DATE:20240614", "P1W", "End: 20/06/2024"),
+        (":99991231T230000", "PT2H", "Duration: PT2H"),
+        (":20240614T100000", "a while", "Duration: a while"),
+    ],
+)
+def test_a_meeting_with_a_length_shows_its_end(read, start, duration, end):
+    """A length from which no end follows stays as it was written."""
+    data = calendar("BEGIN:VEVENT", f"DTSTART{start}", f"DURATION:{duration}", "END:VEVENT")
+    assert read(data).reading.text.split("\n")[1:] == [end]
+
+
+def test_a_reminder_is_no_part_of_its_meeting(read):
+    """Its words are kept under its own name, and its length is not the meeting's."""
+    alarm = ["DESCRIPTION:Ring the school", "TRIGGER:-PT15M", "DURATION:PT5M", "ACTION:DISPLAY"]
+    event = ["DTSTART:20240614T100000", "BEGIN:VALARM", *alarm, "END:VALARM", "LOCATION:Teams"]
+    assert read(calendar("BEGIN:VEVENT", *event, "END:VEVENT")).reading.text == (
+        "Start: 14/06/2024 10:00\nReminder description: Ring the school\nLocation: Teams"
+    )

@@ -35,6 +35,13 @@ _OUTLOOKS_HOME = re.compile(r"GMT Standard Time|\((?:UTC|GMT)[+0:]*\) .*London.*
 """Outlook's names for UK clocks, which it uses in summer too."""
 _ZONE = re.compile(r"(?ims)^BEGIN:VTIMEZONE\b.*?(?:^END:VTIMEZONE\b|(?=^BEGIN:VEVENT\b)|\Z)")
 _ZONE_RULE = re.compile(r"(?im)^(?:DTSTART|RRULE|RDATE)\b.*\n?")
+_ALARM = re.compile(r"(?ims)^BEGIN:VALARM\b.*?(?:^END:VALARM\b[^\n]*\n?|(?=^END:V)|\Z)")
+_OF_A_REMINDER = "REMINDER_"
+_REMINDERS_WORDS = frozenset(("ATTENDEE", "DESCRIPTION", "SUMMARY"))
+_ENTRY = re.compile(r"(?im)^(?=BEGIN:)")
+_DURATION = re.compile(
+    r"\+?P(?=T?\d)(?:(\d{1,9})W)?(?:(\d{1,9})D)?(?:T(?:(\d{1,9})H)?(?:(\d{1,9})M)?(?:(\d{1,9})S)?)?"
+)
 _WEEKDAY_CODES = {weekday[:2].lower(): weekday for weekday in WEEKDAYS}
 _WEEKDAY_CODE = re.compile("|".join(_WEEKDAY_CODES))
 _DATED = frozenset((
@@ -75,7 +82,61 @@ def _card(text: str) -> str:
     whole = _FOLD.sub("", _QUOTED.sub(_unquoted, text))
     # The days on which the clocks change would read as the start of a meeting.
     whole = _ZONE.sub(lambda zone: _ZONE_RULE.sub("", zone[0]), whole)
+    whole = _ALARM.sub(_set_reminder_apart, whole)
+    whole = "".join(map(_with_end, _ENTRY.split(whole)))
     return _CARD_SIGN.sub(_card_sign, _LINE.sub(_card_line, _PACKED.sub(r"\1", whole)))
+
+
+def _set_reminder_apart(alarm: re.Match[str]) -> str:
+    """Return a reminder's words under names of its own, without its settings for ringing."""
+    worded = (line for line in _LINE.finditer(alarm[0]) if line[1].upper() in _REMINDERS_WORDS)
+    return "".join(f"{_OF_A_REMINDER}{line[1]}{line[2]}:{line[3]}\n" for line in worded)
+
+
+def _with_end(entry: str) -> str:
+    """Return an event with its end in place of its length, if the one follows from the other."""
+    if not entry.upper().startswith("BEGIN:VEVENT"):
+        return entry
+    lines = {line[1].upper(): line for line in _LINE.finditer(entry)}
+    start, length = lines.get("DTSTART"), lines.get("DURATION")
+    if start is None or length is None or "DTEND" in lines:
+        return entry
+    try:
+        end = _add_duration(start[3].strip(), length[3].strip(), _find_zone(_read_told(start)))
+    except (ValueError, OverflowError):
+        return entry  # the length is then shown as it was written
+    return f"{entry[: length.start()]}DTEND{start[2]}:{end}{entry[length.end() :]}"
+
+
+def _add_duration(start: str, duration: str, zone: str) -> str:
+    """Return the end as a calendar would write it. Raises ValueError or OverflowError."""
+    parts = _DURATION.fullmatch(duration)
+    if parts is None:
+        raise ValueError("not a duration")
+    weeks, days, hours, minutes, seconds = map(int, parts.groups("0"))
+    last_day = datetime.fromisoformat(start) + timedelta(weeks=weeks, days=days)
+    elapsed = timedelta(hours=hours, minutes=minutes, seconds=seconds)
+    if "T" not in start:
+        if elapsed:
+            raise ValueError("hours after a day that has no time")
+        return last_day.date().isoformat()
+    try:
+        clocks = last_day.tzinfo or ZoneInfo(zone)
+    except (ValueError, KeyError, OSError):
+        return (last_day + elapsed).isoformat()  # it is shown with the name of its zone
+    # Days go by the calendar, and hours as they pass, also when the clocks change.
+    end = last_day.replace(tzinfo=clocks).astimezone(UTC) + elapsed
+    return end.isoformat().replace("+00:00", "Z")
+
+
+def _read_told(line: re.Match[str]) -> dict[str, str]:
+    """Return the parameters that stand between a line's name and its value."""
+    return {key.upper(): (value or key).strip('"') for key, value in _MORE.findall(line[2])}
+
+
+def _find_zone(told: dict[str, str]) -> str:
+    zone = told.get("TZID", _AT_HOME)
+    return _AT_HOME if _OUTLOOKS_HOME.fullmatch(zone) else zone
 
 
 def _card_line(line: re.Match[str]) -> str:
@@ -85,10 +146,8 @@ def _card_line(line: re.Match[str]) -> str:
         return f"Meeting: {write_note(_METHODS[said.upper()])}"
     if name == "BEGIN" or _FOR_PROGRAMS.fullmatch(name):
         return ""
-    told = {key.upper(): (value or key).strip('"') for key, value in _MORE.findall(line[2])}
-    zone = told.get("TZID", _AT_HOME)
-    if _OUTLOOKS_HOME.fullmatch(zone):
-        zone = _AT_HOME
+    told = _read_told(line)
+    zone = _find_zone(told)
     if name in _DATED:
         said = ", ".join(_write_date(name, value, zone) for value in said.split(","))
     elif name == "RRULE":
@@ -96,6 +155,8 @@ def _card_line(line: re.Match[str]) -> str:
     if called := told.get("CN"):
         said = f"{called}, {said.removeprefix('mailto:')}"
     label = _NAMES.get(name, name.removeprefix("X-MS-").capitalize())
+    if name.startswith(_OF_A_REMINDER):
+        label = label.replace("_", " ")
     kept = [one.lower() for key, one in told.items() if key in _TOLD or key == one]
     return f"{label} ({', '.join(kept)}): {said}" if kept else f"{label}: {said}"
 
