@@ -11,6 +11,7 @@ import ctypes
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from types import MappingProxyType
 from typing import Any
 
 import numpy as np
@@ -47,7 +48,10 @@ class Candidate:
 
 
 def find_candidates(
-    page: Any, to_view: ToView, glyphs: Sequence[Glyph], text_objects: Mapping[int, Box]
+    page: Any,
+    to_view: ToView,
+    glyphs: Sequence[Glyph],
+    text_objects: Mapping[int, Box] = MappingProxyType({}),
 ) -> list[Candidate]:
     """Return the shapes that may decorate some of these glyphs.
 
