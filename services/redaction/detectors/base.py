@@ -36,6 +36,7 @@ from services.redaction.detectors.ner._judging import (
     list_set_aside,
     set_aside_rejected,
 )
+from services.redaction.detectors.ner._marks import spare_marks
 from services.redaction.detectors.ner.abbreviations import spare_abbreviations
 from services.redaction.detectors.ner.attendees import add_attendees_initials
 from services.redaction.detectors.ner.finding import find_names
@@ -138,6 +139,7 @@ def detect(
         found = add_spelt_out(
             text, found, partial(_in_lines, register=register, detectors=detectors)
         )
+        found = spare_marks(text, found, register)  # before a guess that joins rows outranks them
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
         spans = rank_spans(text, spans, scores)
         if scores is not None:
@@ -147,9 +149,11 @@ def detect(
         spans = lower_weak_guesses(text, list(drop_name_labels(text, spans)), scores)
         spans = spare_codes(text, spans, found, scores)
         spans += list(complete_joined_names(text, spans))
+        spans = spare_marks(text, spans, register)  # the model's, before they are sought elsewhere
         names = list_names(text, spans, scores)
         if mentions := list(find_mentions(text, names, spans, scores)):
-            spans = lower_weak_guesses(text, [*spans, *mentions], scores)
+            spans = spare_marks(text, [*spans, *mentions], register)
+            spans = lower_weak_guesses(text, spans, scores)
         proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
         proposed = mark_births_after_names(text, proposed, register)
         if scores and _asks_judge.get():

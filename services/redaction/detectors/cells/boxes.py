@@ -120,17 +120,23 @@ def _asks_for_reference(label: Heading) -> bool:
 
 def _is_value(value: str, heading: Heading | None, over: Sequence[str]) -> bool:
     signs = value.replace(" ", "").upper()
-    if all(sign in _TICKS for sign in signs if sign.isalnum()) or not _SAID.search(signs):
+    if not spells_something(signs):
         return False
     if heading and heading.holds is Holds.BIRTH:
         return True
     if _FEWEST * sum(len(cell) > 1 for cell in over) > max(_FEWEST, len(over)):
         return False
     if heading:
-        return heading.holds is Holds.NUMBER or len(signs) == _FEWEST or not _is_scale(signs)
-    return len(signs) >= _FEWEST_UNNAMED and not _is_scale(signs) and not _is_scale("".join(over))
+        return heading.holds is Holds.NUMBER or len(signs) == _FEWEST or not is_scale(signs)
+    return len(signs) >= _FEWEST_UNNAMED and not is_scale(signs) and not is_scale("".join(over))
 
 
-def _is_scale(signs: str) -> bool:
+def spells_something(signs: str) -> bool:
+    """Return whether signs in boxes can be read as a word or a number, and are not all ticks."""
+    are_ticks = all(sign in _TICKS for sign in signs.upper() if sign.isalnum())
+    return not are_ticks and _SAID.search(signs.upper()) is not None
+
+
+def is_scale(signs: str) -> bool:
     """Whether signs count up or down, or through the week."""
     return len(signs) > _FEWEST and any(signs.upper() in scale for scale in _SCALES)

@@ -22,6 +22,7 @@ from shared.text.folding import fold
 LONGEST = 60
 """Characters of a heading."""
 DAY_OF_BIRTH = "Day of birth"
+REPLIES = words("yes no")
 
 _REMARK = re.compile(r"(?<=\S) ?\([^()]*\)|'s\b")
 _OF_A_PROGRAM = re.compile(r"[A-Za-z][a-z]+(?:[A-Z][A-Za-z0-9]*)+|[A-Za-z0-9]+(?:_[A-Za-z0-9]+)+")
@@ -152,7 +153,7 @@ def is_other_name(label: str, answers: list[str]) -> bool:
     if len(answers) != 1 or " ".join(words_of(label)) not in _OTHER_NAMES:
         return False
     [answer] = answers
-    is_reply = answer.lower() in {"no", "yes"} or heading(answer) is not None
+    is_reply = answer.lower() in REPLIES or heading(answer) is not None
     return answer.isalpha() and answer.istitle() and not is_reply
 
 
