@@ -1,6 +1,7 @@
 """Repairs what a mask cuts through: a shaded ground, and a ring drawn round a word.
 
-Both are judged on the masked page, so that they can tell nothing of what is under a mask.
+Both are judged on the masked page, so that they can tell nothing of what is under a mask. Only the
+sides of a shaded shape are taken from the source, since its top or bottom shows its width anyway.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import reduce
 
+import numpy as np
 from PIL import Image, ImageChops
 
 from services.redaction.editions.styles import Colour
@@ -20,6 +22,7 @@ _SHADED = re.compile(rb"\xff{4,}(?:\x00{1,12}\xff{2,})*")  # letters of the next
 _INK = 0.75  # of the paper's level
 _SOLID = 0.75  # of its box: more ink than an arc has
 _WIDEST = 20  # ems
+_SIDE = 0.25  # of a mask's height: a round side has the ground in so much of its last column
 
 
 def continue_ground(image: Image.Image, mask: Box, ground: Colour) -> list[Box]:
@@ -34,6 +37,25 @@ def continue_ground(image: Image.Image, mask: Box, ground: Colour) -> list[Box]:
             runs = [run.span() for run in _SHADED.finditer(same) if len(run[0]) > bottom - top]
             parts += [(left + start, top, left + end - 1, bottom) for start, end in runs]
     return parts
+
+
+def reach_sides(source: Image.Image, part: Box, mask: Box, ground: Colour) -> Box:
+    """Return a shaded part of a mask, widened to the sides of its shape and their soft edges.
+
+    A shape with round corners is wider than the rows above and below the mask. A sliver of it that
+    stayed white would be tinted again by a JPEG, and would then look like ink under a cover.
+    """
+    left, top, right, bottom = part
+    corner = (bottom - top) // 2
+    first = max(left - corner, mask[0], 0)
+    last = min(right + corner, mask[2], source.width - 1)
+    pixels = np.atleast_3d(np.asarray(source.crop((first, top, last + 1, bottom + 1)), np.int16))
+    is_shaded = (np.abs(pixels - ground).max(axis=2) < _SAME).mean(axis=0) >= _SIDE
+    while left > first and is_shaded[left - 1 - first]:
+        left -= 1
+    while right < last and is_shaded[right + 1 - first]:
+        right += 1
+    return max(left - 1, first), top, min(right + 1, last), bottom
 
 
 def erase_rings(

@@ -37,7 +37,7 @@ from services.redaction.editions.chips import LABEL_SHADE, ON_CHIP, Chip, ChipKe
 from services.redaction.editions.content import bracketed
 from services.redaction.editions.faces import FaceMatcher, list_families, measure_advance
 from services.redaction.editions.kept_lines import KeptLines
-from services.redaction.editions.mask_edges import continue_ground, erase_rings
+from services.redaction.editions.mask_edges import continue_ground, erase_rings, reach_sides
 from services.redaction.editions.pdf_writer import Placed
 from services.redaction.editions.segments import Item, Segment, Stops
 from services.redaction.editions.strip_places import (
@@ -283,8 +283,8 @@ class PagePainter:
         ground = self._styles[segment.words[0]].ground
         mask = (room.box[0], room.box[1], room.box[2] - 1, room.box[3] - 1)
         if min(ground) < min(self._paper) - _SHADED:
-            for left, top, right, bottom in continue_ground(self.image, mask, ground):
-                box = (left, top, right + 1, bottom + 1)
+            for part in continue_ground(self.image, mask, ground):
+                box = _to_box(reach_sides(self.canvas.source, part, mask, ground))
                 level = min(self._paper) - _SHADED  # the rules in the mask stay
                 self._paste(ground, box, above(self.image.crop(box).convert("L"), level))
             return
