@@ -193,6 +193,7 @@ class _PageReader:
         self._found: list[Found] = []
         self._codes: list[Box] = []
         self._grounds: list[Box] = []
+        self._patterns: list[Box] = []
         self._ticks: list[Box] = []
         self._underlines: list[Underline] = []
 
@@ -254,13 +255,13 @@ class _PageReader:
         return self._warnings
 
     def _list_backdrops(self, found: list[Found], words: list[RawWord]) -> list[Found]:
-        """Return the regions that are pictures of the file with typed words on them."""
+        """Return the regions that are pictures or patterns of the file with typed words on them."""
         typed = [word for word in words if word.items and not word.note]
         return [
             (box, kind)
             for box, kind in found
             if kind in {SpotKind.PICTURE, SpotKind.LOGO}
-            and _is_same(box, self._drawn.images)
+            and _is_same(box, self._drawn.images + self._patterns)
             and mark.find_words_under(box, typed)
         ]
 
@@ -392,7 +393,7 @@ class _PageReader:
                 for one in self._marks
                 if one.name != mark.HIGHLIGHT or not mark.is_within(one.box, links, 4)
             ]
-            self._grounds = page.grounds
+            self._grounds, self._patterns = page.grounds, page.patterns
             self._warnings |= {"watermark"} if page.has_watermark else set()
             if self._assembly.edition is EditionKind.TEXT and page.shows_design():
                 self._assembly.edition = EditionKind.PAGE

@@ -57,6 +57,7 @@ class TypedMarks:
     ) -> None:
         self._drawn, self._hidden, self._known = drawn, text.hidden, [*known, *ticks]
         self._ticks = ticks
+        self.patterns: list[Box] = []  # the boxes that a pattern fills, after ``find_marks``
         self._words = [word for word in text.words if word.group < 0]
         watermark = _find_watermark(drawn, self._words)
         self.has_watermark = bool(watermark)
@@ -103,11 +104,24 @@ class TypedMarks:
             if strokes < _STROKES and is_within(box, [*named, *self._known], 2 * _JOINED):
                 continue
             shaped = any(is_within(one, [box], _BULLET) for one in offered)
-            if strokes >= _STROKES and not shaped and not is_within(box, offered):
+            is_region = strokes >= _STROKES and not shaped and not is_within(box, offered)
+            pattern = self._find_filled_box(box) if is_region else None
+            if pattern:
+                self.patterns.append(pattern)
+            if is_region:
                 spots.append((pad_box(box, _JOINED), SpotKind.PICTURE))
             if self._is_content(box) and not is_within(box, named + pictures, _JOINED):
-                marks.append(Mark(mark.DRAWING, box))
+                marks.append(Mark(mark.PICTURE if pattern else mark.DRAWING, box))
         return marks, spots
+
+    def _find_filled_box(self, drawing: Box) -> Box | None:
+        """Return the box whose own fill is all of a drawing, as with a striped heading."""
+        drawn, reach = self._drawn, pad_box(drawing, 2 * _JOINED)
+        shapes = {*drawn.boxes, *drawn.figures, *drawn.images, *drawn.shapes.borders}
+        inside = [shape for shape in shapes if is_within(shape, [reach], 0)]
+        if len(inside) != 1 or inside[0] not in drawn.boxes:
+            return None
+        return inside[0] if is_within(drawing, inside) else None
 
     def _is_part_of_picture(self, one: Mark) -> bool:
         """Whether an empty fill is a patch of a picture, or a stroke of a large letter."""

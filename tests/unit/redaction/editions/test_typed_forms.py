@@ -7,6 +7,7 @@ from dataclasses import replace
 import numpy as np
 import pytest
 from PIL import Image
+from reportlab.lib.colors import lightsteelblue, white
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFont
@@ -368,3 +369,24 @@ def test_typed_words_go_with_a_picture_that_a_person_has_taken_out(case):
         source.reading = replace(source.reading, backdrops=())
     copy = source.build(source.want(regions=boxes, withheld=withheld))
     assert "DISCLOSED" not in extract_strings(copy)
+
+
+def test_typed_words_stay_on_the_cover_of_a_box_that_a_pattern_fills():
+    """A browser prints a striped heading so, without any picture in the file."""
+
+    def heading(page):
+        page.drawString(40, 200, "Statement of a witness")
+        page.saveState()
+        box = page.beginPath()
+        box.rect(40, 140, 340, 30)
+        page.clipPath(box, stroke=0)
+        page.setFillGray(1)
+        page.rect(40, 140, 340, 30, stroke=0, fill=1)
+        page.linearGradient(40, 140, 380, 240, [lightsteelblue, white] * 40)
+        page.restoreState()
+        page.drawString(50, 151, f"Meeting about {NAME} - urgent")
+
+    source = Source.read(type_pages(heading), ocr=True)
+    [spot] = source.reading.spots
+    copy = source.build(source.want(regions=[cover_spot(spot)]))
+    assert "Meeting about [Child A]" in extract_strings(copy)
