@@ -58,6 +58,8 @@ def _rows(word: RawWord, drawn: GreyImage, scale: float) -> Rows:
         top, bottom = word.y0 + _MARGIN_ACROSS * down, word.y1 - _MARGIN_ACROSS * down
     else:
         margin = _MARGIN_ACROSS * across if len(word.text) > 1 else 0  # the stem of "L" is its edge
+        # Underscores have no ink at this height, and a tenth of a long row would be a whole answer.
+        margin *= 1 - word.text.count("_") / len(word.text)
         left, right = word.x0 + margin, word.x1 - margin
         top, bottom = word.y0 + _MARGIN_DOWN * down, word.y1 - _MARGIN_DOWN * down
     return _list_rows((left, top, right, bottom), drawn, scale)
