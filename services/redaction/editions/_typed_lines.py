@@ -19,7 +19,7 @@ from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading, Word
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions._fillers import shorten_fillers
+from services.redaction.editions._fillers import find_shared_ends, shorten_fillers
 from services.redaction.editions._ground_room import find_sign_before, measure_room
 from services.redaction.editions._label_key import LabelKey
 from services.redaction.editions._type import BLACK, Bar, NotTypeset, Piece, Type, measure
@@ -100,6 +100,7 @@ class LineSetter:
         self._substitutes = words.substitutes
         self._replacements, self._key, self._made = replacements, key, made
         self._extents: list[Piece] = []  # of each segment that is set, as one piece
+        self._row_ends: dict[int, float] = {}
 
     def set_lines(
         self, lines: Sequence[Sequence[Segment]], stops: Stops, ground: Shades, scale: float
@@ -116,6 +117,7 @@ class LineSetter:
         if len(untouched) == len(typed):
             return
 
+        self._row_ends = find_shared_ends(typed, self._text, self._runs, self._substitutes)
         margin = max((segment.x1 for segment in untouched), default=self._page.width)
         sizes = {run.size for segment in typed for run in self._list_staying(segment)}
         beside = Surroundings(lines, stops, self._page.source)
@@ -332,8 +334,11 @@ class LineSetter:
                 if is_last
                 else tokens[number + 1].is_glued
             )
-            text = token.text if runs_on else f"{token.text} "
-            end, size = x + fit * token.width, round(shrink * token.size, 2)
+            text, end = token.text, x + fit * token.width
+            if not strip.anchor:
+                rest = fit * sum(later.gap + later.width for later in tokens[number + 1 :])
+                text, end = self._refill(token, end, limit - rest)
+            text, size = text if runs_on else f"{text} ", round(shrink * token.size, 2)
             face = "" if token.is_note else token.look.face
             piece = Piece(text, x, end, token.base, size, token.at, face, token.colour)
             if token.is_label:
@@ -346,6 +351,15 @@ class LineSetter:
         if decorated:
             self._refuse_overlap(decorated[0][0]._replace(x1=x))
             self._finish_segment(decorated)
+
+    def _refill(self, token: _Token, end: float, limit: float) -> tuple[str, float]:
+        """Return a token's text and end, with its row of fillers run on to a shared place."""
+        place = self._row_ends.get(token.at + len(token.text))
+        if place is None or token.is_label or token.is_note or not end < place <= limit:
+            return token.text, end
+        filler = token.text[-1]
+        count = round((place - end) / replace(token, text=filler).width)
+        return token.text + filler * count, place if count else end
 
     def _fit(self, tokens: Sequence[_Token], room: float) -> float:
         """Give letters to the longest labels until the line can be read; return how it shrinks."""
