@@ -7,12 +7,11 @@
 import { fetchPage } from "./approval/fetching.js";
 import { makeCheckbox, Questions } from "./approval/questions.js";
 import { Saver, showTrouble } from "./approval/saving.js";
+import { isScreenKey, readKey, TYPING } from "./frame/keys.js";
 import { inUse, SignedOut, Unreachable } from "./workbench/api.js";
-import { readKey, REPEATING, TYPING } from "./workbench/controls.js";
 import { counted, el, part, shortened, write } from "./workbench/dom.js";
 import { ReadOnlyBench } from "./workbench/read-only.js";
 
-const KEYS_OFF = "lockgate-approval-keys-off";
 const BANNERS = "main > :is(.govuk-error-summary, .govuk-notification-banner)";
 const COPY = ["sides", "about", "differences"];
 const ASKED = [...COPY, "questions", "whom"];
@@ -24,7 +23,6 @@ const announce = (words) => write(byId("approval-status"), words);
 const isBusy = () => root.hasAttribute("data-busy");
 
 const root = byId("workbench");
-const keys = part("letters");
 const saver = new Saver(showRefusal);
 const bench = new ReadOnlyBench({ openFile, chosen: showQuestion, seen: notePage, finished: leaveFile, describeLeft });
 const questions = new Questions({ goTo, showPlace: (place) => bench.choose(place), save, withhold, sendBack: namePlace, close: closeQuestion, isBusy });
@@ -299,9 +297,9 @@ const KEYS = {
   ...bench.keys,
   n: goOn,
   p: goBack,
-  d: goToDecision,
-  b: namePlace,
-  r: () => choose("to-recipient", (findPressed("to-recipient").nextElementSibling ?? document.querySelector('[name="to-recipient"]')).value),
+  o: goToDecision,
+  q: namePlace,
+  V: () => choose("to-recipient", (findPressed("to-recipient").nextElementSibling ?? document.querySelector('[name="to-recipient"]')).value),
 };
 const BUTTONS = { next: goOn, previous: goBack, "name-place": namePlace };
 
@@ -315,7 +313,7 @@ function findAction(event) {
   if (event.ctrlKey || event.metaKey) return key === "f" && KEYS["/"];
   if (key === "Escape") return closeQuestion;
   if (key === "Enter" && target === part("pages")) return goOn;
-  if (!keys.checked || (event.repeat && !REPEATING.includes(key))) return null;
+  if (!isScreenKey(event)) return null;
   return /^[1-9wa]$/.test(key) ? () => questions.press(key) : KEYS[key];
 }
 
@@ -336,8 +334,6 @@ root.addEventListener("click", (event) => {
   if (!isBusy()) openDocument(event.target.href);
 });
 window.addEventListener("popstate", () => window.location.pathname === address || openDocument(window.location.pathname));
-keys.checked = !localStorage.getItem(KEYS_OFF);
-keys.addEventListener("change", () => (keys.checked ? localStorage.removeItem(KEYS_OFF) : localStorage.setItem(KEYS_OFF, "1")));
 document.addEventListener("keydown", (event) => {
   const run = findAction(event);
   if (!run) return;

@@ -9,6 +9,7 @@ from services.redaction.web.pages import (
     _case_passages,
     _checking,
     _choosing,
+    _keys,
     _relatives_links,
     _unasked_copies,
     _wording,
@@ -49,6 +50,7 @@ def blueprint(
     _wording.add(pages, desk)
     _choosing.add(pages, desk)
     _checking.add(pages, desk)
+    _keys.add(pages)
     _relatives_links.add(pages, desk)
     paragraphs.add(pages, desk)
     _unasked_copies.add(pages, desk)

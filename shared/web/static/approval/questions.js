@@ -141,7 +141,7 @@ export class Questions {
     return [
       all && el("div", { class: "govuk-checkboxes--small" }, all),
       el("div", { class: "approval-card__answers", role: "group", "aria-label": question.type === "repeat" ? "Is it the same?" : "Why recipients may read it" }, buttons),
-      el("div", { class: "approval-card__foot" }, el("label", { for: "answer-note" }, "Note (optional)"), note, link("Send back about this", "B", this.#page.sendBack), link("Close", "Escape", this.#page.close)),
+      el("div", { class: "approval-card__foot" }, el("label", { for: "answer-note" }, "Note (optional)"), note, link("Send back about this", "Q", this.#page.sendBack), link("Close", "Escape", this.#page.close)),
     ].filter(Boolean);
   }
 

@@ -1,13 +1,7 @@
-// The viewer's toolbar and keys, which the officer and the second reader share.
+// The viewer's part of the toolbar, and its keys, which the officer and the second reader share.
 
+import { pressTool } from "../frame/toolbar.js";
 import { part, write } from "./dom.js";
-
-const ZOOMS = [0.5, 0.75, 0.9, 1, 1.25, 1.5, 2, 3];
-export const TYPING = "input:not([type=checkbox], [type=radio]), select, textarea";
-export const REPEATING = ".,+=-fF"; // the keys that may be held down
-
-/** The key of a press. Caps Lock changes nothing. */
-export const readKey = ({ key, shiftKey }) => (key.length === 1 ? key[shiftKey ? "toUpperCase" : "toLowerCase"]() : key);
 
 /** Switches a button of the toolbar, and answers whether it is on. */
 export function toggle(name) {
@@ -16,40 +10,45 @@ export function toggle(name) {
   return on;
 }
 
-/** Brings the toolbar to life and answers what each of its keys does. `arrived` follows a jump to a page. */
-export function connectControls(bench, arrived) {
-  const { viewer, guide, search } = bench;
-  const zoom = (by) => () => {
-    viewer.setZoom(ZOOMS[ZOOMS.indexOf(viewer.zoom) + by] ?? viewer.zoom);
-    write(part("zoom"), `${Math.round(viewer.zoom * 100)}%`);
+function connectPager(bench, arrived) {
+  const { viewer } = bench;
+  const goTo = (sheet) => {
+    part("pages").focus({ preventScroll: true });
+    viewer.goTo(sheet).then(arrived);
   };
-  const buttons = {
-    smaller: zoom(-1),
-    larger: zoom(1),
-    result: () => {
-      part("pages").toggleAttribute("data-result", toggle("result"));
-      bench.draw();
-    },
-    keys: () => part("help").showModal(),
+  const turn = (by) => () => {
+    const sheet = viewer.sheets[viewer.sheet.page.sheet + by];
+    if (sheet) goTo(sheet);
   };
-  for (const [name, run] of Object.entries(buttons)) part(name).addEventListener("click", run);
+  part("page-before").addEventListener("click", turn(-1));
+  part("page-after").addEventListener("click", turn(1));
   part("jump").addEventListener("submit", (event) => {
     event.preventDefault();
     const sheet = viewer.sheets[Number(part("page").value) - 1];
-    if (!sheet) return bench.say(`Enter a page from 1 to ${viewer.sheets.length}.`);
-    part("pages").focus({ preventScroll: true });
-    viewer.goTo(sheet).then(arrived);
+    if (sheet) goTo(sheet);
+    else bench.say(`Enter a page from 1 to ${viewer.sheets.length}.`);
   });
   viewer.addEventListener("moved", () => {
-    if (document.activeElement !== part("page")) part("page").value = viewer.sheet.page.sheet + 1;
+    const number = viewer.sheet.page.sheet + 1;
+    if (document.activeElement !== part("page")) part("page").value = number;
     write(part("count"), `of ${viewer.sheets.length}`);
+    part("page-before").hidden = number === 1;
+    part("page-after").hidden = number === viewer.sheets.length;
   });
+}
+
+/** Brings the toolbar to life and answers what each of its keys does. `arrived` follows a jump to a page. */
+export function connectControls(bench, arrived) {
+  const { guide, search } = bench;
+  const showLabels = () => {
+    part("pages").toggleAttribute("data-result", toggle("result"));
+    bench.draw();
+  };
+  connectPager(bench, arrived);
+  part("result").addEventListener("click", showLabels);
   return {
-    "-": buttons.smaller,
-    "+": buttons.larger,
-    "=": buttons.larger,
-    v: buttons.result,
-    "?": buttons.keys,
+    ...Object.fromEntries(["-", "+", "?", "PageUp", "PageDown"].map((key) => [key, () => pressTool(key)])),
+    v: showLabels,
     g: () => part("page").select(),
     "/": () => part("words").select(),
     f: () => search.step(1),

@@ -123,6 +123,6 @@ export async function askWithholding(view, text) {
   return data && { audiences: data.getAll("audience"), reason: data.get("reason") };
 }
 
-for (const button of document.querySelectorAll(".workbench-dialog [data-close]")) {
+for (const button of document.querySelectorAll(".frame-dialog [data-close]")) {
   button.addEventListener("click", () => button.closest("dialog").close());
 }

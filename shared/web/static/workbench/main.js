@@ -1,16 +1,17 @@
 // The redaction officer's workbench: its controls and keys. The page is redaction/_workbench.html.
 
+import { isScreenKey, readKey, TYPING } from "../frame/keys.js";
 import { withhold } from "./actions.js";
 import { inUse } from "./api.js";
 import { Bench } from "./bench.js";
-import { connectControls, readKey, REPEATING, toggle, TYPING } from "./controls.js";
+import { connectControls, toggle } from "./controls.js";
 import { counted, part } from "./dom.js";
 import { decision } from "./model.js";
 
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
 const root = document.getElementById("workbench");
-part("style").media = "all"; // for browsers whose style sheets cannot tell that scripts run
+for (const style of document.querySelectorAll("link[media*=scripting]")) style.media = "all"; // for browsers whose style sheets cannot tell that scripts run
 part("filters").before(part("notices"));
 const bench = new Bench(root);
 const { viewer, guide, selecting, differences, paging } = bench;
@@ -51,9 +52,10 @@ const BUTTONS = {
   send: () => paging.send(),
 };
 
-// Those of the current thing (actions.js) come first. The help overlay lists both.
+// Those of the current thing (actions.js) come first. Both must be in the list of keys.
 const KEYS = {
   n: BUTTONS.next,
+  p: () => guide.step(-1, bench.view.open),
   o: BUTTONS.send,
   u: BUTTONS.undo,
   r: BUTTONS.redo,
@@ -80,7 +82,7 @@ function meaning(event) {
   const onBox = bench.current?.type === "box" && !viewer.side(bench.current);
   if ((making || onBox) && ARROWS[key]) return () => selecting.arrow(...ARROWS[key], shiftKey);
   if (key === "Enter" && target === part("pages")) return making ? () => bench.act("t") : BUTTONS.next;
-  if (key.length > 1 || key === " " || !part("letters").checked || (event.repeat && !REPEATING.includes(key))) return null;
+  if (ARROWS[key] || !isScreenKey(event)) return null;
   return () => bench.act(key) || differences.act(key) || KEYS[key]?.();
 }
 

@@ -64,8 +64,8 @@ export class PicturePage extends Page {
     this.picture = picture;
     this.words = content.words;
     this.margin = new Margin(page.width);
-    this.layer = el("div", { class: "workbench-layer" });
-    this.element = el("div", { class: "workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.layer);
+    this.layer = el("div", { class: "frame-layer workbench-layer" });
+    this.element = el("div", { class: "frame-picture workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.layer);
     this.parts = [this.element, this.margin.element];
   }
 

@@ -1,5 +1,6 @@
 // The side panel: the card of what is chosen, and the list by person and value, which follows the document.
 
+import { nameKey } from "../frame/keys.js";
 import { described, STATES } from "./actions.js";
 import { counted, el, part, refill, shortened } from "./dom.js";
 import { inOrder, shownState } from "./model.js";
@@ -10,14 +11,12 @@ const MORE = 100; // groups of a section that are listed at first, and that each
 let listed = MORE;
 let showsOtherAnswers = false; // Once opened they stay open, so that somebody who needs them often pays for one click.
 
-const keyName = (key) => (key === key.toLowerCase() ? key.toUpperCase() : `Shift+${key}`);
-
 const button = ([key, words, run], usual) =>
   el(
     "button",
-    { type: "button", class: `govuk-button${usual ? "" : " govuk-button--secondary"}`, "data-key": key, "aria-keyshortcuts": key.length === 1 && keyName(key), onclick: run },
+    { type: "button", class: `govuk-button${usual ? "" : " govuk-button--secondary"}`, "data-key": key, "aria-keyshortcuts": key.length === 1 && nameKey(key), onclick: run },
     words,
-    key.length === 1 && el("kbd", { "aria-hidden": "true" }, keyName(key).replace("Shift+", "⇧")),
+    key.length === 1 && el("kbd", { "aria-hidden": "true" }, nameKey(key).replace("Shift+", "⇧")),
   );
 
 // Rebuilt only if it would look different: a button that is replaced under the pointer loses its click.

@@ -1,6 +1,7 @@
-// The pages, one below the other: loaded when they come near, dropped when they are far, zoomed,
+// The pages, one below the other: loaded when they come near, dropped when they are far,
 // and watched. A page is seen once every part of its height has stood on the screen for a moment.
 
+import { chooseSharpness, getZoom } from "../frame/pages.js";
 import { call, Refused, SignedOut, Unreachable } from "./api.js";
 import { el } from "./dom.js";
 import { PicturePage, TextPage } from "./page.js";
@@ -13,7 +14,6 @@ const AHEAD = 2;
 const KEPT = 8;
 const AT_ONCE = 2;
 const RETRY = 4000;
-const SHARP = 1.5; // screen pixels for each pixel of a picture at 100 dpi, from which 200 dpi is fetched
 const LAYERS = ["question", "fault", "passage", "difference", "spot", "mark", "box", "hit", "words", "frame"];
 
 const pause = (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds));
@@ -48,7 +48,6 @@ function showRepeats({ page: { repeats }, element }) {
 /** Events: "seen" (detail: a page), "moved", "signed-out". */
 export class Viewer extends EventTarget {
   sheets = []; // {page, element, shown: the loaded page, covered: shares of its height that were seen}
-  zoom = 1;
   #view;
   #current = null;
   #hits = [];
@@ -59,6 +58,7 @@ export class Viewer extends EventTarget {
     super();
     this.element = element;
     element.addEventListener("scroll", () => this.#moved(), { passive: true });
+    element.addEventListener("zoomed", () => this.#moved());
     new ResizeObserver(() => this.#moved()).observe(element);
     setInterval(() => this.#look(), LOOK);
   }
@@ -146,15 +146,9 @@ export class Viewer extends EventTarget {
   }
 
   async #picture(address) {
-    const picture = el("img", { alt: true, draggable: "false", src: this.#sharpened(address) });
+    const picture = el("img", { alt: true, draggable: "false", "data-sharpens": true, src: chooseSharpness(address) });
     await picture.decode().catch((error) => Promise.reject(new Unreachable(error.message)));
     return picture;
-  }
-
-  #sharpened(address) {
-    const url = new URL(address, window.location.href);
-    url.searchParams.set("dpi", this.zoom * window.devicePixelRatio >= SHARP ? 200 : 100);
-    return url.href;
   }
 
   #moved() {
@@ -163,7 +157,7 @@ export class Viewer extends EventTarget {
     const last = this.#at(this.element.scrollTop + this.element.clientHeight);
     for (const [at, sheet] of this.sheets.entries()) {
       if (!sheet.shown || (at >= first - KEPT && at <= last + KEPT)) continue;
-      sheet.element.style.height = `calc(${sheet.element.offsetHeight / this.zoom}px * var(--zoom))`;
+      sheet.element.style.height = `calc(${sheet.element.offsetHeight / getZoom()}px * var(--zoom))`;
       sheet.element.replaceChildren();
       delete sheet.element.dataset.shown;
       sheet.shown = null;
@@ -251,25 +245,6 @@ export class Viewer extends EventTarget {
     this.element.scrollIntoView({ block: "nearest" });
     scroll();
     if (!sheet.shown && (await this.load(sheet))) scroll();
-  }
-
-  setZoom(zoom) {
-    const sheet = this.top;
-    const share = (this.element.scrollTop - sheet.element.offsetTop) / sheet.element.offsetHeight;
-    this.zoom = zoom;
-    this.element.style.setProperty("--zoom", zoom);
-    this.element.scrollTop = sheet.element.offsetTop + share * sheet.element.offsetHeight;
-    for (const { shown } of this.sheets) {
-      if (!shown?.picture || this.#sharpened(shown.picture.src) === shown.picture.src || zoom < 1) continue;
-      this.#picture(shown.picture.src).then(
-        (sharper) => {
-          shown.picture.replaceWith(sharper);
-          shown.picture = sharper;
-        },
-        () => null, // the picture that is there stays
-      );
-    }
-    this.#moved();
   }
 
   // --- what was seen ---------------------------------------------------------------------------
