@@ -6,7 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import approval_steps
 from tests.browser.visitor import Visitor
-from tests.browser.workbench_steps import offered, saved, settle
+from tests.browser.workbench_steps import offered, open_list, saved, settle
 
 _LOADED = "pictures => Promise.all(pictures.map(one => one.decode()))"
 
@@ -36,7 +36,7 @@ def put_right(officer: Visitor) -> None:
     _drag(page, (right, middle), (right + 6, middle))
     assert _find_box(page, "Child A").bounding_box()["width"] > was["width"] + 3
     page.keyboard.press("Escape")
-    page.locator("#workbench-list").get_by_text("Child A").click()
+    open_list(page).get_by_text("Child A").click()
     page.keyboard.press("m")  # the mark has its box by now
     expect(page.locator("[data-box][data-current]")).to_have_attribute("data-label", "Child A")
     page.keyboard.press("Escape")

@@ -3,6 +3,7 @@
 import pytest
 
 from tests.browser import approval_steps
+from tests.browser.workbench_steps import use_menu
 from tests.builders.browser.redaction import served
 from tests.builders.redaction.site import APPROVER, OFFICER
 
@@ -21,6 +22,7 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
     officer = served.visit(OFFICER, "/documents/doc-1")
     page = officer.page
     page.wait_for_selector("#workbench[data-ready]")
+    use_menu(page, "Find words")
     page.get_by_label("Words to find").fill("chip shop")
     page.get_by_role("button", name="Search case").click()
     page.get_by_text("2 places in 2 documents.").wait_for()

@@ -11,7 +11,7 @@ from services.commands.demo import files
 from services.redaction.domain.second_reading import Reopening
 from tests.browser import approval_steps
 from tests.browser.visitor import Visitor
-from tests.browser.workbench_steps import offered, saved, settle
+from tests.browser.workbench_steps import offered, open_list, saved, settle, use_menu
 from tests.builders.browser.redaction import TELLING, served
 from tests.builders.files import pdf_text, zip_of
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, submitted, submitted_paper
@@ -44,7 +44,7 @@ def test_a_question_leads_to_what_the_sender_hid_in_another_file(served):
     settle(officer.page)
     for key in ("b", "Enter"):  # with a box, the copy keeps the layout
         officer.page.keyboard.press(key)
-    officer.page.get_by_role("button", name="Hidden by the sender").click()
+    open_list(officer.page).get_by_role("button", name="Hidden by the sender").click()
     assert not offered(officer.page, "K").count()
     offered(officer.page, "k").click()
     saved(officer.page)
@@ -66,7 +66,7 @@ def test_a_question_leads_to_what_the_sender_hid_in_another_file(served):
         page.keyboard.press(key)
     page.locator(".workbench-copy").evaluate("picture => picture.decode()")
     assert page.locator(".workbench-copy").bounding_box()["width"] > box["width"]
-    page.keyboard.press("d")
+    page.keyboard.press("o")
     approval_steps.find_card(page).get_by_text("The sender hid").wait_for()
     page.locator("[data-question][data-current]", has_text="keeps pigeons").wait_for()
     assert approval_steps.answer_and_approve(page, keyboard=True) == 1
@@ -126,7 +126,7 @@ def page_on(approver: Visitor) -> None:
     page.locator("#listed button").click()
     expect(card).to_contain_text("same words in Document 2 by you")
     expect(card.get_by_role("button", pressed=True)).to_contain_text("knows it already")
-    press("b")
+    press("q")
     page.keyboard.type("The bus gives her away.")
     approver.look("sending back")
     approval_steps.press(page, "Send back with this note")
@@ -168,7 +168,8 @@ def test_source_and_result_stand_side_by_side_by_choice_and_without_javascript(s
     submitted(served.site, "doc-1", b"Liam Doyle came.")
     approver = served.visit(APPROVER, PAGE)
     approval_steps.tick(approver.page, ["REVIEWER"])
-    approver.press("Side by side")
+    with approver.page.expect_navigation():
+        use_menu(approver.page, "Side by side")
     assert approver.page.get_by_label("Independent reviewer").is_checked()
     approver.reads("[Father B] came.")
     approver.look("side by side")
@@ -191,6 +192,7 @@ def test_a_long_hidden_part_is_marked_on_its_last_page_in_both_viewers(served):
         visitor = served.visit(person, path)
         page = visitor.page
         page.locator("[data-mark][data-state=accepted]", has_text="keeps pigeons").wait_for()
+        use_menu(page, "Find words")
         page.get_by_label("Words to find").fill("note 799")
         page.keyboard.press("Enter")
         page.locator("[data-sheet='0']:not([data-shown])").wait_for()

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser import passage_steps
+from tests.browser.workbench_steps import use_menu
 from tests.builders import files, word_report
 from tests.builders.browser.redaction import served
 from tests.builders.redaction.site import APPROVER, OFFICER, submitted
@@ -38,7 +39,7 @@ def test_an_officer_says_who_is_meant_in_each_place(served):
     with page.expect_response("**/changes"):
         page.keyboard.press("Enter")
     expect(marks.nth(1)).to_have_attribute("data-label", "Father A")
-    page.get_by_role("link", name="People in this case").click()
+    use_menu(page, "People in this case")
     page.get_by_text("This is\u2026").click()
     officer.look("this is in the table")
     assert served.faults == []

@@ -18,6 +18,7 @@ from tests.browser.workbench_steps import (
     saved,
     send_on,
     settle,
+    use_menu,
 )
 from tests.builders.browser.workbench import (
     COLLEAGUE,
@@ -180,12 +181,12 @@ def test_a_printed_page_is_selected_and_covered_with_the_mouse(site, opened):
     assert (moved.x0, moved.y0, moved.x1, moved.y1) == pytest.approx((272, 330, 392, 408), abs=3)
     page.get_by_role("button", name="Show labels").click()
     officer.look("labels")
-    page.get_by_role("button", name="clear match").click()
+    use_menu(page, "clear match")
     page.get_by_label("Page", exact=True).fill("32")
     keys(page, "Enter", "+")
     page.locator("[data-sheet='31'][data-shown]").wait_for()
     assert not page.locator("[data-sheet='0'][data-shown]").count()
-    page.get_by_role("button", name="Cover page").click()
+    use_menu(page, "Cover page")
     page.locator("#workbench-send").click()
     officer.reads("Not sent. You still have")
     saved(page)

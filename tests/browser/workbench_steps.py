@@ -88,6 +88,19 @@ def saved(page: Page) -> None:
     page.locator("#workbench[data-unsaved='0']").wait_for(state="attached")
 
 
+def use_menu(page: Page, words: str) -> None:
+    """Open the menu More, and press the item with these words."""
+    page.locator("#more > summary").click()
+    page.locator("#more :is(a, button)", has_text=words).click()
+
+
+def open_list(page: Page) -> Locator:
+    """Unfold the list of what is marked, and return it."""
+    if not page.locator("#workbench-marked[open]").count():
+        page.locator("#workbench-marked > summary").click()
+    return page.locator("#workbench-list")
+
+
 def offered(page: Page, key: str) -> Locator:
     """The button of the card that this key stands for."""
     return page.locator(f"#workbench-card button[data-key='{key}']")

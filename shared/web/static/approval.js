@@ -13,9 +13,10 @@ import { counted, el, part, shortened, write } from "./workbench/dom.js";
 import { ReadOnlyBench } from "./workbench/read-only.js";
 
 const BANNERS = "main > :is(.govuk-error-summary, .govuk-notification-banner)";
-const COPY = ["sides", "about", "differences"];
+const MENUS = ["read-as", "more-items"];
+const COPY = ["sides", "about", "differences", ...MENUS];
 const ASKED = [...COPY, "questions", "whom"];
-const WHOLE = ["approval-title", "sides", "approval"];
+const WHOLE = ["approval-title", "sides", "approval", ...MENUS];
 
 const byId = (id) => document.getElementById(id);
 const findPressed = (name) => document.querySelector(`[name="${name}"][aria-pressed="true"]`);

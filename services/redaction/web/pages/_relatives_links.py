@@ -52,11 +52,11 @@ def _make_link(review: Review, relative: Audience, selection: Selection) -> Rela
     state = _describe_state(selection)
     if may(Action.REDACTION_DECIDE, case):
         address = url_for("redaction.choose_passages", document=review.id, audience=str(relative))
-        return RelativesLink(label, state, f"Choose passages for {label}", address)
+        return RelativesLink(label, state, "Choose passages", address)
     is_chosen = selection.officers and selection.state is not SelectionState.CHOOSING
     if is_chosen and review.state is ReviewState.SUBMITTED and may(Action.REDACTION_APPROVE, case):
         address = url_for("redaction.check_passages", document=review.id, audience=str(relative))
-        return RelativesLink(label, state, f"Check the passages for {label}", address)
+        return RelativesLink(label, state, "Check the passages", address)
     return RelativesLink(label, state)
 
 

@@ -32,8 +32,8 @@ function connectPager(bench, arrived) {
     const number = viewer.sheet.page.sheet + 1;
     if (document.activeElement !== part("page")) part("page").value = number;
     write(part("count"), `of ${viewer.sheets.length}`);
-    part("page-before").hidden = number === 1;
-    part("page-after").hidden = number === viewer.sheets.length;
+    part("page-before").disabled = number === 1;
+    part("page-after").disabled = number === viewer.sheets.length;
   });
 }
 
@@ -44,13 +44,21 @@ export function connectControls(bench, arrived) {
     part("pages").toggleAttribute("data-result", toggle("result"));
     bench.draw();
   };
+  const openSearch = () => {
+    part("search").hidden = false;
+    part("words").select();
+  };
   connectPager(bench, arrived);
+  part("find").addEventListener("click", openSearch);
+  part("words").addEventListener("keydown", ({ key, target }) => {
+    if (key === "Escape" && !target.value) part("search").hidden = true;
+  });
   part("result").addEventListener("click", showLabels);
   return {
     ...Object.fromEntries(["-", "+", "?", "PageUp", "PageDown"].map((key) => [key, () => pressTool(key)])),
     v: showLabels,
     g: () => part("page").select(),
-    "/": () => part("words").select(),
+    "/": openSearch,
     f: () => search.step(1),
     F: () => search.step(-1),
     ".": () => guide.step(1),

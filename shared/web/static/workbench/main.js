@@ -12,7 +12,7 @@ const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Arrow
 
 const root = document.getElementById("workbench");
 for (const style of document.querySelectorAll("link[media*=scripting]")) style.media = "all"; // for browsers whose style sheets cannot tell that scripts run
-part("filters").before(part("notices"));
+part("marked").before(part("notices"));
 const bench = new Bench(root);
 const { viewer, guide, selecting, differences, paging } = bench;
 
@@ -44,7 +44,7 @@ const BUTTONS = {
   redo: () => bench.reverse("redo"),
   cover: () => {
     selecting.setCovering(toggle("cover"));
-    bench.say(selecting.covering ? "Drag over what you want to cover, or click two corners." : "");
+    bench.say(selecting.covering ? "Drag over what you want to cover, or click two corners. Press Esc to stop." : "");
   },
   "cover-page": coverPage,
   whole: () => bench.view.may_decide && withhold(bench),

@@ -53,6 +53,7 @@ export class Viewer extends EventTarget {
   #hits = [];
   #last = new Map();
   #loading = 0;
+  #goal = null; // the page that was last asked for
 
   constructor(element) {
     super();
@@ -244,7 +245,10 @@ export class Viewer extends EventTarget {
     };
     this.element.scrollIntoView({ block: "nearest" });
     scroll();
-    if (!sheet.shown && (await this.load(sheet))) scroll();
+    this.#goal = sheet;
+    const hasArrived = !sheet.shown && (await this.load(sheet));
+    // A page that arrives late must not take the reader back from one that was asked for since.
+    if (hasArrived && this.#goal === sheet) scroll();
   }
 
   // --- what was seen ---------------------------------------------------------------------------
