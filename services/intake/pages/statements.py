@@ -41,7 +41,7 @@ LOCAL_STORAGE = (
     ),
     StoredItem(
         ("lockgate-approval-keys-off",),
-        "Remembers that a second reader turned off the keyboard shortcuts.",
+        "Remembers that an officer or second reader turned off the keyboard shortcuts.",
         "When you turn them on again",
     ),
     StoredItem(
