@@ -55,7 +55,8 @@ def go_to_question(page: Page) -> Locator:
         if find_card(page).is_visible():
             return find_card(page)
         assert not page.locator("#approve:focus").count(), "there is no question"
-        press(page, "Next")
+        page.locator("#next").click()
+        settle(page)
     raise AssertionError("Next never reaches a question")
 
 

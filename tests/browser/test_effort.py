@@ -128,11 +128,12 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     approval_steps.tick(page, ["FAMILY:Father B"])
     approval_steps.go_to_question(page).get_by_role("button", name="The learning needs it").click()
     approval_steps.tick(page, ["REVIEWER"])
+    page.locator("summary", has_text="Read as").click()
     page.get_by_role("button", name="Father B").click()
     approver.reads("As read by Father B")
     name = page.locator("[data-mark]", has_text="Liam Doyle")
     assert name.get_attribute("data-state") == "rejected"
-    page.keyboard.press("r")
+    page.keyboard.press("Shift+V")
     name.and_(page.locator("[data-label='Father B']")).wait_for()
     approver.reads("1 question answered here")
     assert loads == []

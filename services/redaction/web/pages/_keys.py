@@ -69,7 +69,7 @@ KEYS: dict[str, tuple[KeyRow, ...]] = {
         KeyRow("L", "Change the label", (WORKBENCH,)),
         KeyRow("H", "Hide a date or relationship from everybody", (WORKBENCH,)),
         KeyRow("C", "Confirm this page", (WORKBENCH, CHECKING)),
-        KeyRow("Q", "Show the officer this place when you send it back", (SECOND_READING,)),
+        KeyRow("Q", "Show the officer this place", (SECOND_READING,)),
         KeyRow("U", "Undo", (WORKBENCH, *_PASSAGES)),
         KeyRow("R", "Redo", (WORKBENCH,)),
     ),
