@@ -323,16 +323,16 @@ root.addEventListener("change", ({ target }) => {
   if (target.name === "audience") inTurn(() => send().then((page) => page && swap(page, ASKED)));
 });
 root.addEventListener("click", (event) => {
-  const { id, dataset } = event.target.closest("button, a") ?? {};
+  const { id, dataset, href } = event.target.closest("button, a") ?? {};
   if (dataset?.end) bench.choose({ item: dataset.item, start: Number(dataset.start), end: Number(dataset.end) });
   if (Object.hasOwn(BUTTONS, id)) BUTTONS[id]();
   if (dataset?.passages) {
     event.preventDefault();
-    inTurn(() => window.location.assign(event.target.href)); // once all that was answered is saved
+    inTurn(() => window.location.assign(href)); // once all that was answered is saved
   }
   if (id !== "following" || event.ctrlKey || event.metaKey || event.shiftKey) return;
   event.preventDefault();
-  if (!isBusy()) openDocument(event.target.href);
+  if (!isBusy()) openDocument(href);
 });
 window.addEventListener("popstate", () => window.location.pathname === address || openDocument(window.location.pathname));
 document.addEventListener("keydown", (event) => {
