@@ -43,6 +43,20 @@ def list_outlines(reading: Reading, passage: RecordPassage) -> Iterator[Outline]
             yield Outline(page.number, x, y, width, height)
 
 
+def list_word_boxes(reading: Reading, start: int, end: int) -> Iterator[Outline]:
+    """Yield the boxes around the words of a range of the text: one for each line."""
+    for page in reading.pages:
+        if page.end <= start or end <= page.start:
+            continue
+        lines: dict[int, list[_Box]] = {}
+        for word in page.words:
+            if word.start < end and start < word.end:
+                lines.setdefault(word.line, []).append((word.x0, word.y0, word.x1, word.y1))
+        for boxes in lines.values():
+            left, top, right, bottom = _surround(boxes)
+            yield Outline(page.number, left, top, right - left, bottom - top)
+
+
 def _surround(boxes: Sequence[_Box]) -> _Box:
     lefts, tops, rights, bottoms = zip(*boxes, strict=True)
     return min(lefts), min(tops), max(rights), max(bottoms)

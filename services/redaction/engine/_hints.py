@@ -1,6 +1,7 @@
-"""Points an officer to the passages of a record that may harm somebody if a relative reads them.
+"""Guesses what a record's passages are about, and finds the names of other people in them.
 
-A hint never decides, and the lack of one promises nothing. This module does no I/O.
+A guess gives a passage its kind in the API. The screens show no guess, because nearly every passage
+has one. This module does no I/O.
 """
 
 from __future__ import annotations
@@ -32,7 +33,7 @@ _PICTURE_NOTE = re.compile(r"\[(?:picture(?! left out)|diagram|drawing)")
 
 
 class Hint(StrEnum):
-    """Why a passage needs a closer look. The last five depend on other choices, and on secrets."""
+    """Why a passage needs a closer look. Only those in ``STOPS`` are put to a person."""
 
     OTHER_PERSON = "other-person"
     OTHER_CHILD = "other-child"
@@ -46,6 +47,9 @@ class Hint(StrEnum):
     REPEAT = "repeat"
     AFTER_LEFT_OUT = "after-left-out"
     WITHOUT_HEADING = "without-heading"
+
+
+STOPS = frozenset({Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET, Hint.REPEAT, Hint.PICTURE})
 
 
 def list_hints(
@@ -67,6 +71,21 @@ def list_hints(
         else:
             hints.append(own)
     return tuple(hints)
+
+
+def list_other_names(
+    reading: Reading,
+    marks: Sequence[Proposal],
+    reader: Audience,
+    register: Register,
+    labeller: Labeller,
+) -> tuple[tuple[int, int], ...]:
+    """Return where a file names anybody but the relative, her own children and staff."""
+    spans = label_marks(reading, marks, register, labeller)
+    people = RecordPeople(reading.text, spans, reader, register)
+    others = {(name.start, name.end) for name in people.names if name.who is Who.OTHER}
+    others |= {(span.start, span.end) for span in spans if _is_other_child(span, reader, register)}
+    return tuple(sorted(others))
 
 
 def label_marks(

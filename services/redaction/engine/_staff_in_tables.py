@@ -1,6 +1,6 @@
 """Finds the names that a record's layout shows to be its own staff's. This module does no I/O.
 
-It only spares an officer a warning on every row. No label changes, and nothing is shown for it.
+It only spares an officer a highlight on every row. No label changes, and nothing is shown for it.
 """
 
 from __future__ import annotations

@@ -64,6 +64,7 @@ class RecordPeople:
         names = [
             Meant(*one[:2], _judge_name(one, known)) for one in spans if one.category in PEOPLE
         ]
+        self.names = names
         named = {one.who for one in names}
         # In the father's own record, "mother" is his.
         is_theirs = Who.OTHER not in named or bool(named & {Who.HER, Who.HER_CHILD})

@@ -57,6 +57,12 @@ def _read(element):
     return " ".join(" ".join(element.itertext()).split())
 
 
+def _read_by_eye(element):
+    """Return an element's words without those that only a screen reader says."""
+    texts = element.xpath(".//text()[not(parent::*[@class='govuk-visually-hidden'])]")
+    return " ".join(" ".join(texts).split())
+
+
 def _make_address(case, name, whom, end=""):
     query = urlencode({"audience": AUDIENCES[whom]})
     return f"/documents/{case.make_id(name)}/passages{end}?{query}"
@@ -70,7 +76,7 @@ class Choosing(_Screen):
 
     @property
     def hints(self):
-        """The warnings of the current passage."""
+        """The stops of the current passage."""
         return [_read(hint) for hint in self.page.xpath("//*[@id='hints']/li")]
 
     @property
@@ -81,7 +87,9 @@ class Choosing(_Screen):
     def list_passages(self):
         """The id and the words of each passage on this page."""
         links = self.page.xpath("//a[@data-passage]")
-        return {link.get("data-passage"): link.get("aria-label") or _read(link) for link in links}
+        return {
+            link.get("data-passage"): link.get("aria-label") or _read_by_eye(link) for link in links
+        }
 
     def go_to(self, words):
         """Make the first passage with these words the current one."""
@@ -92,8 +100,15 @@ class Choosing(_Screen):
         self.open(self.page.xpath(f"//a[@data-passage='{found[0]}']")[0].get("href"))
         return self
 
+    def go_to_headings_before(self):
+        """Step back over the headings that stand just before the current passage."""
+        while self.step(","):
+            if "This heading" not in self.text:
+                self.step(".")
+                return
+
     def show(self, *several):
-        """Show the passages with these words, with whichever key each needs."""
+        """Show the passages with these words, with whichever button each needs."""
         for words in several:
             self.go_to(words)
             assert self.press("show-hinted" if self.hints else "show").status == 303
@@ -121,10 +136,36 @@ class Checking(_Screen):
         """What this page says that the relative will read."""
         return " ".join(map(_read, self.page.find_class("record-words--copy")))
 
+    def list_passages(self):
+        """The address and the words of each passage on this page that the copy has."""
+        links = self.page.xpath("//*[@id='sheets']//a[@data-goes-to]")
+        return {link.get("href"): link.get("aria-label") or _read(link) for link in links}
+
+    def go_to(self, words):
+        """Make the passage with these words the current one."""
+        [address] = (address for address, said in self.list_passages().items() if words in said)
+        self.open(address)
+        return self
+
+    def list_parts(self):
+        """The value and the words of each part of the current passage that she can tick."""
+        boxes = self.page.xpath("//input[@name='part']")
+        return {box.get("value"): box.label.xpath("text()")[-1] for box in boxes}
+
     def leave_out(self, words, **fields):
-        """Press the button beside the passage with these words."""
-        [row] = (row for row in self.page.find_class("record-pair") if words in _read(row))
-        return self.press(row.xpath(".//button")[0].get("value"), **fields)
+        """Go to the passage with these words, and leave it out."""
+        return self.go_to(words).leave_out_current(**fields)
+
+    def leave_out_current(self, **fields):
+        """Leave out the passage that she has gone to."""
+        [action] = self.page.xpath("//button[starts-with(@value, 'leave-out:')]/@value")
+        return self.press(action, **fields)
+
+    def leave_out_part(self, words, **fields):
+        """Go to the passage with these words, and leave out only the parts that have them."""
+        ticked = [part for part, said in self.go_to(words).list_parts().items() if words in said]
+        [action] = self.page.xpath("//button[starts-with(@value, 'leave-out-parts:')]/@value")
+        return self.press(action, part=ticked, **fields)
 
     def confirm_all(self):
         """Confirm page after page, and return how many presses that took."""

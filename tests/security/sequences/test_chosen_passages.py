@@ -68,32 +68,6 @@ def test_the_reviewer_is_approved_while_the_officer_is_still_choosing(note):
     assert "next door" in note.read("note", "reviewer")
 
 
-@pytest.mark.parametrize("action", ["show", "show-hinted", "show-run"])
-@pytest.mark.parametrize("start", ["on time", "depot"])
-def test_no_key_pressed_again_and_again_shows_the_caller(note, action, start):
-    """The second passage has a hint if she passes over the first, so each key gets a start."""
-    officer = Choosing(note, "note").go_to(start)
-    for _ in range(4):
-        officer.press(action, seen=" ".join(officer.list_passages()))
-    assert "Shown" not in officer.go_to("next door").list_passages()["0-2"]
-
-
-def test_a_run_holds_only_what_was_on_the_screen(note):
-    """The browser says which passages those were."""
-    officer = Choosing(note, "note").press("show-run", seen="0-0 0-3")
-    assert "1 shown" in officer.text
-    assert officer.words == JOB
-
-
-def test_what_follows_a_passage_that_is_left_out_has_a_hint(note):
-    """Its speaker may have been in that one."""
-    officer = Choosing(note, "note")
-    assert officer.press("leave-out").hints == ["Follows a passage that is not shown"]
-    assert officer.press("show").status == 422
-    assert officer.press("undo").words == MEETING
-    assert officer.press("show").hints == []
-
-
 def test_a_part_is_shown_without_the_rest(note):
     """The second reader sees where the rest was."""
     Choosing(note, "note").go_to("depot").show_part("rent").submit()
@@ -162,7 +136,7 @@ def test_an_exact_repeat_is_pointed_out_to_those_who_write_or_choose_for_him(not
     note.upload("letter", PLAN)
     give(note, "note", "on time")
 
-    assert Choosing(note, "letter").hints == ["Repeats what was left out of another record"]
+    assert Choosing(note, "letter").hints == ["The same words were left out of another record"]
     assert Choosing(note, "letter", "mother").hints == []
     assert note.read("paper-report") == ""
     [question] = note.list_questions("paper-report", "father")
@@ -236,40 +210,6 @@ def test_the_officer_starts_from_what_a_program_chose(note):
     assert "Sunday" in note.read("note")
 
 
-@pytest.mark.parametrize(
-    ("words", "hint"),
-    [
-        ("Carys Pugh has been drinking.", "Mentions another private person"),
-        ("Tilly said that he shouts.", "May include what a child said"),
-        ("I am leaving Owen Doyle on Friday.", "Somebody writes or speaks as \u201cI\u201d"),
-        (
-            "Owen Doyle will be arrested.",
-            "May reveal parentage, where somebody is, a police matter or who reported a concern",
-        ),
-        ("Kit Pugh has leukaemia.", "Mentions a child who may not be theirs"),
-    ],
-)
-def test_a_hint_points_and_decides_nothing(case, words, hint):
-    """She can show the passage with the other key."""
-    case.register(label="Child B", role="sibling", names=["Kit Pugh"])
-    case.upload("note", words)
-    officer = Choosing(case, "note")
-
-    assert officer.hints == [hint]
-    assert officer.press("show").status == 422
-    assert "1 shown" in officer.press("show-hinted").text
-
-
-def test_a_guarded_heading_is_a_hint_and_whoever_recorded_a_row_is_none(case):
-    """The same row stands under two headings."""
-    row = "04/03/2024,Tilly had a cold on the day,Kelly Marsden"
-    case.upload("log", f"Date,Event,Recorded by\n{row}", kind="csv")
-    case.upload("police", f"Date,Police intelligence,Recorded by\n{row}", kind="csv")
-
-    assert Choosing(case, "log").go_to("cold").hints == []
-    assert Choosing(case, "police").go_to("cold").hints == ["The heading above it has a warning"]
-
-
 def test_both_readers_are_pointed_to_a_retold_secret_and_one_press_confirms_the_page(note):
     """A secret that is marked after she confirmed a page makes it new to her."""
     retold = "Shouting was heard through a wall by a caller next door."
@@ -279,7 +219,7 @@ def test_both_readers_are_pointed_to_a_retold_secret_and_one_press_confirms_the_
     earlier_look = Checking(note, "letter")
     Choosing(note, "note").go_to("next door").press("secret:informant")
 
-    assert any("similar to a withheld passage" in hint for hint in Choosing(note, "letter").hints)
+    assert any("may give away a secret" in hint for hint in Choosing(note, "letter").hints)
     assert earlier_look.press("confirm").status == 409
     reader = Checking(note, "letter")
     assert "This is like a withheld passage" in reader.text
@@ -294,7 +234,7 @@ def test_ticked_parts_become_a_secret_and_are_never_shown_by_mistake(note):
     assert officer.press("show-hinted", part=first).status == 422
 
     officer.press("secret:whereabouts", part=first)
-    assert "Part of it is withheld" in officer.hints
+    assert "Part of it is a secret" in officer.hints
     give(note, "note", "depot")
     assert "[Withheld] The rent is paid up to date." in note.read("note")
     assert "depot" not in note.read("note")
@@ -316,15 +256,14 @@ def test_the_officer_is_told_which_headings_go_with_a_passage(case):
     _upload_sections(case)
     officer = Choosing(case, "record").go_to("fence")
 
-    assert "beekeeper" in officer.page.get_element_by_id("card").text_content()
+    assert "beekeeper" in officer.page.get_element_by_id("headings").text_content()
 
 
 def test_leaving_out_a_page_leaves_out_its_heading_too(case):
-    """A passage that is then shown without it has a warning for both readers."""
+    """A passage that is then shown without it is pointed out to the second reader."""
     _upload_sections(case)
     officer = Choosing(case, "record")
     officer.press("leave-out-rest:page")
-    assert any("heading" in hint for hint in officer.go_to("fence").hints)
     officer.show("fence").submit()
 
     reader = Checking(case, "record")

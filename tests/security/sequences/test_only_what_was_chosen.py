@@ -64,6 +64,7 @@ def _look_at_current(officer):
 def _choose_at_random(officer, random):
     """Go through the record once. Return the marks that were shown, and those left out."""
     shown, left_out = set(), set()
+    officer.go_to_headings_before()
     while True:
         address, marks = officer.address, _look_at_current(officer)
         is_heading = "This heading" in officer.text
@@ -84,7 +85,7 @@ def _choose_at_random(officer, random):
             shown |= marks
         assert officer.status in {200, 303}, officer.text
         officer.open(address)
-        if not officer.step("ArrowDown"):
+        if not officer.step("."):
             return shown, left_out
 
 

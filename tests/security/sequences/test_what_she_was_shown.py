@@ -121,7 +121,7 @@ def _show_some(case, random, share):
         if random.random() < share and "This heading" not in officer.text:
             officer.press("show-hinted" if officer.hints else "show")
             officer.open(address)
-        if not officer.step("ArrowDown"):
+        if not officer.step("."):
             return officer.submit()
 
 
@@ -129,9 +129,10 @@ def _confirm_chosen(case, random):
     """She confirms screen after screen, and now and then leaves a passage out. Return her sight."""
     shown, reader = set(), Checking(case, "record")
     while "/passages/check" in reader.address and reader.page.xpath("//*[@data-confirms]"):
-        buttons = reader.page.xpath("//button[starts-with(@value, 'leave-out:')]/@value")
-        if len(buttons) > 1 and random.random() < 0.3:
-            reader.press(random.choice(buttons))
+        passages = list(reader.list_passages())
+        if len(passages) > 1 and random.random() < 0.3:
+            reader.open(random.choice(passages))
+            reader.leave_out_current()
         else:
             shown |= _look_at_copy(reader)
             reader.press("confirm")

@@ -12,13 +12,14 @@ from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace
 
 from services.redaction.domain._selection_records import Selection, SelectionState
+from services.redaction.domain._selections import Choice, list_pieces
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.decisions import Covered, require_other_person
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, ReviewState
 from services.redaction.domain.residual import Risk
 from services.redaction.domain.spans import Replacement
-from services.redaction.handlers.approving._choosing import Changes
+from services.redaction.handlers.approving._choosing import Changes, choose
 from services.redaction.handlers.approving._relatives_record import (
     PassageState,
     Position,
@@ -38,10 +39,11 @@ from services.redaction.handlers.documents.stored_register import open_salt
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
+Range = tuple[int, int]
 WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
 """Returns what the relative's copy of a file has in place of what."""
 IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
-_CONFIRMED, _LEFT_OUT = "confirmed", "left out"
+_CONFIRMED, _LEFT_OUT, _SHOWN_AGAIN = "confirmed", "left out", "shown again"
 
 
 class Checking:
@@ -100,21 +102,32 @@ class Checking:
             if self.record.for_request:
                 # A requester has a right to all of it, so what she does not get is checked too.
                 facts.append(position.file.list_shown(position.number))
+            # A passage stays confirmed when a part is left out. If that part is back, it is not.
+            for note in _list_part_notes(position, list_shown_parts(position)):
+                if _hash_fact(position, note, self._salt) in self.record.selection.confirmed:
+                    facts.append((_SHOWN_AGAIN, note))
             hashes += [_hash_fact(position, fact, self._salt) for fact in facts]
         return hashes
 
     def find_who_left_out(self, position: Position, person: str) -> str:
         """Return who left out a passage that is shown again: "you", "another", or nothing."""
+        return self._find_who_noted(position, [_LEFT_OUT], person)
 
+    def find_who_left_out_part(self, position: Position, person: str) -> str:
+        """Return the same for any part of a passage that is shown again."""
+        notes = _list_part_notes(position, list_shown_parts(position))
+        return self._find_who_noted(position, notes, person)
+
+    def _find_who_noted(self, position: Position, notes: Sequence[object], person: str) -> str:
         def is_noted(fact: object) -> bool:
             return (
                 _hash_fact(position, fact, self._salt) in self.record.selection.confirmed
                 or _hash_by_words(position, fact, self._salt) in self._in_earlier_versions
             )
 
-        if not is_noted(_LEFT_OUT):
+        if not any(is_noted(note) for note in notes):
             return ""
-        return "you" if is_noted((_LEFT_OUT, person)) else "another"
+        return "you" if any(is_noted((note, person)) for note in notes) else "another"
 
     def _needs_check(self, position: Position) -> bool:
         return self.record.for_request or position.state in IN_COPY
@@ -132,12 +145,27 @@ def _hash_by_words(position: Position, fact: object, salt: bytes) -> str:
     return hmac.digest(salt, b"words\0" + said.encode(), "sha256").hex()[:16]
 
 
-def _hash_left_out(position: Position, person: str, salt: bytes) -> set[str]:
-    """Return the notes that a passage was left out, and by whom, for this and later versions."""
-    notes = set()
-    for fact in (_LEFT_OUT, (_LEFT_OUT, person)):
-        notes |= {_hash_fact(position, fact, salt), _hash_by_words(position, fact, salt)}
-    return notes
+def _list_part_notes(position: Position, parts: Sequence[Range]) -> list[object]:
+    """Return the notes that say that these parts of a passage were left out."""
+    # They count from the passage's start, which moves in a corrected version.
+    first, _ = position.passage.ranges[0]
+    return [(_LEFT_OUT, start - first, end - first) for start, end in parts]
+
+
+def _list_notes_of_shown(position: Position) -> list[object]:
+    """Return each note that would be about something that the copy now has of a passage."""
+    if position.state not in IN_COPY:
+        return []
+    return [_LEFT_OUT, *_list_part_notes(position, list_shown_parts(position))]
+
+
+def _hash_notes(position: Position, notes: Sequence[object], person: str, salt: bytes) -> set[str]:
+    """Return the hashes of some notes and of who made them, for this and later versions."""
+    hashes = set()
+    for note in notes:
+        for fact in (note, (note, person)):
+            hashes |= {_hash_fact(position, fact, salt), _hash_by_words(position, fact, salt)}
+    return hashes
 
 
 def _load_earlier_confirmed(record: RelativesRecord, uow: UnitOfWork) -> set[str]:
@@ -146,28 +174,84 @@ def _load_earlier_confirmed(record: RelativesRecord, uow: UnitOfWork) -> set[str
     return {fact for selection in selections for fact in selection.confirmed}
 
 
+def list_shown_parts(position: Position) -> list[Range]:
+    """Return the sentences, cells and pictures that the copy has of a passage.
+
+    A heading has none, because it is shown whole or not at all.
+    """
+    if position.is_heading:
+        return []
+    file = position.file
+    shown = Covered(file.list_shown(position.number))
+    parts = file.list_parts(position.number)
+    return [piece for part in parts for piece in shown.list_within(*part)]
+
+
+def leave_out_parts(
+    changes: Changes, position: Position, ticked: Collection[Range], verdict: str
+) -> list[Choice]:
+    """Store that a second reader leaves out some of ``list_shown_parts``. Return those choices.
+
+    Raises Invalid ``parts-missing``.
+    """
+    parts = list_shown_parts(position)
+    going = [part for part in parts if part in ticked]
+    if not going:
+        raise Invalid("parts-missing", "Tick the parts to leave out")
+    text, shown = position.file.reading.text, position.file.list_shown(position.number)
+    staying = list_pieces(text, shown, Covered(going)) if going != parts else []
+
+    # Only what is shown gets a verdict, so what the officer left out keeps her reason.
+    left_out = choose(position, list_pieces(text, shown, Covered(staying)), verdict)
+    changes.leave_out_more(left_out)
+    notes = _list_part_notes(position, going)
+    _store_notes(changes, position, notes, unconfirmed=[(_SHOWN_AGAIN, note) for note in notes])
+    return left_out
+
+
 def note_left_out(changes: Changes, position: Position) -> None:
     """Take back the confirmation of a passage that a second reader left out, and note that she did.
 
     If an officer shows it again, she is then brought to it, and told.
     """
+    _store_notes(changes, position, [_LEFT_OUT], unconfirmed=[_CONFIRMED])
+
+
+def _store_notes(
+    changes: Changes, position: Position, notes: Sequence[object], unconfirmed: Sequence[object]
+) -> None:
     record, uow = changes.record, changes.uow
     salt = open_salt(record.review.case, uow, record.vault)
-    confirmed = set(record.selection.confirmed) - {_hash_fact(position, _CONFIRMED, salt)}
-    confirmed |= _hash_left_out(position, changes.person, salt)
+    confirmed = set(record.selection.confirmed)
+    confirmed -= {_hash_fact(position, fact, salt) for fact in unconfirmed}
+    confirmed |= _hash_notes(position, notes, changes.person, salt)
+    _store_confirmed(record, confirmed, uow)
+
+
+def undo(changes: Changes) -> None:
+    """Bring back what a second reader last left out, and drop the note that she did."""
+    record, uow = changes.record, changes.uow
+    notes_before = {position.id: _list_notes_of_shown(position) for position in record.positions}
+    changes.undo(as_officer=False)
+
+    salt = open_salt(record.review.case, uow, record.vault)
+    confirmed = set(record.selection.confirmed)
+    for position in record.positions:
+        notes = _list_notes_of_shown(position)
+        back = [note for note in notes if note not in notes_before[position.id]]
+        confirmed -= _hash_notes(position, back, changes.person, salt)
     _store_confirmed(record, confirmed, uow)
 
 
 def forget_left_out(
     record: RelativesRecord, positions: Sequence[Position], person: str, uow: UnitOfWork
 ) -> None:
-    """Drop that note for those of these passages that she has undone or confirmed."""
+    """Drop the notes about what the copy has of these passages, once she has confirmed them."""
     salt = open_salt(record.review.case, uow, record.vault)
-    notes: set[str] = set()
+    confirmed = set(record.selection.confirmed)
     for position in positions:
-        if position.state in IN_COPY:
-            notes |= _hash_left_out(position, person, salt)
-    _store_confirmed(record, set(record.selection.confirmed) - notes, uow)
+        confirmed -= _hash_notes(position, _list_notes_of_shown(position), person, salt)
+    _store_confirmed(record, confirmed, uow)
 
 
 def require_second_reader(record: RelativesRecord, person: str) -> None:

@@ -20,6 +20,7 @@ from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.records import Edition, Review, ReviewState
+from services.redaction.engine._hints import Hint
 from services.redaction.handlers.approving._relatives_record import (
     PassageState,
     Position,
@@ -28,6 +29,7 @@ from services.redaction.handlers.approving._relatives_record import (
 from services.redaction.handlers.approving._told_work import tell_intake
 from services.redaction.handlers.approving.allocation import choose_recipients
 from services.redaction.handlers.approving.relatives_copies import gather_approved
+from services.redaction.handlers.approving.stops import Stop, list_stops
 from services.redaction.handlers.approving.waiting_work import announce_newly_waiting
 from services.redaction.handlers.approving.work_queue import list_case_work, work_on
 from services.redaction.handlers.documents._selections import store_selection
@@ -65,46 +67,60 @@ def check_reason(record: RelativesRecord, reason: str) -> str:
     return reason
 
 
-def show(record: RelativesRecord, position: Position, *, despite_hints: bool) -> list[Choice]:
+def require_stops_seen(
+    record: RelativesRecord, position: Position, seen: Collection[str] | None
+) -> None:
+    """Raise Invalid ``passage-hinted`` if a passage has a stop whose id is not among ``seen``.
+
+    ``seen`` is None for a page of release 0.6.0, which does not say what it showed.
+    """
+    for stop in list_stops(record, position):
+        was_seen = _was_warned_of(stop) if seen is None else stop.id in seen
+        if not was_seen:
+            raise Invalid(
+                "passage-hinted",
+                "Not shown yet. Read why Lockgate stopped at this passage, then decide",
+            )
+
+
+def _was_warned_of(stop: Stop) -> bool:
+    """Return whether release 0.6.0 warned of a stop. It overlooked the secrets of a heading."""
+    return not stop.is_in_heading or stop.kind is Hint.PICTURE
+
+
+def show(
+    record: RelativesRecord,
+    position: Position,
+    *,
+    despite_hints: bool,
+    stops_seen: Collection[str] | None = None,
+) -> list[Choice]:
     """Return the choices that show a passage.
 
-    Each key works only on its own kind of passage, so that none can be pressed through a record.
-    Raises Invalid ``passage-hinted`` or ``passage-not-hinted``.
+    Only ``despite_hints`` passes the ``stops_seen``, or shows the rest of a passage that was cut.
+    Raises Invalid ``passage-hinted``.
     """
     if position.is_heading and position.state is not PassageState.LEFT_OUT:
         return []  # It is shown with whatever is chosen under it.
     is_settled = position.state in {PassageState.SHOWN, PassageState.WITHHELD}
     if is_settled or (position.state is PassageState.PART and not despite_hints):
         return []
-    has_hints = bool(record.list_hints(position, position)) or position.state is PassageState.PART
-    if has_hints and not despite_hints:
-        raise Invalid("passage-hinted", "This passage has a warning. Read it, then decide")
-    if despite_hints and not has_hints:
-        raise Invalid("passage-not-hinted", "This passage has no warning. Use Show")
+    require_stops_seen(record, position, stops_seen if despite_hints else ())
     return choose(position, position.file.list_readable(position.number), SHOWN)
 
 
 def list_run(record: RelativesRecord, first: Position, seen: Collection[str]) -> list[Position]:
-    """Return the passages from ``first`` on that can be shown at once.
+    """Return what release 0.6.0's "Show up to the next warning" shows: ``first``, or nothing.
 
-    The run ends before a heading, a hint, anything left out, or a passage that was not ``seen``.
+    Nothing is shown in bulk, and nothing that has a stop, was left out or was not ``seen``.
     """
-    run: list[Position] = []
-    for position in record.list_from(first):
-        if position.page_id != first.page_id or position.id not in seen:
-            break
-        if position.is_heading and any(not earlier.is_heading for earlier in run):
-            break
-        if position.state not in {PassageState.UNDECIDED, PassageState.SHOWN}:
-            break
-        if position.needs_decision and record.list_hints(position, first):
-            break
-        run.append(position)
-    return run
+    is_open = first.state in {PassageState.UNDECIDED, PassageState.SHOWN}
+    is_stopped = first.needs_decision and bool(list_stops(record, first))
+    return [first] if is_open and not is_stopped and first.id in seen else []
 
 
 def show_run(run: Sequence[Position]) -> list[Choice]:
-    """Return the choices that show the passages of ``list_run``."""
+    """Return the choices that show the passage of ``list_run``."""
     return [
         choice
         for position in run

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
 from functools import cached_property, partial
@@ -27,7 +27,7 @@ from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, 
 from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category
-from services.redaction.engine._hints import Hint, label_marks
+from services.redaction.engine._hints import STOPS, Hint, label_marks
 from services.redaction.engine._repeated_sentences import SentenceIndex
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
@@ -42,7 +42,7 @@ from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules._left_out import load_left_out
-from services.redaction.handlers.rules._passage_questions import find_hints
+from services.redaction.handlers.rules._passage_questions import find_hints, find_other_names
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
@@ -172,6 +172,14 @@ class Position(NamedTuple):
         return not self.is_heading and bool(self.file.list_undecided(self.number))
 
 
+class _Doubt(NamedTuple):
+    """A place that may give away the secret with this id."""
+
+    secret: str
+    start: int
+    end: int
+
+
 class RelativesRecord:
     """A record with one relative's selection, which is empty and not stored until somebody chooses.
 
@@ -208,6 +216,7 @@ class RelativesRecord:
         self._items = [item for item in readable if not self.omissions.find_holder(item)]
         stored = self.omissions.find_selection(audience, for_request=self.for_request)
         self._hints: dict[str, Sequence[frozenset[Hint]]] = {}
+        self._other_names: dict[str, Covered] = {}
         self.use(stored or start_selection(review, audience, for_request=self.for_request))
 
     def use(self, selection: Selection) -> None:
@@ -222,9 +231,9 @@ class RelativesRecord:
             if passage.kind is not PassageKind.PART_NAME
         ]
 
-    def _load_doubts(self, items: list[str], uow: UnitOfWork) -> dict[str, list[Range]]:
+    def _load_doubts(self, items: list[str], uow: UnitOfWork) -> dict[str, list[_Doubt]]:
         """Return, by file, the places that only resemble a secret that is kept from her."""
-        doubts: dict[str, list[Range]] = defaultdict(list)
+        doubts: dict[str, list[_Doubt]] = defaultdict(list)
         hits = uow.find(SecretHit, item=items)
         secrets = list_withheld(self.review.case, uow) if hits else []
         hers = {
@@ -234,7 +243,8 @@ class RelativesRecord:
         }
         for hit in hits:
             if hit.secret in hers:
-                doubts[hit.item] += [(at.start, at.end) for at in hit.places if not at.certain]
+                unsure = [place for place in hit.places if not place.certain]
+                doubts[hit.item] += [_Doubt(hit.secret, place.start, place.end) for place in unsure]
         return doubts
 
     def _describe_file(self, item: Item) -> RecordFile:
@@ -248,7 +258,7 @@ class RelativesRecord:
             passages=list_passages(reading),
             choices=FileChoices.of(item.id, self.choices),
             withheld=Covered((place.start, place.end) for place in withheld),
-            like_secrets=Covered(self._doubts[item.id]),
+            like_secrets=Covered((doubt.start, doubt.end) for doubt in self._doubts[item.id]),
         )
 
     def find_position(self, position_id: str) -> Position:
@@ -271,7 +281,7 @@ class RelativesRecord:
         return list(pages.values())
 
     def list_fixed_hints(self, position: Position) -> frozenset[Hint]:
-        """Return the hints that follow from a passage's words and headings."""
+        """Return the hints that follow from a passage's words and headings, guesses too."""
         file = position.file
         if file.item.id not in self._hints:
             marks, labeller = self._load_marks(file)
@@ -281,25 +291,47 @@ class RelativesRecord:
         return self._hints[file.item.id][position.number]
 
     def list_own_hints(self, position: Position) -> frozenset[Hint]:
-        """Return the hints that do not depend on the choices in this record."""
-        file, hints = position.file, set(self.list_fixed_hints(position))
+        """Return the kinds of stop that are in a passage itself, whatever its headings have."""
+        file, hints = position.file, set(self.list_fixed_hints(position) & STOPS)
         for place in position.passage.text_ranges:
             if file.withheld.touches(*place):
                 hints.add(Hint.PARTLY_WITHHELD)
-            if file.like_secrets.touches(*place):
-                hints.add(Hint.LIKE_SECRET)
             if any(self._left_out_elsewhere.find_repeats(file.reading.text, *place)):
                 hints.add(Hint.REPEAT)
-        return frozenset(hints if position.state is not PassageState.WITHHELD else ())
-
-    def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:
-        """Return all of a passage's hints, for an officer who has come as far as ``current``."""
-        hints = set(self.list_own_hints(position))
-        if position.passage.kind is PassageKind.BODY and _follows_gap(position, current):
-            hints.add(Hint.AFTER_LEFT_OUT)
-        if lacks_heading(position, current):
-            hints.add(Hint.WITHOUT_HEADING)
+        if self.list_secrets_at_risk(position):
+            hints.add(Hint.LIKE_SECRET)
         return frozenset(hints)
+
+    def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:  # noqa: ARG002
+        """Return the same as ``list_own_hints``. Programs written for release 0.6.0 call it."""
+        return self.list_own_hints(position)
+
+    def list_secrets_at_risk(self, position: Position) -> tuple[str, ...]:
+        """Return the ids of the secrets that what can be chosen of a passage may give away."""
+        readable = Covered(position.file.list_readable(position.number))
+        doubts = self._doubts[position.file.item.id]
+        secrets = {doubt.secret for doubt in doubts if readable.touches(doubt.start, doubt.end)}
+        return tuple(sorted(secrets))
+
+    def list_secrets_in(self, position: Position) -> list[str]:
+        """Return the ids of the secrets that are withheld from her in a passage."""
+        within = Covered(position.passage.ranges)
+        secrets = []
+        for passage in self.omissions.passages:
+            is_in_file = passage.item == position.file.item.id
+            is_here = passage.whole or (is_in_file and within.touches(passage.start, passage.end))
+            is_secret = passage.reason != LEFT_OUT and not passage.ended
+            if is_here and is_secret and concerns(passage, self.audience, self.register):
+                secrets.append(passage.secret_id)
+        return list(dict.fromkeys(secrets))
+
+    def find_other_names(self, file: RecordFile) -> Covered:
+        """Return where a file names anybody but her, her own children and staff."""
+        if file.item.id not in self._other_names:
+            marks, labeller = self._load_marks(file)
+            names = find_other_names(file.reading, marks, self.audience, self.register, labeller)
+            self._other_names[file.item.id] = Covered(names)
+        return self._other_names[file.item.id]
 
     def list_secret_ranges(self, position: Position) -> list[Range]:
         """Return the words that become the secret if a passage is marked as one."""
@@ -348,36 +380,3 @@ def lacks_heading(position: Position, current: Position) -> bool:
     if first >= current.number or file.passages[first].kind is not PassageKind.BODY:
         return False
     return file.states[first] not in {PassageState.SHOWN, PassageState.PART}
-
-
-def _follows_gap(position: Position, current: Position) -> bool:
-    """Return whether her copy lacks something that this passage may go on from.
-
-    It may be what the speaker in an earlier passage said, or a comment on that passage.
-    """
-    file = position.file
-    for earlier in _list_earlier_in_section(position):
-        state = file.states[earlier]
-        # An undecided passage that she has passed over will be left out.
-        is_yet_to_come = state is PassageState.UNDECIDED and earlier >= current.number
-        if state is not PassageState.SHOWN and not is_yet_to_come:
-            return True
-        if any(file.withheld.touches(*place) for place in file.passages[earlier].ranges):
-            return True
-    anchors = position.passage.anchors
-    is_withheld = any(file.withheld.touches(*anchor) for anchor in anchors)
-    return is_withheld or bool(list_pieces(file.reading.text, anchors, file.choices.shown))
-
-
-def _list_earlier_in_section(position: Position) -> Iterator[int]:
-    """Yield the index of each passage before this one under the same heading, the nearest first."""
-    passages = position.file.passages
-
-    def list_titles(passage: RecordPassage) -> list[int]:
-        """A table's heading row begins no new section."""
-        return [index for index in passage.headings if not passages[index].blocks[0].header]
-
-    section = list_titles(position.passage)
-    for index in range(position.number - 1, section[-1] if section else -1, -1):
-        if passages[index].kind is PassageKind.BODY:
-            yield index

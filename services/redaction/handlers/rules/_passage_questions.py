@@ -23,7 +23,7 @@ from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind, make_risk
 from services.redaction.domain.spans import BY_SENDER, Replacement
-from services.redaction.engine._hints import Hint, list_hints
+from services.redaction.engine._hints import Hint, list_hints, list_other_names
 from services.redaction.engine.paragraphs import gather_sentences, list_paragraphs
 from services.redaction.handlers.documents._selections import list_passages
 from services.redaction.handlers.documents.parsed_readings import compute_once
@@ -93,6 +93,28 @@ def _find_hints(
 ) -> tuple[frozenset[Hint], ...]:
     passages = list_passages(reading)
     return list_hints(reading, passages, marks, audience, register, Labeller(dict(labels)))
+
+
+def find_other_names(
+    reading: Reading,
+    marks: Sequence[Proposal],
+    audience: Audience,
+    register: Register,
+    labeller: Labeller,
+) -> tuple[Range, ...]:
+    """Return where a file names other people. It is worked out once, not for every key."""
+    labels = tuple(sorted(labeller.assigned.items()))
+    return compute_once(_find_other_names, reading, tuple(marks), audience, register, labels)
+
+
+def _find_other_names(
+    reading: Reading,
+    marks: tuple[Proposal, ...],
+    audience: Audience,
+    register: Register,
+    labels: tuple[tuple[str, str], ...],
+) -> tuple[Range, ...]:
+    return list_other_names(reading, marks, audience, register, Labeller(dict(labels)))
 
 
 def ask_about_passages(reading: Reading, reader: PassageReader) -> tuple[Risk, ...]:

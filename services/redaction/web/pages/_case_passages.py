@@ -2,18 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
+from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
-from services.redaction.domain.passages import LEFT_OUT, REASONS
+from services.redaction.domain.passages import LEFT_OUT, REASONS, Passage
 from services.redaction.domain.records import CaseRegister, Item
 from services.redaction.handlers.deciding import _passage_lifting
 from services.redaction.handlers.deciding._passage_lifting import CasePassage
-from services.redaction.handlers.deciding.case_places import find_hits
+from services.redaction.handlers.deciding.case_places import (
+    find_hits,
+    list_doubts,
+    list_open_likenesses,
+    show_likenesses,
+    show_places,
+)
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.reconciling import catch_up_passages
@@ -38,6 +45,7 @@ class _Card:
     audiences: str
     reason: str
     repeated_in: Mapping[str, str]
+    given_away_in: Sequence[Mapping[str, Any]]
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -129,9 +137,25 @@ def _list_cards(desk: Desk, case: str) -> list[_Card]:
             audiences=name_audiences(passage.secret.audiences),
             reason=REASONS[passage.secret.reason],
             repeated_in=repeated_in,
+            given_away_in=_list_giveaways(desk, case, passage.secret.id),
         )
         cards.append(card)
     return cards
+
+
+def _list_giveaways(desk: Desk, case: str, secret: str) -> list[dict[str, Any]]:
+    """Return the places that may give a secret away and are not withheld, with their words."""
+    with desk.units() as uow:
+        hits = find_hits(case, uow, secret=(secret,))
+        doubts = list_doubts(hits, uow.find(Passage, case=case))
+        likenesses = list_open_likenesses(case, uow, [secret])
+    if not doubts and not likenesses:
+        return []
+    actor = Actor(identity().actor, "review")
+    return [
+        *show_places(case, doubts, desk.units, desk.vault, actor)["places"],
+        *show_likenesses(case, likenesses, desk.units, desk.vault, actor),
+    ]
 
 
 def _explain_no_words(passage: CasePassage) -> str:

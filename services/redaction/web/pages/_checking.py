@@ -16,7 +16,6 @@ from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
 from services.redaction.domain.reading import Page
 from services.redaction.domain.residual import DOUBTS, Answer, Risk, RiskKind, residual_risks
-from services.redaction.engine._hints import Hint
 from services.redaction.handlers.approving import _checking as checking
 from services.redaction.handlers.approving import _choosing as choosing
 from services.redaction.handlers.approving._relatives_record import (
@@ -24,8 +23,10 @@ from services.redaction.handlers.approving._relatives_record import (
     Position,
     RecordFile,
     RelativesRecord,
+    lacks_heading,
 )
 from services.redaction.handlers.approving.clearance import Answered
+from services.redaction.handlers.approving.stops import list_stops_in
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.rules.case_rules import load_kept_marks
@@ -48,31 +49,30 @@ from shared.domain.policy import Action
 from shared.web.guard import guarded, identity
 
 _PATH = "/documents/<document>/passages/check"
-_KEYS = "123456789abcdefghijklmnopqrstvwxyz"  # U is Undo
 _POINTED_OUT = frozenset(
     {RiskKind.BIRTH_DATE, RiskKind.NAME_KEPT, RiskKind.PLACE_KEPT, RiskKind.NUMBER_KEPT}
 )
 """What is said beside a passage. Confirming its page answers for it."""
-_NOT_REPEATED = frozenset(
-    {Hint.HEADING, Hint.PARTLY_WITHHELD, Hint.LIKE_SECRET, Hint.AFTER_LEFT_OUT}
-)
-"""The officer's hints that the page shows in other ways."""
 _LONGEST_QUOTE = 60  # characters
-_SHOWN_AGAIN = {
-    "you": "You left this passage out, and an officer has shown it again",
-    "another": "Another second reader left this passage out, and an officer has shown it again",
-}
+_READERS = {"you": "You", "another": "Another second reader"}
 
 
 @dataclass(frozen=True, slots=True)
 class _Row:
-    """A passage of the source, with what is said beside it. ``key`` leaves it out."""
+    """A passage of the source, with what is said beside it."""
 
     source: record_pages.ShownPassage
+    stops: Sequence[record_pages.ShownStop]
     notes: Sequence[str]
     is_in_copy: bool
-    key: str
+    is_printed: bool
+    """Whether she sees it on the picture of a printed page, and not as typeset words."""
     reason: str
+
+    @property
+    def has_remarks(self) -> bool:
+        """Whether anything is said of it, which she must then see before she confirms the page."""
+        return bool(self.stops or self.notes or self.reason)
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -96,12 +96,14 @@ def add(pages: Blueprint, desk: Desk) -> None:
             return _render(desk, record_pages.open_record(desk, document), error.message), status
 
 
-def _link(record: RelativesRecord, at: str = "") -> str:
+def _link(record: RelativesRecord, at: str = "", passage: str = "") -> str:
+    """Return the address of a screen, and of the passage on it that she has gone to."""
     return url_for(
         "redaction.check_passages",
         document=record.review.id,
         audience=str(record.audience),
         at=at or None,
+        passage=passage or None,
         reason=request.values.get("reason") or None,
     )
 
@@ -111,6 +113,8 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if not checking.is_ready_to_check(record):
         raise Conflict("passages-not-submitted", "These passages are not waiting for you")
     action, _, position_id = request.form.get("do", "").partition(":")
+    if request.form.getlist("part") and action == "confirm":
+        raise Invalid("parts-ticked", "You ticked parts. Leave them out, or untick them")
     if action == "confirm":
         return _confirm(desk, record)
     left_out: list[Choice] = []
@@ -122,15 +126,12 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
             left_out = choosing.leave_out(position, choosing.check_reason(record, reason))
             changes.leave_out_more(left_out)
             checking.note_left_out(changes, position)
+        elif action == "leave-out-parts":
+            position = record.find_position(position_id)
+            verdict = choosing.check_reason(record, request.form.get("reason", ""))
+            left_out = checking.leave_out_parts(changes, position, _list_ticked(position), verdict)
         elif action == "undo":
-            gone = {
-                position.id
-                for position in record.positions
-                if position.state not in checking.IN_COPY
-            }
-            changes.undo(as_officer=False)
-            back = [position for position in record.positions if position.id in gone]
-            checking.forget_left_out(record, back, identity().actor, uow)
+            checking.undo(changes)
         elif action == "send-back":
             checking.send_back(changes, request.form.get("note", "").strip().replace("\r\n", "\n"))
         else:
@@ -140,7 +141,16 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if action == "send-back":
         happened = f"is back with the officer, to change the passages for {record.audience.label}."
         return lead_on(desk, record.review.id, happened)
-    return redirect(_link(record, request.form.get("at", "")), 303)
+    # She stays at the passage, to see what the copy now says there.
+    passage = position_id or request.form.get("passage", "")
+    return redirect(_link(record, request.form.get("at", ""), passage), 303)
+
+
+def _list_ticked(position: Position) -> list[tuple[int, int]]:
+    """Return the shown parts of a passage that the form names by their starts."""
+    ticked = request.form.getlist("part")
+    parts = checking.list_shown_parts(position)
+    return [(start, end) for start, end in parts if str(start) in ticked]
 
 
 def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
@@ -223,6 +233,7 @@ def _render(desk: Desk, record: RelativesRecord, problem: str = "") -> str:
         reasons=record_pages.REASON_WORDS,
         reason=request.values.get("reason", ""),
         note=request.form.get("note", ""),
+        ticked=request.form.getlist("part"),
         **(_describe_page(desk, record) if is_ready and not is_own_work else {}),
     )
 
@@ -254,10 +265,13 @@ def _describe_screen(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
         if question.open_for and question.risk.item == item.id
         if copy and copy.draft.is_paged and question.risk.page in screen.numbers
     ]
+    rows = list(_list_rows(desk, check, screen, remarks))
     return {
         "at": screen.id,
-        "rows": list(_list_rows(check, positions, remarks)),
+        "rows": rows,
+        **_describe_current(rows, request.values.get("passage", "")),
         "part": copy and copy_pages.describe_part(copy, screen.numbers, with_file_name=False),
+        "page_ends": _find_page_ends(screen),
         "item": item,
         "file_name": name_file(item) if len(record.omissions.items) > 1 else "",
         "printed": _list_printed_pages(screen),
@@ -268,6 +282,45 @@ def _describe_screen(desk: Desk, record: RelativesRecord) -> dict[str, Any]:
         "is_last": all(other is screen for other in unconfirmed),
         "previous_page": screens[index - 1].id if index else "",
         "following_page": screens[index + 1].id if index + 1 < len(screens) else "",
+    }
+
+
+def _describe_current(rows: Sequence[_Row], wanted: str) -> dict[str, Any]:
+    """Return the passage that she has gone to, if any, and its neighbours in the copy."""
+    ids = [row.source.position.id for row in rows]
+    if wanted in ids:
+        index = ids.index(wanted)
+        current, before, after = rows[index], rows[:index], rows[index + 1 :]
+    else:
+        # From nowhere, one key goes to the first passage and the other to the last.
+        current, before, after = None, rows, rows
+    earlier = [row.source.position.id for row in before if row.is_in_copy]
+    later = [row.source.position.id for row in after if row.is_in_copy]
+    return {
+        "current": current,
+        "parts_of_passage": _name_parts(current.source.position) if current else [],
+        "previous": earlier[-1] if earlier else "",
+        "following": later[0] if later else "",
+    }
+
+
+def _name_parts(position: Position) -> list[tuple[int, str]]:
+    """Return the start and the words of each part that she can leave out by itself."""
+    text = position.file.reading.text
+    parts = checking.list_shown_parts(position)
+    if len(parts) == 1:
+        return []
+    return [(start, text[start:end] or "The picture") for start, end in parts]
+
+
+def _find_page_ends(screen: CheckingScreen) -> dict[int, int]:
+    """Return, by page of the copy, how far into the source its words reach.
+
+    Leaving something out can draw words up from the next typeset page, which she has yet to see.
+    """
+    pages = screen.copy.describe_pages() if screen.copy else {}
+    return {
+        number: max((end for _, end in pages[number].words), default=0) for number in screen.numbers
     }
 
 
@@ -302,16 +355,18 @@ def _list_remarks(desk: Desk, record: RelativesRecord, file: RecordFile) -> list
 
 
 def _list_rows(
-    check: checking.Checking, page: Sequence[Position], remarks: Sequence[Risk]
+    desk: Desk, check: checking.Checking, screen: CheckingScreen, remarks: Sequence[Risk]
 ) -> Iterator[_Row]:
-    record, keys = check.record, iter(_KEYS)
+    record = check.record
     said: set[str] = set()
-    for position in page:
+    quoted: set[str] = set()
+    printed = _list_printed_pages(screen)
+    for position in screen.positions:
         is_in_copy = position.state in checking.IN_COPY
         shown = Covered(position.file.list_shown(position.number))
         notes = []
-        if is_in_copy and (who := check.find_who_left_out(position, identity().actor)):
-            notes.append(_SHOWN_AGAIN[who])
+        if is_in_copy and (shown_again := _tell_shown_again(check, position)):
+            notes.append(shown_again)
         for risk in (*check.list_risks(position), *remarks):
             places = [place for place in risk.places if shown.touches(*place)]
             # A child whom an informant's passage names is on every line. Once a page is enough.
@@ -320,20 +375,50 @@ def _list_rows(
                 notes.append(_write_note(risk, position.file.reading.text[slice(*places[0])]))
         if position.state is PassageState.PART:
             notes.append("Only a part is shown. Check that it still means the same")
-        hints = record.list_hints(position, position) - _NOT_REPEATED if is_in_copy else frozenset()
+        if is_in_copy and lacks_heading(position, position):
+            notes.append("It lacks a heading or its table's first row, so it may be misread")
+        # A heading has a row of its own here, at which its stops stand.
+        stops = list_stops_in(record, position, is_in_heading=False) if is_in_copy else []
+        source = record_pages.describe_passage(record, position)
         yield _Row(
-            source=record_pages.describe_passage(record, position, hints),
+            source=source,
+            stops=_shorten_repeats(record_pages.describe_stops(desk, record, stops), quoted),
             notes=list(dict.fromkeys(notes)),
             is_in_copy=is_in_copy,
-            key=next(keys, "") if is_in_copy else "",
+            is_printed=any(outline.page in printed for outline in source.outlines),
             reason=_name_reasons(record, position) if record.for_request else "",
         )
 
 
+def _shorten_repeats(
+    stops: Sequence[record_pages.ShownStop], quoted: set[str]
+) -> list[record_pages.ShownStop]:
+    """Return the stops with only the first words of any secret that the page has ``quoted``."""
+    shortened = []
+    for stop in stops:
+        secrets = [_shorten(secret) if secret in quoted else secret for secret in stop.secrets]
+        quoted.update(stop.secrets)
+        shortened.append(stop._replace(secrets=secrets))
+    return shortened
+
+
+def _shorten(words: str) -> str:
+    return textwrap.shorten(words, _LONGEST_QUOTE, placeholder="…")
+
+
+def _tell_shown_again(check: checking.Checking, position: Position) -> str:
+    """Return a note if the copy has something of a passage that a second reader left out."""
+    person = identity().actor
+    if who := check.find_who_left_out(position, person):
+        return f"{_READERS[who]} left this passage out, and an officer has shown it again"
+    if who := check.find_who_left_out_part(position, person):
+        return f"{_READERS[who]} left a part of this passage out, and an officer has shown it again"
+    return ""
+
+
 def _write_note(risk: Risk, words: str) -> str:
-    quoted = textwrap.shorten(words, _LONGEST_QUOTE, placeholder="…")
     source = f" ({risk.source})" if risk.source else ""
-    return f"{RISKS[risk.kind]}: \u201c{quoted}\u201d{source}"
+    return f"{RISKS[risk.kind]}: \u201c{_shorten(words)}\u201d{source}"
 
 
 def _name_reasons(record: RelativesRecord, position: Position) -> str:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from functools import partial
+from itertools import takewhile
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for
@@ -29,8 +30,13 @@ from services.redaction.domain.records import ReviewState
 from services.redaction.handlers.approving import _choosing as choosing
 from services.redaction.handlers.approving._checking import open_note
 from services.redaction.handlers.approving._first_choices import add_first_choices
-from services.redaction.handlers.approving._relatives_record import Position, RelativesRecord
+from services.redaction.handlers.approving._relatives_record import (
+    PassageState,
+    Position,
+    RelativesRecord,
+)
 from services.redaction.handlers.approving.relatives_copies import name_copies_showing
+from services.redaction.handlers.approving.stops import list_stops
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import withholding
 from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
@@ -48,6 +54,7 @@ Range = tuple[int, int]
 
 _PATH = "/documents/<document>/passages"
 _SHOWING_ALL = frozenset({"show", "show-hinted", "show-run"})
+_SHOWING = _SHOWING_ALL | {"show-parts"}
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -93,52 +100,91 @@ def _link(record: RelativesRecord, at: str = "") -> str:
 
 
 def _find_current(record: RelativesRecord, at: str) -> Position | None:
-    """Return the passage that is asked for, or else the heading or passage at which to go on."""
+    """Return the passage that is asked for, or else the one at which to go on."""
     if at:
         return record.find_position(at)
-    positions = record.positions
-    index = next((i for i, position in enumerate(positions) if position.needs_decision), 0)
-    while index and positions[index - 1].is_heading:
-        index -= 1
-    return positions[index] if positions else None
+    return _find_start(record.positions) if record.positions else None
+
+
+def _find_start(positions: Sequence[Position]) -> Position:
+    """Return the first of some passages that is undecided, or else that she is asked about."""
+    undecided = [position for position in positions if position.needs_decision]
+    return (undecided or _list_askable(positions) or positions)[0]
+
+
+def _list_askable(positions: Sequence[Position]) -> list[Position]:
+    """Return the passages that she is asked about. A heading is seen with what stands under it."""
+    return [
+        position
+        for position in positions
+        if not position.is_heading and position.state is not PassageState.WITHHELD
+    ]
 
 
 # --- changing -------------------------------------------------------------------------------------
 def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
     """Do what the pressed button says, and return the id of the passage to go on at."""
     action, _, argument = request.form.get("do", "").partition(":")
-    rest = record.list_from(current)
     last = current  # the last passage that the action deals with
-    check_reason = partial(choosing.check_reason, record, request.form.get("reason", ""))
+    stays = False
     parts = current.file.list_parts(current.number)
     ticked = [part for part in parts if str(part[0]) in request.form.getlist("part")]
+    if action in _SHOWING:
+        new = _show(record, current, action, argument, ticked)
+    elif action == "leave-out":
+        new = choosing.leave_out(current, LEFT_OUT if current.is_heading else _read_reason(record))
+    elif action == "leave-out-heading":
+        new = choosing.leave_out(_find_heading(record, argument), LEFT_OUT)
+        stays = True
+    elif action == "leave-out-rest":
+        several = _list_rest(record, current, argument)
+        new, last = choosing.leave_out_undecided(several, _read_reason(record)), several[-1]
+    elif action == "secret":
+        _mark_secret(desk, record, current, argument, ticked)
+        new = choosing.choose(current, ticked or current.passage.ranges, argument)
+        # The rest of a passage is still to be decided when only a part of it became a secret.
+        stays = 0 < len(ticked) < len(parts)
+    else:
+        return _take_back(desk, record, current, action, argument)
+
+    _store(desk, record, new)
+    if stays:
+        return current.id
+    if action == "secret":
+        record = _open(desk, record.review.id)  # The passages that repeat it are withheld too.
+    following = _list_askable(record.list_from(last)[1:])
+    return following[0].id if following else last.id
+
+
+def _show(
+    record: RelativesRecord, current: Position, action: str, argument: str, ticked: Sequence[Range]
+) -> list[Choice]:
+    """Return the choices that show the current passage, or a part of it, and never another."""
     if ticked and action in _SHOWING_ALL:
         raise Invalid("parts-ticked", "You ticked parts, so use a button under them")
-    match action:
-        case "show" | "show-hinted":
-            new = choosing.show(record, current, despite_hints=action == "show-hinted")
-        case "show-run":
-            run = choosing.list_run(record, current, request.form.get("seen", "").split())
-            if not run:
-                raise Invalid("run-empty", "Decide this passage separately")
-            new, last = choosing.show_run(run), run[-1]
-        case "show-parts":
-            unticked = [part for part in parts if part not in ticked]
-            chosen = unticked if argument == "unticked" else ticked
-            new = choosing.show_parts(current, chosen, check_reason())
-        case "leave-out":
-            new = choosing.leave_out(current, LEFT_OUT if current.is_heading else check_reason())
-        case "leave-out-rest":
-            several = _list_rest(current, rest, argument)
-            new, last = choosing.leave_out_undecided(several, check_reason()), several[-1]
-        case "secret":
-            _mark_secret(desk, record, current, argument, ticked)
-            new = choosing.choose(current, ticked or current.passage.ranges, argument)
-        case _:
-            return _take_back(desk, record, current, action, argument)
+    stops_seen = request.form["stops"].split() if "stops" in request.form else None
 
-    # The rest of a passage is still to be decided when only a part of it became a secret.
-    following = last if action == "secret" and ticked else _find_following(record, last, action)
+    if action == "show-parts":
+        unticked = [part for part in current.file.list_parts(current.number) if part not in ticked]
+        chosen = unticked if argument == "unticked" else ticked
+        new = choosing.show_parts(current, chosen, _read_reason(record))
+        choosing.require_stops_seen(record, current, stops_seen)
+        return new
+    if action == "show-run":  # Only a page of release 0.6.0 sends it.
+        run = choosing.list_run(record, current, request.form.get("seen", "").split())
+        if not run:
+            raise Invalid("run-empty", "Decide this passage separately")
+        return choosing.show_run(run)
+    passes_stops = action == "show-hinted"
+    return choosing.show(record, current, despite_hints=passes_stops, stops_seen=stops_seen)
+
+
+def _read_reason(record: RelativesRecord) -> str:
+    return choosing.check_reason(record, request.form.get("reason", ""))
+
+
+def _store(desk: Desk, record: RelativesRecord, new: Sequence[Choice]) -> None:
+    """Store an officer's choices, and tell her what they mean for copies that are already out."""
     with desk.units() as uow:
         closings = Closings(record.review.case, uow)
         choosing.Changes(record, identity().actor, uow).choose(new)
@@ -148,7 +194,13 @@ def _change(desk: Desk, record: RelativesRecord, current: Position) -> str:
         told = "These copies are closed until the second reader approves them again"
         flash(f"{told}: {name_copies(closed)}.", "success")
     tell_where_readable(record, new)
-    return following.id
+
+
+def _find_heading(record: RelativesRecord, position_id: str) -> Position:
+    heading = record.find_position(position_id)
+    if not heading.is_heading:
+        raise Invalid("passage-missing", "There is no such heading in this document.")
+    return heading
 
 
 def tell_where_readable(record: RelativesRecord, new: Sequence[Choice]) -> None:
@@ -162,19 +214,14 @@ def tell_where_readable(record: RelativesRecord, new: Sequence[Choice]) -> None:
         )
 
 
-def _find_following(record: RelativesRecord, last: Position, action: str) -> Position:
-    """Return the passage to go on at, after an action that dealt with all up to ``last``."""
-    for following in record.list_from(last)[1:2]:
-        # This key never arrives at a hint of a passage's own, which one more press would pass.
-        if action != "show-hinted" or not record.list_own_hints(following):
-            return following
-    return last
-
-
-def _list_rest(current: Position, rest: Sequence[Position], reach: str) -> Sequence[Position]:
+def _list_rest(record: RelativesRecord, current: Position, reach: str) -> Sequence[Position]:
     """Return the passages from the current one to the end of its page, section or document."""
+    rest = record.list_from(current)
     if reach == "page":
-        return [position for position in rest if position.page_id == current.page_id]
+        # She never stops at the headings just before it, and they must not return on a later page.
+        before, _ = _split_around(record, current)
+        headings = takewhile(lambda position: position.is_heading, before)
+        return [position for position in (*headings, *rest) if position.page_id == current.page_id]
     if reach != "section":
         return rest
     heading = (current.number,) if current.is_heading else current.passage.headings[-1:]
@@ -335,33 +382,75 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
     pages = record.list_pages()
     page_index = [page[0].page_id for page in pages].index(current.page_id)
     shown = [
-        record_pages.describe_passage(record, position, record.list_hints(position, current))
+        record_pages.describe_passage(record, position, record.list_own_hints(position))
         for position in pages[page_index]
     ]
-    ids = [position.id for position in record.positions]
-    index, file = ids.index(current.id), current.file
+    file = current.file
+    headings = [
+        record_pages.describe_passage(record, Position(file, number))
+        for number in current.passage.headings
+        if file.passages[number].kind is PassageKind.HEADING
+    ]
     text = file.reading.text
     parts = [
         (start, text[start:end] or "The picture") for start, end in file.list_parts(current.number)
     ]
+    is_last_page = page_index + 1 == len(pages)
     return {
         "current": next(passage for passage in shown if passage.position.id == current.id),
         "shown": shown,
+        "stops": record_pages.describe_stops(desk, record, list_stops(record, current)),
         "printed": record_pages.list_printed_pages(shown),
         "item": file.item,
         "file_name": name_file(file.item) if len(record.files) > 1 else "",
         "above": record_pages.list_headings_above(pages[page_index][0]),
-        "goes_with": record_pages.list_headings_above(current, but_left_out=True),
+        "headings": headings,
         "parts_of_passage": parts if len(parts) > 1 and not current.is_heading else [],
         "own_secrets": _list_own_secrets(desk, record, current),
+        "secret_link": _link_nearest_secret(record, current, pages[page_index]),
         "readable_in": name_copies_showing(record, _list_left_out(current)),
         "number": page_index + 1,
         "page_count": len(pages),
-        "previous": ids[index - 1] if index else "",
-        "following": ids[index + 1] if index + 1 < len(ids) else "",
-        "previous_page": pages[page_index - 1][0].id if page_index else "",
-        "following_page": pages[page_index + 1][0].id if page_index + 1 < len(pages) else "",
+        "previous_page": _find_start(pages[page_index - 1]).id if page_index else "",
+        "following_page": "" if is_last_page else _find_start(pages[page_index + 1]).id,
+        **_find_neighbours(record, current),
     }
+
+
+def _split_around(
+    record: RelativesRecord, current: Position
+) -> tuple[list[Position], list[Position]]:
+    """Return the passages before the current one and those after it, the nearest first."""
+    index = [position.id for position in record.positions].index(current.id)
+    return record.positions[:index][::-1], record.positions[index + 1 :]
+
+
+def _find_neighbours(record: RelativesRecord, current: Position) -> dict[str, str]:
+    """Return the ids of the passages that the keys lead to. Each is empty if there is none."""
+    before, after = _split_around(record, current)
+    # The search for what is undecided goes round, so that she finds what she passed over.
+    undecided = [position.id for position in (*after, *reversed(before)) if position.needs_decision]
+    return {
+        "previous": before[0].id if before else "",
+        "following": after[0].id if after else "",
+        "previous_undecided": undecided[-1] if undecided else "",
+        "following_undecided": undecided[0] if undecided else "",
+    }
+
+
+def _link_nearest_secret(
+    record: RelativesRecord, current: Position, page: Sequence[Position]
+) -> str:
+    """Return the address of what may give away a secret on this page, or the one just before it.
+
+    Withholding a page's last passage leads to the next page, where she still needs the link.
+    """
+    before, _ = _split_around(record, current)
+    earlier_on_page = [position for position in before if position.page_id == current.page_id]
+    for position in (current, *(earlier_on_page or before[:1]), *page):
+        if links := record_pages.link_secrets(record, position):
+            return links[0]
+    return ""
 
 
 def _list_left_out(position: Position) -> list[Choice]:

@@ -60,7 +60,7 @@ KEYS: dict[str, tuple[KeyRow, ...]] = {
         KeyRow("Y", "Show the passage", (CHOOSING,)),
         KeyRow("X", "Leave the passage out", _PASSAGES),
         KeyRow("Shift+X", "Leave out the rest of the page", (CHOOSING,)),
-        KeyRow(_DIGITS, "Give the answer with this number", (*_VIEWERS, CHOOSING)),
+        KeyRow(_DIGITS, "Give the answer with this number", SCREENS),
         KeyRow("A", "Give the same answer for all of this kind", _VIEWERS),
         KeyRow("E", "Redact these words everywhere in this case", (WORKBENCH,)),
         KeyRow("D Shift+D", "Redact, or keep, in both of two copies", (WORKBENCH,)),
@@ -75,7 +75,7 @@ KEYS: dict[str, tuple[KeyRow, ...]] = {
     ),
     "Select and withhold": (
         KeyRow("S", "Select words, or a part of the passage", (WORKBENCH, *_PASSAGES)),
-        KeyRow("ArrowUp ArrowDown", "Move what is selected up or down", (WORKBENCH, *_PASSAGES)),
+        KeyRow("ArrowUp ArrowDown", "Move what is selected up or down", (WORKBENCH, CHOOSING)),
         KeyRow("ArrowLeft ArrowRight", "Move what is selected left or right", (WORKBENCH,)),
         KeyRow("Shift+C", "Redact the column of a table", (WORKBENCH,)),
         KeyRow("W", "Withhold this as a secret", (*_VIEWERS, CHOOSING)),

@@ -9,8 +9,9 @@ from typing import NamedTuple
 
 from flask import request, url_for
 
-from services.redaction.domain._outlines import Outline, list_outlines
+from services.redaction.domain._outlines import Outline, list_outlines, list_word_boxes
 from services.redaction.domain._record_passages import PassageKind
+from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.passages import REASONS
@@ -25,28 +26,31 @@ from services.redaction.handlers.approving._relatives_record import (
     Position,
     RelativesRecord,
 )
+from services.redaction.handlers.approving.stops import Stop
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages.secrets_beside import quote_secrets
+from services.redaction.web.paper_secrets import list_my_secrets
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 
+Range = tuple[int, int]
+
 HINTS = {
-    Hint.OTHER_PERSON: "Mentions another private person",
-    Hint.OTHER_CHILD: "Mentions a child who may not be theirs",
-    Hint.CHILDS_WORDS: "May include what a child said",
-    Hint.FIRST_PERSON: "Somebody writes or speaks as “I”",
-    Hint.PICTURE: "Has a picture or handwriting",
-    Hint.GUARDED: (
-        "May reveal parentage, where somebody is, a police matter or who reported a concern"
-    ),
-    Hint.HEADING: "The heading above it has a warning",
-    Hint.PARTLY_WITHHELD: "Part of it is withheld",
-    Hint.LIKE_SECRET: (
-        "Is similar to a withheld passage, or names somebody from an informant's passage"
-    ),
-    Hint.REPEAT: "Repeats what was left out of another record",
-    Hint.AFTER_LEFT_OUT: "Follows a passage that is not shown",
-    Hint.WITHOUT_HEADING: "Lacks a heading or its table's first row, so it may be misread",
+    Hint.PARTLY_WITHHELD: "Part of it is a secret",
+    Hint.LIKE_SECRET: "It may give away a secret",
+    Hint.REPEAT: "The same words were left out of another record",
+    Hint.PICTURE: "It has a picture or handwriting",
 }
+"""The words for each kind of stop."""
+_IN_HEADING = {
+    Hint.PARTLY_WITHHELD: "Its heading has a secret",
+    Hint.LIKE_SECRET: "Its heading may give away a secret",
+    Hint.REPEAT: "The words of its heading were left out of another record",
+    Hint.PICTURE: "Its heading has a picture or handwriting",
+}
+_CANNOT_OPEN = (
+    "You cannot open this secret. Its file is closed, held, destroyed or in another case."
+)
 _STATES = {
     PassageState.UNDECIDED: "Not chosen",
     PassageState.SHOWN: "Shown",
@@ -90,6 +94,18 @@ class Piece(NamedTuple):
 
     words: str
     is_out: bool
+    is_secret: bool = False
+    """Whether the words are withheld from her, whatever is chosen."""
+    is_name: bool = False
+    """Whether the words name somebody other than her, her own children and staff."""
+
+
+class ShownStop(NamedTuple):
+    """A stop as a page says it, with the words of the ``secrets`` that may be given away."""
+
+    id: str
+    words: str
+    secrets: Sequence[str]
 
 
 class Line(NamedTuple):
@@ -112,16 +128,25 @@ class ShownPassage:
     outlines: Sequence[Outline]
     part_name: str
     """The part of the file that it begins, such as "Comment"."""
+    names: Sequence[str] = ()
+    """The names of other people in it, each once."""
+    name_boxes: Sequence[Outline] = ()
+    secret_boxes: Sequence[Outline] = ()
+    cut_boxes: Sequence[Outline] = ()
+    """Where on a printed page it has what is left out, if the rest of it is shown."""
+    secret_links: Sequence[str] = ()
+    """For each secret in it, the address of the other places that may give that away."""
 
     @property
     def words(self) -> str:
         """Its words on one line, or what stands for a picture."""
-        pieces = (piece.words for line in self.lines for cell in line.cells for piece in cell)
-        return " ".join(" ".join(pieces).split()) or "A picture"
+        cells = (cell for line in self.lines for cell in line.cells)
+        words = " ".join("".join(piece.words for piece in cell) for cell in cells)
+        return " ".join(words.split()) or "A picture"
 
 
 def describe_passage(
-    record: RelativesRecord, position: Position, hints: Collection[Hint]
+    record: RelativesRecord, position: Position, hints: Collection[Hint] = ()
 ) -> ShownPassage:
     """Return what a page needs to show a passage."""
     file, passage = position.file, position.passage
@@ -140,16 +165,67 @@ def describe_passage(
     ]
     before = file.passages[position.number - 1] if position.number else None
     is_named = before is not None and before.kind is PassageKind.PART_NAME
+    other_names = record.find_other_names(file)
+    names = _list_within(other_names, position)
+    written_names = [" ".join(reading.text[start:end].split()) for start, end in names]
     return ShownPassage(
         position=position,
         state=state,
         hints=[words for hint, words in HINTS.items() if hint in hints],
-        lines=list(_list_lines(position)),
+        lines=list(_list_lines(position, other_names)),
         pictures=pictures,
         diagrams=diagrams,
         outlines=list(list_outlines(reading, passage)),
         part_name=reading.text[slice(*before.text_ranges[0])] if before and is_named else "",
+        names=list(dict.fromkeys(written_names)),
+        name_boxes=_list_boxes(position, names),
+        secret_boxes=_list_boxes(position, _list_within(file.withheld, position)),
+        cut_boxes=_list_boxes(position, _list_cuts(position)),
+        secret_links=link_secrets(record, position),
     )
+
+
+def link_secrets(record: RelativesRecord, position: Position) -> list[str]:
+    """Return, for each secret in a passage, the address of the places that may give it away."""
+    return [
+        url_for("redaction.case_passages_page", case=record.review.case, _anchor=secret)
+        for secret in record.list_secrets_in(position)
+    ]
+
+
+def describe_stops(desk: Desk, record: RelativesRecord, stops: Sequence[Stop]) -> list[ShownStop]:
+    """Return what a page says of some stops. Each file that is opened for a secret is logged."""
+    at_risk = {secret for stop in stops for secret in stop.secrets}
+    quotations = {}
+    if at_risk:
+        with desk.units() as uow:
+            secrets = list_my_secrets(record.review, [record.audience], uow, desk.vault)
+        wanted = [listed for listed in secrets if listed.secret.id in at_risk]
+        quotations = quote_secrets(desk, wanted)
+
+    shown = []
+    for stop in stops:
+        words = _IN_HEADING[stop.kind] if stop.is_in_heading else HINTS[stop.kind]
+        quoted = [quotations.get(secret, _CANNOT_OPEN) for secret in stop.secrets]
+        shown.append(ShownStop(stop.id, words, list(dict.fromkeys(quoted))))
+    return shown
+
+
+def _list_within(places: Covered, position: Position) -> list[Range]:
+    return [piece for own in position.passage.text_ranges for piece in places.list_within(*own)]
+
+
+def _list_cuts(position: Position) -> list[Range]:
+    """Return what was left out of a passage of which the rest is shown."""
+    if position.state is not PassageState.PART:
+        return []
+    file = position.file
+    shown = Covered(file.list_shown(position.number))
+    return list_pieces(file.reading.text, file.list_readable(position.number), shown)
+
+
+def _list_boxes(position: Position, places: Sequence[Range]) -> list[Outline]:
+    return [box for place in places for box in list_word_boxes(position.file.reading, *place)]
 
 
 def list_picture_files(record: RelativesRecord, position: Position, within: Covered) -> list[Item]:
@@ -164,7 +240,7 @@ def list_picture_files(record: RelativesRecord, position: Position, within: Cove
     return [item for item in items if item.path in paths and item.state == "read"]
 
 
-def _list_lines(position: Position) -> Iterator[Line]:
+def _list_lines(position: Position, names: Covered) -> Iterator[Line]:
     file = position.file
     text = file.reading.text
     if position.state is PassageState.PART:
@@ -174,9 +250,19 @@ def _list_lines(position: Position) -> Iterator[Line]:
     for block in position.passage.blocks:
         cells = []
         for start, end in block.cells or [(block.start, block.end)]:
-            inner = [edge for piece in staying.list_within(start, end) for edge in piece]
-            pieces = pairwise(sorted({start, *inner, end}))
-            cells.append([Piece(text[a:b], not staying.touches(a, b)) for a, b in pieces])
+            edges = {start, end}
+            for marked in (staying, file.withheld, names):
+                edges.update(edge for place in marked.list_within(start, end) for edge in place)
+            pieces = [
+                Piece(
+                    words=text[first:last],
+                    is_out=not staying.touches(first, last),
+                    is_secret=file.withheld.touches(first, last),
+                    is_name=names.touches(first, last),
+                )
+                for first, last in pairwise(sorted(edges))
+            ]
+            cells.append(pieces)
         yield Line(str(block.kind), cells)
 
 

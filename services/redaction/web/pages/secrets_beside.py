@@ -85,6 +85,20 @@ def describe_secrets(
     return SecretList(list(cards.values()), others)
 
 
+def quote_secrets(desk: Desk, secrets: Sequence[PaperSecret]) -> dict[str, str]:
+    """Return the words of those secrets that the present person may open, by their ids."""
+    read = cache(partial(open_text, vault=desk.vault, actor=Actor(identity().actor, "review")))
+    quotations = {}
+    for listed in secrets:
+        if not listed.passage:
+            continue
+        with desk.units() as uow:
+            title = name_documents(listed.secret.case, uow)[listed.passage.origin.document]
+        _, card = _start_card(listed.passage, title, read)
+        quotations[listed.secret.id] = f"All of {card.words}" if card.is_file else card.words
+    return quotations
+
+
 def _start_card(
     passage: CasePassage, title: str, read: Callable[[Item], str]
 ) -> tuple[object, SecretCard]:
