@@ -68,11 +68,11 @@ def test_text_is_decided_selected_and_withheld_by_keyboard(site, opened):
     find(page, "lodger")
     keys(page, "Shift+ArrowRight", "Shift+ArrowRight", "t")
     offered(page, "l").wait_for()
-    officer.reads("written as [Removed]")
+    officer.reads("everybody reads [Removed]")
     keys(page, "l", "o", "Enter")
-    officer.reads("written as [Organisation 1]")
+    officer.reads("everybody reads [Organisation 1]")
     page.locator("[data-mark]", has_text="4 March").click()
-    officer.reads("the reviewer and relatives will still read it")
+    officer.reads("The reviewer and relatives (if given the passage) read it as written")
     page.locator("[data-start]", has_text="Nothing else").click(click_count=3)
     assert "".join(page.locator("[data-words]").all_text_contents()) == READ.split("\n")[1]
     find(page, "Kofi")
@@ -244,7 +244,7 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     officer.reads("withdraws 1 approved copy")
     page.get_by_role("button", name="Withdraw and change the label").click()
     saved(page)
-    officer.reads("written as [Neighbour 1]")
+    officer.reads("everybody reads [Neighbour 1]")
     assert [one.state for one in site.editions("doc-0")] == ["withdrawn"]
 
 

@@ -37,6 +37,7 @@ from services.redaction.handlers.approving import approvals, clearance, second_r
 from services.redaction.handlers.approving._approved_selections import require_submitted
 from services.redaction.handlers.approving._checking import Checking, require_confirmed
 from services.redaction.handlers.approving._relatives_record import RelativesRecord
+from services.redaction.handlers.approving.outcomes import make_outcome_cache
 from services.redaction.handlers.building import copy_reading, editions
 from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
 from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
@@ -101,6 +102,9 @@ class Desk:
     clock: Clock
     publisher: Publisher = UNNAMED
     _drafts: Cache[Any] = field(default_factory=make_cache, init=False, repr=False, compare=False)
+    outcomes: Cache[Any] = field(
+        default_factory=make_outcome_cache, init=False, repr=False, compare=False
+    )
 
     # --- whose is it --------------------------------------------------------------------------
     def document_target(self, document: str) -> Target:

@@ -17,6 +17,7 @@ from services.redaction.domain.decisions import places_of
 from services.redaction.domain.formatting import Formatting
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import Labeller
+from services.redaction.domain.looks import Outcome
 from services.redaction.domain.pagination import ShownPage
 from services.redaction.domain.passages import EVERY_RELATIVE, REASONS, Passage
 from services.redaction.domain.policy import READ_AS_WRITTEN, Treatment, treatment
@@ -46,6 +47,7 @@ from services.redaction.handlers.approving._needless_marks import (
     list_needless_marks,
     load_record_recipients,
 )
+from services.redaction.handlers.approving.outcomes import Outcomes
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import case_places, changes, faults
 from services.redaction.handlers.deciding._undo_notes import list_entries
@@ -55,7 +57,9 @@ from services.redaction.handlers.deciding.proposals import open_review
 from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.own_papers import is_paper
+from services.redaction.handlers.documents.relatives import list_invited
 from services.redaction.handlers.documents.reopenings import find_reopening, note_visits
+from services.redaction.handlers.documents.requesters import list_requesters
 from services.redaction.handlers.documents.reviews import current_spots, name_documents
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
@@ -67,6 +71,7 @@ from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.web._undo_api import report_notes
 from services.redaction.web.case_table import READERS
 from services.redaction.web.desk import Desk
+from services.redaction.web.known_outcomes import recall_outcomes
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
     SPOT_NAMES,
@@ -75,6 +80,7 @@ from services.redaction.web.pages.named import (
 )
 from services.redaction.web.pages.queue import next_document
 from services.redaction.web.workbench_schemas import checked_change
+from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
 from shared.office.text_styles import PLAIN
@@ -117,6 +123,7 @@ class _Rows:
     stopped: Sequence[Edition]
     alike: Sequence[Alike]
     recipients: RecordRecipients
+    added_relatives: Sequence[Sequence[Audience]]
 
     @classmethod
     def of(cls, document: str, uow: UnitOfWork) -> _Rows:
@@ -142,6 +149,7 @@ class _Rows:
             faults.list_stopped(review, uow) if review.state is ReviewState.PROPOSED else (),
             [likeness for likeness in alike if likeness.item in items],
             load_record_recipients(review, uow),
+            [sorted(list_invited(review.case, uow)), sorted(list_requesters(review.case, uow))],
         )
 
     @property
@@ -202,6 +210,7 @@ class Workbench:
             "groups": [],
             "marks": [],
             "labels": [],
+            "outcomes": [],
             "people": list_people(register),
             "boxes": self._describe_boxes(rows),
             "spots": [
@@ -231,7 +240,12 @@ class Workbench:
                 mark["needless"] = True
             if (mark["id"],) in from_all:
                 mark["from_all"] = True
-        return shown | found, replace(rows, register=record).tag
+        shown |= found
+        outcomes: Outcomes = {}
+        for file in files.values():
+            outcomes |= recall_outcomes(self._desk, file.item, file.reading, register)
+        _add_outcomes(shown, outcomes)
+        return shown, replace(rows, register=record).tag
 
     def page(self, document: str, item: str, number: int, picture: str) -> Json:
         """One page's text with its words, if it has a ``picture``, or else its blocks."""
@@ -484,6 +498,18 @@ class Workbench:
         named = self._recipients.get(key, partial(recipients_of, self._desk, rows.review))
         every = [*named, (EVERY_RELATIVE, "Every relative")]
         return [{"audience": audience, "name": name} for audience, name in every]
+
+
+def _add_outcomes(shown: Json, outcomes: Outcomes) -> None:
+    """List each outcome once, since thousands of marks share a few, and refer to it by number."""
+    numbers: dict[Outcome, int] = {}
+    for kind in ("marks", "boxes", "spots", "withheld"):
+        for thing in shown[kind]:
+            thing["outcomes"] = {
+                state: numbers.setdefault(outcome, len(numbers))
+                for state, outcome in outcomes.get(thing["id"], {}).items()
+            }
+    shown["outcomes"] = [outcome._asdict() for outcome in numbers]
 
 
 def _describe_case_wide(review: Review, in_place: Iterable[tuple[Any, ...]]) -> Json:

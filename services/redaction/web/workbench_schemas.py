@@ -178,6 +178,14 @@ def _shape(name: str, texts: str, numbers: str = "", flags: str = "", **more: Fi
 
 
 _TEXTS = fields.List(fields.String())
+_OUTCOMES = fields.Dict(
+    fields.String(),
+    fields.Integer(),
+    metadata={
+        "description": "For each state, or for `always`, a place in the workbench's outcomes. "
+        "A state whose outcome is not known yet is left out."
+    },
+)
 
 
 class RepeatsSchema(Schema):
@@ -217,13 +225,20 @@ class WorkbenchSchema(Schema):
         "doubt mine case_label registered handwritten by_case keep_waits may_be_birth is_birth "
         "needless from_all",
         candidates=_TEXTS,
+        outcomes=_OUTCOMES,
         may_be=_shape("KnownPerson", "label name"),
     )
-    boxes = _shape("Box", "id item label entry mark", "page", "", **_EDGES)
-    spots = _shape("Spot", "id item kind name state", "page", "", **_EDGES)
+    boxes = _shape("Box", "id item label entry mark", "page", "", outcomes=_OUTCOMES, **_EDGES)
+    spots = _shape("Spot", "id item kind name state", "page", "", outcomes=_OUTCOMES, **_EDGES)
     withheld = _shape(
-        "Passage", "id item reason source", "start end", "whole lost implied", audiences=_TEXTS
+        "Passage",
+        "id item reason source",
+        "start end",
+        "whole lost implied",
+        audiences=_TEXTS,
+        outcomes=_OUTCOMES,
     )
+    outcomes = _shape("Outcome", "look said")
     case_wide = fields.Dict(
         metadata={
             "description": "A decision can hold for the case on marks of these categories, but "

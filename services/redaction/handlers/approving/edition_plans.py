@@ -23,6 +23,7 @@ from services.redaction.domain.records import (
     CaseRegister,
     Item,
     PageCheck,
+    Proposal,
     ProposalState,
     Region,
     Review,
@@ -152,13 +153,10 @@ class FilePlans:
         )
         if secrets and for_request:
             secrets = secrets.for_requester()
-        spans = sorted([*self._accepted, *undecided, *self._list_notes_on_hidden(audience)])
-        if (self._purpose, item.path, audience.kind) == (RAPID_REVIEW, "0", AudienceKind.PANEL):
-            spans = drop_action_dates(spans, reading, self._review, register, units, vault)
         wanted = pipeline.Wanted(
             audience=audience,
             register=register,
-            spans=spans,
+            spans=self._list_spans([*self._accepted, *undecided], audience),
             title=self._write_title(audience),
             reviewed=[check.page for check in self._checks],
             kept=[
@@ -172,11 +170,7 @@ class FilePlans:
             secrets=secrets.describe_for_verifier(audience, withheld) if secrets else None,
             passed=[Box(one.page, one.x0, one.y0, one.x1, one.y1) for one in self._decided],
         )
-        if not self._omissions.is_record(item):
-            wordings = list_readable_wordings(item, audience, register, units, vault)
-            wanted = replace(wanted, wordings=wordings, agencies=self._agencies)
-            # They are the author's asides. Only a subject access requester has a right to them.
-            wanted = replace(wanted, has_comments=for_request)
+        wanted = self._add_wordings(wanted, for_request=for_request)
         wanted = wanted if as_relative else open_to_requester(wanted, item, reading, units, vault)
         if self._regions:
             wanted = self._add_boxes(wanted)
@@ -186,6 +180,44 @@ class FilePlans:
             if pipeline.is_paged(reading, wanted) and not self._omissions.find_holder(item):
                 wanted = _show_only_chosen(wanted, reading, omissions)
         return wanted
+
+    @property
+    def marks(self) -> Sequence[Proposal]:
+        """The file's marks, as they are decided today."""
+        return self._proposals
+
+    def plan_words(self, audience: Audience, marks: Sequence[Proposal]) -> pipeline.Wanted:
+        """Return what decides the words of an edition that had these marks and every passage.
+
+        What is undecided counts as taken out. The plan has no boxes, and is not for building.
+        """
+        item, register = self._item, self._register
+        for_request = self._is_for_requester(audience)
+        undecided = [span_of(mark) for mark in marks if mark.state is ProposalState.OPEN]
+        withheld = self._omissions.list_withheld(item, audience, register, for_request=for_request)
+        spans = self._list_spans([*accepted_spans(marks), *undecided], audience)
+        wanted = pipeline.Wanted(audience, register, spans, self._title, withheld=withheld)
+        wanted = self._add_wordings(wanted, for_request=for_request)
+        return open_to_requester(wanted, item, self._reading, self._units, self._vault)
+
+    def _list_spans(self, taken_out: Sequence[Span], audience: Audience) -> list[Span]:
+        spans = sorted([*taken_out, *self._list_notes_on_hidden(audience)])
+        is_rapid_review = self._purpose == RAPID_REVIEW and self._item.path == "0"
+        if is_rapid_review and audience.kind is AudienceKind.PANEL:
+            return drop_action_dates(
+                spans, self._reading, self._review, self._register, self._units, self._vault
+            )
+        return spans
+
+    def _add_wordings(self, wanted: pipeline.Wanted, *, for_request: bool) -> pipeline.Wanted:
+        """Return the plan with what only a paper of the partnership has."""
+        if self._omissions.is_record(self._item):
+            return wanted
+        wordings = list_readable_wordings(
+            self._item, wanted.audience, self._register, self._units, self._vault
+        )
+        # Comments are the author's asides. Only a subject access requester has a right to them.
+        return replace(wanted, wordings=wordings, agencies=self._agencies, has_comments=for_request)
 
     def _is_for_requester(self, audience: Audience) -> bool:
         if not audience.label:

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import io
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from functools import partial
+from itertools import groupby
+from operator import attrgetter
 from typing import Any
 
 from flask import Blueprint, Response, flash, redirect, render_template, request, session, url_for
@@ -15,6 +17,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.boxes import find_moved_marks, is_handwritten
 from services.redaction.domain.decisions import unread_unchecked
+from services.redaction.domain.looks import Look, Outcome
 from services.redaction.domain.reading import Reading, SpotKind, Word
 from services.redaction.domain.records import (
     CaseRegister,
@@ -41,6 +44,7 @@ from services.redaction.handlers.approving._needless_marks import (
     load_record_recipients,
 )
 from services.redaction.handlers.approving.approvals import sent_back_note
+from services.redaction.handlers.approving.outcomes import ALWAYS, Outcomes
 from services.redaction.handlers.approving.second_reading import take
 from services.redaction.handlers.deciding import faults, page_views
 from services.redaction.handlers.deciding._undo_notes import list_notes, summarise_notes
@@ -66,8 +70,10 @@ from services.redaction.handlers.rules.found_names import (
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
+from services.redaction.web.known_outcomes import recall_outcomes
 from services.redaction.web.pages import approval, preview
 from services.redaction.web.pages._held_back import explain_held_back
+from services.redaction.web.pages._marked_page import Edges, draw_looks
 from services.redaction.web.pages.named import (
     KINDS_OF_FINDING,
     SPOT_NAMES,
@@ -87,16 +93,13 @@ from shared.web.guard import guarded, identity, may
 
 IMAGE_DPI = 100
 _POINTS = 72
+_ROOM = 2  # pixels
 _LONG = 30  # pages, above which the workbench does not wait for the forms to be made
 _FORMS = "redaction-forms"
 _EDGES = ("left", "top", "right", "bottom")
-_COLOURS = {
-    ProposalState.OPEN: (255, 221, 0, 90),
-    ProposalState.ACCEPTED: (11, 12, 12, 150),
-    ProposalState.REJECTED: (0, 112, 60, 60),
-}
+_JUST_CHANGED = Outcome(Look.OPEN, "Load this page again to see who reads it.")
 SPOTS = SPOT_NAMES
-_SPOT = (29, 112, 184, 255)
+_SPOT = (29, 112, 184)
 WHY = faults.STOPPED_BECAUSE
 _IN_WORDS = {
     Reason.DIRECT_ID: "Identifies somebody directly",
@@ -515,6 +518,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         for mark in sight.proposals
         if mark.state is ProposalState.OPEN and mark.id not in needless
     ]
+    outcomes = _load_outcomes(desk, item, reading) if item and reading else {}
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
         Action.REDACTION_APPROVE, Target(case=sight.review.case)
@@ -532,6 +536,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "repeats": repeats,
         "here": [(p, views.context_of(reading, p)) for p in here] if reading else [],
         "origins": origins,
+        "outcomes": {mark.id: _choose_outcome(mark, outcomes, needless) for mark in proposals},
         "open_count": len(waiting),
         "needless": needless,
         "next_open": _next_open(waiting, item, reading, page),
@@ -558,6 +563,18 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "is_confirmed": is_confirmed,
         "reason_words": dict(REASONS),
     }
+
+
+def _load_outcomes(desk: Desk, item: Item, reading: Reading) -> Outcomes:
+    with desk.units() as uow:
+        record = uow.get(CaseRegister, item.case)
+    return recall_outcomes(desk, item, reading, desk.open_register(record))
+
+
+def _choose_outcome(mark: Proposal, outcomes: Outcomes, needless: Collection[str]) -> Outcome:
+    """A mark that needs no decision is redacted when its document is sent on."""
+    state = ProposalState.ACCEPTED if mark.id in needless else mark.state
+    return outcomes.get(mark.id, {}).get(state, _JUST_CHANGED)
 
 
 def _chosen_item(items: Sequence[Item]) -> Item | None:
@@ -669,29 +686,46 @@ def _marked_image(desk: Desk, item_id: str, number: int) -> bytes:
     image = Image.frombytes(
         pixels.mode, (pixels.width_px, pixels.height_px), pixels.pixels
     ).convert("RGB")
-    overlay = Image.new("RGBA", image.size, (0, 0, 0, 0))
-    draw, scale = ImageDraw.Draw(overlay), pixels.dpi / _POINTS
+    scale = pixels.dpi / _POINTS
+    outcomes = _load_outcomes(desk, item, reading)
+    with desk.units() as uow:
+        recipients = load_record_recipients(sight.review, uow)
+        needless = {mark.id for mark in list_needless_marks(recipients, uow, desk.vault)}
     moved = find_moved_marks(sight.regions, sight.proposals)
     boxed = {box.mark for box in sight.regions if box.id in moved}
-    for proposal in (one for one in sight.proposals if one.id not in boxed):
-        if proposal.item == item.id and proposal.start < page.end and proposal.end > page.start:
-            for word in page.words:
-                if word.start < proposal.end and word.end > proposal.start:
-                    draw.rectangle(_box(word, scale), fill=_COLOURS[proposal.state])
+    areas: list[tuple[Edges, Look]] = []
+    for mark in sight.proposals:
+        is_on_page = mark.item == item.id and mark.start < page.end and page.start < mark.end
+        if is_on_page and mark.id not in boxed:
+            look = _choose_outcome(mark, outcomes, needless).look
+            words = [word for word in page.words if word.start < mark.end and mark.start < word.end]
+            for _, line in groupby(words, key=attrgetter("line")):
+                areas.append((_find_edges(list(line), scale), look))
     for region in sight.regions:
         if region.item == item.id and region.page == number:
-            place = [value * scale for value in (region.x0, region.y0, region.x1, region.y1)]
-            draw.rectangle(place, fill=(11, 12, 12, 150))
-    waiting = [one for one in sight.spots if (one.item, one.page) == (item.id, number)]
-    for count, spot in enumerate(waiting, start=1):
+            look = outcomes.get(region.id, {}).get(ALWAYS, _JUST_CHANGED).look
+            areas.append((_find_edges([region], scale), look))
+    spots = [spot for spot in sight.spots if (spot.item, spot.page) == (item.id, number)]
+    # A covered spot is among the boxes.
+    for spot in spots:
         if spot.state is not SpotState.COVERED:
-            place = [value * scale for value in (spot.x0, spot.y0, spot.x1, spot.y1)]
-            draw.rectangle(place, outline=_SPOT, width=3)
-            draw.text((place[0] + 5, place[1] + 4), str(count), fill=_SPOT, font_size=18)
+            look = outcomes.get(spot.id, {}).get(spot.state, _JUST_CHANGED).look
+            areas.append((_find_edges([spot], scale), look))
+    marked = draw_looks(image, areas)
+    for count, spot in enumerate(spots, start=1):
+        if spot.state is not SpotState.COVERED:
+            corner = (spot.x0 * scale + 5, spot.y0 * scale + 4)
+            ImageDraw.Draw(marked).text(corner, str(count), fill=_SPOT, font_size=18)
     out = io.BytesIO()
-    Image.alpha_composite(image.convert("RGBA"), overlay).convert("RGB").save(out, "PNG")
+    marked.save(out, "PNG")
     return out.getvalue()
 
 
-def _box(word: Word, scale: float) -> list[float]:
-    return [word.x0 * scale, word.y0 * scale, word.x1 * scale, word.y1 * scale]
+def _find_edges(things: Sequence[Word | Region | Spot], scale: float) -> Edges:
+    """Return the edges around these things, with room for a frame that touches no letter."""
+    return (
+        round(min(thing.x0 for thing in things) * scale) - _ROOM,
+        round(min(thing.y0 for thing in things) * scale) - _ROOM,
+        round(max(thing.x1 for thing in things) * scale) + _ROOM,
+        round(max(thing.y1 for thing in things) * scale) + _ROOM,
+    )

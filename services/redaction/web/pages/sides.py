@@ -9,6 +9,7 @@ from typing import Any
 from services.redaction.domain.boxes import find_moved_marks
 from services.redaction.domain.comparison import Piece, Sides, differences, under_boxes
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.looks import Look
 from services.redaction.domain.pagination import Pagination, ShownPage
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.reading import Block, Reading
@@ -96,9 +97,13 @@ def _describe_file(
     """What ``workbench/read-only.js`` draws for one recipient: places and labels, without text."""
     moved = find_moved_marks(boxes, sight.proposals).values()
     out = Covered([*moved, *((one.start, one.end) for one in made)])
-    marks: list[tuple[int, int, str | None]] = [(one.start, one.end, one.text) for one in made]
+    # The looks are this recipient's: what they lose is hidden, and what they read in spite of a
+    # redaction is read by some.
+    marks: list[tuple[int, int, str | None, Look]] = [
+        (place.start, place.end, place.text, Look.HIDDEN) for place in made
+    ]
     marks += [
-        (one.start, one.end, None)
+        (one.start, one.end, None, Look.KEPT if one.state is ProposalState.REJECTED else Look.SOME)
         for one in sight.proposals
         if one.item == item.id
         and (one.state is ProposalState.REJECTED or not out.touches(one.start, one.end))
@@ -110,8 +115,8 @@ def _describe_file(
         "handwritten": item.handwritten_pages or (),
         "checked": [one.page for one in sight.checks if one.item == item.id],
         "marks": [
-            (pagination.number_at(start), start, end, written, differing.touches(start, end))
-            for start, end, written in marks
+            (pagination.number_at(start), start, end, written, differing.touches(start, end), look)
+            for start, end, written, look in marks
         ],
         "boxes": [(one.page, one.x0, one.y0, one.x1, one.y1, one.label) for one in boxes],
         "spots": [

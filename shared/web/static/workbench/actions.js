@@ -45,23 +45,10 @@ function offerPeople({ view }, thing, give) {
   return view.people.slice(0, 9).map((label, at) => [`${at + 1}`, label, () => give(label)]);
 }
 
-const joinNames = (names) => new Intl.ListFormat("en-GB").format(names);
-
-// Who still reads a date, an age or a relationship that is taken out.
-function describeReaders(view, thing) {
-  const { item, category, added_by, from_all } = thing;
+// Whether a mark is of a kind, such as a date or a relationship, of which some recipients read something once it is redacted.
+function isPartlyRead(view, { item, category, added_by, from_all }) {
   const readers = item === view.items[0].id ? view.readers : view.attachment_readers;
-  const { exact = [], broad = [], hidden = [] } = (!added_by && !from_all && readers.find((one) => one.category === category)) || {};
-  const state = shownState(thing);
-  if (exact.length && !broad.length) {
-    const only = `from ${joinNames(hidden)} only.`;
-    if (state === "needless") return `Hidden ${only} Every chosen recipient reads it.`;
-    return state === "accepted" ? `Hidden ${only}` : `Redacting it hides it ${only}`;
-  }
-  const less = category === "date" ? "a month, season or count of days" : "it less exactly";
-  const parts = [exact.length && `${joinNames(exact)} will still read it`, broad.length && `${joinNames(broad)} will read ${less}`].filter(Boolean);
-  if (state === "needless") return "Every chosen recipient reads it as it is written.";
-  return parts.length > 0 && `Once it is redacted, ${parts.join("; ")}.`;
+  return !added_by && !from_all && readers.some((kind) => kind.category === category);
 }
 
 const isHiddenBySender = (view, { item, start, end }) =>
@@ -162,7 +149,7 @@ function mark(bench, thing) {
     return {
       title: bench.textOf(thing),
       asks: true,
-      facts: [`Who is this: ${thing.candidates.join(" or ")}?`, thing.state === "accepted" ? `Written as [${thing.label}].` : "The name fits more than one person.", guess],
+      facts: [`Who is this: ${thing.candidates.join(" or ")}?`, thing.state !== "accepted" && "The name fits more than one person.", guess],
       actions: [...offerCandidates(bench, thing, all), all.length > 1 && ["I", `List all ${all.length}`, () => part("who-list").click()], thisIs, keep, ["l", "Change label", relabel], move],
       usual: [...listNumberKeys(thing.candidates), CANNOT_TELL],
       also: all.length === 1 && { a: "t" },
@@ -177,7 +164,7 @@ function mark(bench, thing) {
     if (answer) bench.perform("The label is changed.", { op: "describe", marks, ...answer });
   };
   const hidden = isHiddenBySender(view, thing);
-  const readers = !hidden && describeReaders(view, thing);
+  const mayHide = !hidden && isPartlyRead(view, thing);
   // An undecided mark is decided for the case, if it can be: taking out goes for the whole person, keeping for these words.
   const [outForCase, keptForCase] = ["accepted", "rejected"].map((state) => thing.state === "open" && spreads(view, thing, state));
   const sameWords = all.filter((one) => one.value === thing.value);
@@ -193,10 +180,10 @@ function mark(bench, thing) {
     asks: known.length > 0,
     facts: [
       known.length && `Is this ${known.map(({ name, label }) => `${name} (${label})`).join(" or ")}? Your answer applies to this name in the whole case. If not:`,
-      thing.label.toLowerCase() === kind.toLowerCase() || !thing.label ? `${kind}.` : `${kind}, written as [${thing.label}].`,
+      `${kind}.`,
       thing.found_in && `Found as ${thing.category === "case-number" ? "an identifier" : "a name"} in ${thing.found_in}.`,
       guess,
-      readers,
+      shownState(thing) === "needless" && "Every chosen recipient reads it.",
       hidden && "This is inside something that the sender hid. Nobody reads it unless you keep that too.",
       thing.doubt && !known.length && thing.state === "open" && "Lockgate is not sure about this suggestion.",
       thing.keep_waits && "The second reader must agree before this is kept everywhere.",
@@ -212,7 +199,7 @@ function mark(bench, thing) {
       !outForCase && (thing.added_by || (!thing.registered && spreads(view, thing, "accepted"))) && ["e", "Redact everywhere", decide(same, "accepted", { ...FOR_CASE, everywhere: Boolean(thing.added_by) })],
       thisIs,
       ["l", "Change label", neutral && thing.added_by ? describe : relabel],
-      readers && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
+      mayHide && ["h", "Hide from everybody", () => bench.decide("Hidden from everybody.", { op: "label", marks: [thing.id], label: REMOVED })],
       move,
       ...(known.length ? [] : offerPeople(bench, thing, (label) => bench.decide(`Redacted as ${label}.`, { op: "label", marks: [thing.id], label, everywhere: false }))),
     ],
@@ -269,7 +256,7 @@ function box(bench, thing) {
     state: "Covered",
     facts: [
       label && `Label: ${label}.`,
-      replaces ? "It replaces a redaction of words: whoever may read those words sees what is under it." : thing.entry && `A recipient who may read ${label}’s details sees what is under it.`,
+      replaces && "It replaces a redaction of words.",
       "Drag it to move it, or its edge to change its size. Or use the arrow keys, with Shift for its size.",
     ],
     actions: [["k", "Remove the box", () => bench.decide("The box was removed.", { op: "unbox", box: thing.id })], ["l", "Change label", relabel], ...offerPeople(bench, thing, give)],
@@ -292,7 +279,7 @@ function check(bench, { item, page, state, sheet }) {
   return {
     title: `Page ${page} has handwriting`,
     state: state === "open" ? "To confirm" : "Confirmed",
-    facts: ["A machine misses names in handwriting. Read every line yourself, and draw a box over what identifies anybody.", passed && `Confirming leaves ${passed}, outlined in blue, visible.`],
+    facts: ["A machine misses names in handwriting. Read every line yourself, and draw a box over what identifies anybody.", passed && `Confirming leaves ${passed}, in a dashed frame, visible.`],
     // Neither T nor A does anything here: whoever presses them mark after mark must stop and read.
     actions: [state === "open" && ["c", "Confirm this page", confirm(`Page ${page} is confirmed${passed ? `, with ${passed} left visible` : ""}.`)], ["P", ...cover.slice(1)]],
   };

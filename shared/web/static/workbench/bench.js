@@ -169,7 +169,7 @@ export class Bench {
     }
     if (!this.current) return;
     const { title, state, facts } = described(this, this.current);
-    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : thing.type === "fault" ? facts.join(" ") : ""}`);
+    write(part("chosen"), `${shortened(title, 200)}. ${state}. ${this.current.said ?? ""} ${thing.type === "mark" ? `${facts[0]} ${this.#around(thing)}` : thing.type === "fault" ? facts.join(" ") : ""}`);
   }
 
   #around({ item, start, end }) {

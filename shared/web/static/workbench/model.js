@@ -12,8 +12,25 @@ export const UNREAD = "not read"; // the kind of a spot on a line that no machin
 /** A thing's state, but "needless" for an open mark that no chosen recipient would lose. */
 export const shownState = (thing) => (thing?.state === "open" && thing.needless ? "needless" : thing?.state);
 
+const UNTOLD = { look: "saving", said: "Lockgate will say who reads this once it is saved." };
+const ON_THE_PAGE = ["mark", "box", "spot", "passage"];
+
+// Lockgate tells the outcome of each state that a thing can get. A mark that needs no decision is redacted when it is sent on.
+function findOutcome(view, thing) {
+  const state = shownState(thing) === "needless" ? "accepted" : (thing.state ?? "always");
+  const untold = state === "open" ? { ...UNTOLD, look: "open" } : UNTOLD;
+  return view.outcomes[thing.outcomes?.[state]] ?? untold;
+}
+
+function withOutcome(view, thing) {
+  return ON_THE_PAGE.includes(thing.type) ? { ...thing, ...findOutcome(view, thing) } : thing;
+}
+
+// After a change of more than its state, what Lockgate told about a thing may no longer be true.
+const FORGOTTEN = { outcomes: null };
+
 const pageOf = (view, item, number) => view.pages.find((page) => page.item === item && page.number === number);
-const alter = (view, ids, how) => ids.forEach((id) => view.things.has(id) && view.things.set(id, { ...view.things.get(id), ...how }));
+const alter = (view, ids, how) => ids.forEach((id) => view.things.has(id) && view.things.set(id, withOutcome(view, { ...view.things.get(id), ...how })));
 const setState = (view, ids, state) => alter(view, ids, { state });
 
 function pageAt(view, item, offset) {
@@ -22,25 +39,25 @@ function pageAt(view, item, offset) {
 }
 
 function put(view, type, thing, page = pageOf(view, thing.item, thing.page)) {
-  if (page) view.things.set(thing.id, { start: page.start, ...thing, type, sheet: page.sheet });
+  if (page) view.things.set(thing.id, withOutcome(view, { start: page.start, ...thing, type, sheet: page.sheet }));
 }
 
 // How each change looks until Lockgate answers. One that is not here shows only then.
 const EXPECTED = {
   decide(view, { marks, state, everywhere }) {
     const ids = Object.keys(marks);
-    alter(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, { state, by_case: false, is_birth: false });
+    alter(view, everywhere ? ids.flatMap((id) => view.things.get(id)?.value?.marks ?? []) : ids, { state, by_case: false, is_birth: false, ...(everywhere && FORGOTTEN) });
   },
   visit: (view, { faults }) => setState(view, faults, "visited"),
-  label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted" }),
-  identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry }) }),
-  "confirm-birth": (view, { marks }) => alter(view, Object.keys(marks), { state: "accepted", is_birth: true }),
+  label: (view, { marks, label }) => alter(view, marks, { label, state: "accepted", ...FORGOTTEN }),
+  identify: (view, { marks, entry }) => alter(view, Object.keys(marks), { state: "accepted", ...(entry && { label: entry, ...FORGOTTEN }) }),
+  "confirm-birth": (view, { marks }) => alter(view, Object.keys(marks), { state: "accepted", is_birth: true, ...FORGOTTEN }),
   select: (view, change) => put(view, "mark", { label: REMOVED, category: "other", ...change, id: change.key, state: "accepted", unsaved: true }, pageAt(view, change.item, change.start)),
   box(view, change) {
     put(view, "box", { ...change, id: change.key, unsaved: true });
     if (change.mark) setState(view, [change.mark], "accepted");
   },
-  "label-box": (view, { box, label }) => alter(view, [box, view.things.get(box)?.mark], { label }),
+  "label-box": (view, { box, label }) => alter(view, [box, view.things.get(box)?.mark], { label, ...FORGOTTEN }),
   "move-box"(view, change) {
     const old = view.things.get(change.box);
     if (view.things.delete(change.box)) EXPECTED.box(view, { ...old, ...change });
@@ -63,6 +80,8 @@ const EXPECTED = {
   undone(view, { change }) {
     if (["decide", "identify", "confirm-birth"].includes(change.op)) for (const [id, state] of Object.entries(change.marks)) setState(view, [id], state);
     else view.things.delete(change.key);
+    if (["identify", "confirm-birth"].includes(change.op)) alter(view, Object.keys(change.marks), FORGOTTEN);
+    if (change.op === "label") alter(view, change.marks, FORGOTTEN);
   },
 };
 

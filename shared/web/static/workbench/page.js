@@ -28,7 +28,7 @@ const about = (thing, current) => ({
   [`data-${thing.type}`]: thing.id ?? true,
   "data-thing": thing.id,
   "data-state": shownState(thing),
-  "data-doubt": thing.doubt,
+  "data-look": thing.look,
   "data-named": isNamed(thing),
   "data-inside": thing.inside,
   "data-differs": thing.differs,
@@ -36,7 +36,7 @@ const about = (thing, current) => ({
 });
 
 const looks = (things, current) =>
-  things.map((one) => [one.type, one.id, shownState(one), one.label, one.inside, one.differs, one.start, one.end, one.x0, one.y0, one.x1, one.y1, one.id === current?.id]).join();
+  things.map((one) => [one.type, one.id, shownState(one), one.look, one.label, one.inside, one.differs, one.start, one.end, one.x0, one.y0, one.x1, one.y1, one.id === current?.id]).join();
 
 class Page {
   constructor(page, content) {
@@ -65,7 +65,8 @@ export class PicturePage extends Page {
     this.words = content.words;
     this.margin = new Margin(page.width);
     this.layer = el("div", { class: "frame-layer workbench-layer" });
-    this.element = el("div", { class: "frame-picture workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.layer);
+    this.shade = el("div", { class: "frame-layer workbench-shade" });
+    this.element = el("div", { class: "frame-picture workbench-picture", "data-handwritten": page.handwritten }, picture, el("p", { class: "govuk-visually-hidden" }, page.handwritten && "A machine’s guess at this page: ", content.text), this.shade, this.layer);
     this.parts = [this.element, this.margin.element];
   }
 
@@ -128,7 +129,17 @@ export class PicturePage extends Page {
     const before = this.#drawn;
     this.#drawn = new Map(things.map((thing) => looks([thing], current)).map((shows, at) => [shows, before.get(shows) ?? this.#draw(things[at], current)]));
     refill(this.layer, [...this.#drawn.values()].flat());
+    this.#shadeHidden(things);
     this.margin.show(things.filter((thing) => this.#needsLabel(thing)).flatMap((thing) => this.#describeLabel(thing, current)));
+  }
+
+  // All in one layer, which is blended once: where two overlap, the page would otherwise turn white again.
+  #shadeHidden(things) {
+    const hidden = things.filter((thing) => thing.look === "hidden");
+    const shows = looks(hidden);
+    if (this.shade.shows === shows) return;
+    this.shade.shows = shows;
+    refill(this.shade, hidden.flatMap((thing) => this.#listBoxes(thing)).map((box) => placed(el("span"), this.page, box)));
   }
 
   // In print, a date or a number speaks for itself. On handwriting, what the machine took it for is a guess too.

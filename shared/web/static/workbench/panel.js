@@ -30,7 +30,7 @@ function resting({ view, guide, paging }) {
   if (view.loading) return { title: "Loading the suggestions", facts: ["This is a long document. You can start to read."], actions: [] };
   if (!view.may_decide) return { title: "Nothing can be changed now", facts: ["This document is no longer open for decisions."], actions: [] };
   if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen. When you send it, the next document to redact opens."], actions: [["o", "Send it on", () => paging.send()]] };
-  return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click highlighted words to change a decision."], actions: [] };
+  return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click a mark to see who reads it, or to change it."], actions: [] };
 }
 
 function drawAnswers(buttons, usualKeys) {
@@ -49,13 +49,14 @@ export function showCard(bench) {
   const { title, state, facts, actions, usual: usualKeys, asks } = current ? described(bench, current) : resting(bench);
   const usual = ["open", "unvisited"].includes(shownState(current)) || !current?.id;
   const drawButton = ([key, words, run], index) => button([key, words, current ? () => bench.act(key) : run], usual && !asks && index === 0);
-  show(part("card"), [title, state, facts, actions, usual], () => [
+  show(part("card"), [title, state, facts, actions, usual, current?.look, current?.said], () => [
     el(
       "div",
       { class: "workbench-card__head" },
       el("h2", {}, shortened(title, 48)),
-      state && el("span", { class: "workbench-state", "data-state": shownState(current) ?? current.type }, state),
+      state && el("span", { class: "workbench-state", "data-state": shownState(current) ?? current.type, "data-look": current.look }, state),
     ),
+    ...(current?.said ? [el("p", { class: "workbench-outcome" }, current.said)] : []),
     el("p", {}, facts.join(" ")),
     ...drawAnswers(actions.map(drawButton), usualKeys),
   ]);
@@ -101,7 +102,7 @@ function rows(bench) {
   const ofThing = (thing) => {
     const { title, state } = described(bench, thing);
     const values = [{ marks: [thing.id] }];
-    return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? thing.type, state], current: thing === current, values };
+    return { key: thing.id, name: shortened(title, 44), standing: [thing.state ?? (thing.look ? "accepted" : thing.type), state], current: thing === current, values };
   };
   const sections = [
     ["Why it came back", others.filter((thing) => thing.type === "fault").map(ofThing)],
@@ -133,7 +134,7 @@ function lineOf(bench, { key, heading, name, hint, standing: [state, words] = []
     "button",
     { type: "button", "data-key": key, "data-open": open, "data-inner": inner, "aria-current": current && "true", onclick },
     el("span", {}, el("b", {}, name), hint && el("small", {}, hint)),
-    el("span", { class: "workbench-state", "data-state": state }, words),
+    el("span", { class: "workbench-state", "data-state": state, "data-look": state === "open" && "open" }, words),
   );
 }
 

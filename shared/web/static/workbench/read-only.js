@@ -26,17 +26,17 @@ function buildView({ item, ...file }, questions, unseen) {
   const pages = file.pages.map(([start, end, width, height], sheet) => ({
     item, start, end, width, height, sheet, number: sheet + 1, seen: !unseen.has(`${item}:${sheet + 1}`), handwritten: file.handwritten.includes(sheet + 1),
   }));
-  const area = (type, state) => ([page, x0, y0, x1, y1, label]) => ({ type, state, sheet: page - 1, start: pages[page - 1].start, x0, y0, x1, y1, label });
-  const mark = ([page, start, end, written, differs]) => ({
+  const area = (type, look, state) => ([page, x0, y0, x1, y1, label]) => ({ type, look, state, sheet: page - 1, start: pages[page - 1].start, x0, y0, x1, y1, label });
+  const mark = ([page, start, end, written, differs, look]) => ({
     type: written?.startsWith("[Withheld") ? "passage" : "mark",
     state: written === null ? "rejected" : "accepted",
     label: written?.replace(/^\[|\]$/g, ""),
-    sheet: page - 1, start, end, written, differs,
+    sheet: page - 1, start, end, written, differs, look,
   });
   const ordered = [
     ...file.marks.map(mark),
-    ...file.boxes.map(area("box")),
-    ...file.spots.map(area("spot", "left")),
+    ...file.boxes.map(area("box", "hidden")),
+    ...file.spots.map(area("spot", "kept", "left")),
     ...[...file.unread, ...file.handwritten].map((page) => ({ type: "check", id: `${item}/${page}`, sheet: page - 1, start: Infinity, state: file.checked.includes(page) ? "checked" : "open" })),
     ...questions.filter((question) => question.item === item).flatMap((question) => placeQuestion(question, pages)),
   ].map((thing, at) => ({ id: `${at}`, item, ...thing })).sort(inOrder);

@@ -166,7 +166,7 @@ def test_after_a_decision_the_page_is_at_what_was_decided(site: Site):
 
 
 def test_regions_are_outlined_on_the_page(site: Site):
-    """A real page, with a blue frame where the reader saw something."""
+    """A real page, with the dashed frame of what is still to decide where the reader saw something."""
     place = site.accepted("doc-1", custody_scan())
     context = ObjectContext(CASE, "doc-1", 1, "original")
     source = site.vault.open(place.body["object"], context, Actor("test", "test"))
@@ -178,7 +178,8 @@ def test_regions_are_outlined_on_the_page(site: Site):
     image = site.browser(OFFICER).client.get(f"/items/{item.id}/pages/1.png")
     picture = Image.open(io.BytesIO(image.data))
     x, y = round(200 * 100 / 72), round(100 * 100 / 72)
-    assert any(picture.getpixel((x, y + more)) == (29, 112, 184) for more in range(-3, 4))
+    top_edge = picture.crop((x, y - 3, x + 20, y + 4))
+    assert {(11, 12, 12), (255, 221, 0)} <= {colour for _, colour in top_edge.getcolors()}
 
 
 # --- undo, accept, preview, carry forward ---------------------------------------------------------

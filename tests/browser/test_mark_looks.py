@@ -1,0 +1,53 @@
+"""The workbench draws each mark by who will read it, also before a decision is saved."""
+
+from __future__ import annotations
+
+from playwright.sync_api import expect
+
+from tests.builders.browser.workbench import keys, opened, site
+
+__all__ = ["opened", "site"]
+
+TEXT = b"On 19 December 2025 Dr Meera Anand rang 07700 900999. She wrote on 3 March 2026."
+SHAPE = """(element) => {
+  const style = getComputedStyle(element);
+  const [red, green, blue] = style.backgroundColor.match(/\\d+/g).map(Number);
+  const hasFrame = style.borderTopColor !== "rgba(0, 0, 0, 0)";
+  return [red + green + blue < 300, hasFrame, style.borderBottomStyle].join();
+}"""
+
+
+def test_a_decision_has_its_look_and_its_sentence_before_it_is_saved(opened):
+    """Words that were only just selected claim nothing until Lockgate has answered."""
+    officer = opened(TEXT)
+    page = officer.page
+    date = page.locator("[data-mark]", has_text="19 December 2025")
+    doctor = page.locator("[data-mark]", has_text="Meera Anand")
+    expect(date).to_have_attribute("data-look", "some")
+    expect(doctor).to_have_attribute("data-look", "open")
+
+    page.context.set_offline(True)
+    doctor.click()
+    keys(page, "Shift+T")
+    expect(doctor).to_have_attribute("data-look", "hidden")
+    date.click()
+    officer.reads("The reviewer and relatives (if given the passage) read it as written")
+    keys(page, "k")
+    expect(date).to_have_attribute("data-look", "kept")
+    officer.reads("Everybody (if given the passage) reads it as written.")
+    keys(page, "u", "h")
+    expect(date).to_have_attribute("data-look", "saving")
+
+    page.context.set_offline(False)
+    expect(date).to_have_attribute("data-look", "hidden", timeout=30_000)
+    officer.reads("Nobody reads these words: everybody reads [Removed] instead.")
+    officer.look("the four looks")
+
+
+def test_the_four_looks_differ_in_shape_also_in_forced_colours(opened):
+    """No two of the key's looks differ by colour alone."""
+    page = opened(TEXT).page
+    for forced in ("none", "active"):
+        page.emulate_media(forced_colors=forced)
+        samples = page.locator("#workbench .lockgate-key [data-look]").all()
+        assert len({sample.evaluate(SHAPE) for sample in samples}) == 4
