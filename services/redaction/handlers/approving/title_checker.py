@@ -6,8 +6,10 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
 
+from services.redaction.domain.groups import NAMED
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.domain.spans import Detect
+from services.redaction.domain.register import Register
+from services.redaction.domain.spans import Category, Detect, Span
 from services.redaction.handlers.approving.text_checker import Prove, open_checker
 from services.redaction.handlers.deciding.file_titles import PURPOSE
 from services.redaction.handlers.documents.withdrawals import LIVE
@@ -22,6 +24,7 @@ from shared.ports.vault import Actor, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 _CHECKER = Actor("redaction", "check-title")
+_GUESSED = NAMED | {Category.POSSIBLE_NAME}
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,7 +44,7 @@ class TitleChecker:
             return {}
         checker = open_checker(
             case, Audience.parse(audience), _CHECKER,
-            units=self.units, vault=self.vault, detect=self.detect, prove=self.prove,
+            units=self.units, vault=self.vault, detect=self._detect, prove=self.prove,
             quotes_record=self.quotes_record,
         )  # fmt: skip
         marks = {one.mark.field: one.mark for one in checker.find_words([*titles.items()])[::-1]}
@@ -50,6 +53,18 @@ class TitleChecker:
         if rest and checker.list_marks(rest, ()):
             marks |= {one[0]: mark for one in rest for mark in checker.list_marks([one], ())}
         return marks
+
+    def _detect(self, title: str, register: Register) -> list[Span]:
+        """Return what is found in a title. A record's heading is not searched for new names.
+
+        It is quoted from the copy, where people have decided each guess, and guessing again would
+        overrule them. The register, what the case hides and the verifier still apply.
+        """
+        found = self.detect(title, register)
+        if not self.quotes_record:
+            return found
+        guesses = {span for span in found if span.category in _GUESSED and not span.entry}
+        return [span for span in found if span not in guesses or span.detector == "register"]
 
     def is_readable(self, case: str, audience: str, title: str) -> bool:
         """Whether the audience may read the title as the case is now."""

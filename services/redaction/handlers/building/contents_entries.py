@@ -35,10 +35,9 @@ def make_entry(
 ) -> tuple[str, bytes | None, ContentsEntry]:
     """The title, its sealed words if it was typed, and the rest. A typed date wins over its own."""
     own = write_edition_title(reading, wanted, labeller)
-    # The check of typed text would refuse a day that the copy shows to a relative.
-    check_own = check_heading if wanted.register.dates_as_written else None
+    # The check of typed text would refuse a day, or a kept word, that the copy shows.
     title, typed = _choose(
-        edition.item, review, reading, wanted, own, check, check_own, units, vault
+        edition.item, review, reading, wanted, own, check, check_heading, units, vault
     )
     order = own.order
     if typed and (day := find_date(vault.open_value(edition.case, PURPOSE, typed).decode()).start):
