@@ -23,6 +23,8 @@ from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.dictionary import load_words
+from services.redaction.detectors.tables.function_words import ADVERBS, ENGLISH, OPENERS
+from services.redaction.detectors.tables.word_names import CARRY_ON
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reader_notes import list_notes
@@ -35,6 +37,7 @@ from shared.text.words import LETTER_WORD
 _APOSTROPHES = ("'", "\u2019")
 _ENDINGS = frozenset({"ll", "re", "ve"})
 _NOT = tuple(f"{sign}{letter}" for sign in _APOSTROPHES for letter in "tT")
+_SMALL_WORDS = FUNCTION_WORDS | ENGLISH | ADVERBS | OPENERS | CARRY_ON
 _FOR_A_CERTAIN_NAME = 1000  # far more than a shape can give
 _NEUTRAL = 6  # so that no rank is negative
 
@@ -44,12 +47,14 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
 
     A word is listed if no dictionary has it, it has a capital within a sentence, it is a known
     first name, or detection listed it. So is a known surname, unless its small letter speaks.
+    A function word must be written like a name, or be part of a guess that the judge set aside.
     The judge's score gives the rank. A word's shape ranks the rest, and parts equal scores.
     """
     text, judge = reading.text, cache(_judge_word)
     mask = mask_proposed(len(text), found)
     notes = Covered([*list_notes(reading), *list_reader_headings(reading)])
     set_aside = [span for span in found if span.category is Category.POSSIBLE_NAME]
+    guessed = Covered(span[:2] for span in set_aside)
     listed = Covered(span[:2] for span in (*found.listed, *set_aside))
     for word in LETTER_WORD.finditer(text):
         (start, end), (low, always, named, rank) = word.span(), judge(word[0])
@@ -64,6 +69,10 @@ def list_possible_names(reading: Reading, found: Findings) -> Iterator[tuple[str
             and not is_shouted(text, start, end)
         )
         uncased = named and not is_small_among_capitals(text, start, end)
+        has_telling_capital = capital and not text.endswith("\t", 0, start)
+        is_written_like_a_name = (named and has_telling_capital) or (is_given_name(low) and uncased)
+        if low in _SMALL_WORDS and not (is_written_like_a_name or guessed.touches(start, end)):
+            continue
         if (always or capital or doubted or uncased) and not notes.touches(start, end):
             rank += 2 * capital + 2 * doubted + is_cued(text, start, end)
             rank -= 2 * is_acronym(text, start, end) + has_article(text, start)

@@ -6,7 +6,7 @@ their decision stands and the change is refused with ``row-changed``.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import cast
@@ -25,7 +25,7 @@ from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.term_records import TermConfirmation, name_for_public
-from services.redaction.domain.terms import Owner, derive_id
+from services.redaction.domain.terms import Owner, Term, derive_id
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.deciding import renaming, word_list
 from services.redaction.handlers.deciding._undoing import Undoing
@@ -101,6 +101,11 @@ class _Work:
         if row.state is RowState.KEPT or any(not one.take_out for one in row.made):
             self.deciding.reverse(self.case, row.terms, take_out=True)
         self.deciding.record(self.case, row.own_terms, take_out=True, role=role, from_all=from_all)
+
+    def keep(self, row: Row, terms: Sequence[Term]) -> None:
+        if row.state is RowState.TAKEN_OUT:
+            self.deciding.reverse(self.case, terms, take_out=False)
+        self.deciding.record(self.case, terms, take_out=False, role=b"")
 
     def start_renaming(self) -> renaming.Renaming:
         by = self.by
@@ -235,9 +240,7 @@ def _keep(work: _Work, change: Change) -> None:
     if not terms and (change["forms"] or row.key.owner is Owner.KIND):
         raise Invalid("row-forms", "Choose which of them to keep")
     if terms or row.waits_for_officer or row.state is not RowState.KEPT or not row.made:
-        if row.state is RowState.TAKEN_OUT:
-            work.deciding.reverse(work.case, terms or row.terms, take_out=False)
-        work.deciding.record(work.case, terms or row.terms, take_out=False, role=b"")
+        work.keep(row, terms or row.terms)
 
 
 def _label(work: _Work, change: Change) -> None:
@@ -332,7 +335,24 @@ def _take_out_word(work: _Work, change: Change) -> None:
 
 
 def _pass_words(work: _Work, change: Change) -> None:
-    word_list.pass_words(_find_words(work, change), work.deciding)
+    """Record that words are no names, and keep each possible name that has no other word.
+
+    Relatives read "[Name]" for a possible name, in its text and so in its title. That ends as any
+    other redaction does: by a Keep to which the second reader agrees.
+    """
+    words = _find_words(work, change)
+    for row in word_list.list_rows_answered(words, work.case, work.deciding.uow):
+        if _may_keep_unseen(row, work.by.person):
+            work.keep(row, row.terms)
+    word_list.pass_words(words, work.deciding)
+
+
+def _may_keep_unseen(row: Row, person: str) -> bool:
+    """Return whether a row may be kept by somebody who was not shown how it is decided."""
+    if row.registered or row.state is RowState.KEPT:
+        return False
+    is_hidden_from_all = any(decision.from_all for decision in row.made)
+    return not is_hidden_from_all and row.authors <= {person}
 
 
 def _confirm(work: _Work, change: Change) -> None:
