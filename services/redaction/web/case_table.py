@@ -18,7 +18,8 @@ from services.redaction.domain.person_labels import suggest_people
 from services.redaction.domain.pictures import PICTURE
 from services.redaction.domain.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Item, ProposalState, Spot
-from services.redaction.domain.register import EntryKind
+from services.redaction.domain.register import EntryKind, Register
+from services.redaction.domain.spans import Category
 from services.redaction.domain.terms import Marks, Owner
 from services.redaction.domain.workbench_records import AppliedChange
 from services.redaction.handlers.approving._needless_marks import (
@@ -33,6 +34,7 @@ from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.labels import open_labels, with_labels
 from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms, widen_to_quotation
 from services.redaction.handlers.rules.following import find_marks
@@ -83,6 +85,10 @@ class Table:
         """Return whether a row is to be confirmed. A take-out that changes no copy is not."""
         return row.waits_for_second_reader and not self.is_needless(row)
 
+    def is_in_wanted_record(self, row: Row) -> bool:
+        """Return whether a row has a mark in an agency's record that somebody is to get."""
+        return any(self._get_recipients(marks) for term in row.terms for marks in term.marks)
+
     def is_for_public(self, row: Row) -> bool:
         """Return whether the public is chosen for one of the records that have a row."""
         every_marks = (marks for term in row.terms for marks in term.marks)
@@ -92,6 +98,9 @@ class Table:
         """Return whether nobody has to decide or confirm a row for the recipients chosen now."""
         if row.state is RowState.OPEN:
             return not self._changes_a_copy(row, only_open=True)
+        if row.state is RowState.KEPT and row.category == Category.POSSIBLE_NAME:
+            # "Not a name" makes such a Keep, also where every recipient reads the words anyway.
+            return bool(row.counts.total()) and not self._changes_a_copy(row)
         is_only_taken_out = row.is_plain_take_out and bool(row.counts.total())
         return is_only_taken_out and not self._changes_a_copy(row)
 
@@ -201,7 +210,7 @@ def open_table(desk: Desk, case: str) -> Table:
     loaded = commit_with_retry(load, uow := desk.units())
     may_be = suggest_people(loaded.terms.labeller, NICKNAMES)
 
-    rows = [row for row in loaded.rows if row.category != PICTURE or row.counts.total() > 1]
+    rows = _list_shown_rows(loaded)
     with desk.units() as uow:
         reviews = {review.id: review for review, _item in loaded.files.values()}
         recipients = list_record_recipients(reviews.values(), CaseRecipients(case, uow))
@@ -213,6 +222,24 @@ def open_table(desk: Desk, case: str) -> Table:
         return table.is_needless(row), is_sure, section, -row.counts.total(), row.id
 
     return replace(table, rows=sorted(rows, key=rank))
+
+
+def glance_at_table(desk: Desk, case: str) -> Table:
+    """Return the rows unsorted, only to tell whether any waits.
+
+    Opening the register is logged, so it is left closed. Without it, a row can seem to change a
+    copy when it does not, but no row that waits is missed.
+    """
+    with desk.units() as uow:
+        loaded = load_terms(case, uow, desk.vault)
+        reviews = {review.id: review for review, _item in loaded.files.values()}
+        recipients = list_record_recipients(reviews.values(), CaseRecipients(case, uow))
+    rules = CaseRules(case, desk.units, desk.vault, Register())
+    return Table(loaded, _list_shown_rows(loaded), {}, rules, recipients)
+
+
+def _list_shown_rows(loaded: CaseTerms) -> list[Row]:
+    return [row for row in loaded.rows if row.category != PICTURE or row.counts.total() > 1]
 
 
 def _is_doubtful(row: Row, may_be: Mapping[str, object]) -> bool:
@@ -280,7 +307,7 @@ def open_word_list(desk: Desk, case: str) -> tuple[list[ListedWord], list[Listed
     """The words of the last list that are left, and those that were passed."""
     describe_older_files(case, desk.units, desk.vault)
     with desk.units() as uow:
-        words = list_words(case, uow)
+        words = list_words(case, uow, open_salt(case, uow, desk.vault))
     return [one for one in words if not one.passed], [one for one in words if one.passed]
 
 

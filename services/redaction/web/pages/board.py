@@ -34,6 +34,7 @@ from services.redaction.web.pages import queue
 from services.redaction.web.pages._held_back import explain_held_back
 from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices, load_part
 from services.redaction.web.pages.named import audience_named, documents_named
+from services.redaction.web.pages.table import has_rows_waiting
 from shared.domain.audience import Audience, name_audiences
 from shared.domain.document_names import sender_of
 from shared.domain.errors import Conflict, Invalid
@@ -240,6 +241,7 @@ def _describe_redaction(
     return {
         "case": summary,
         "role": role,
+        "table_waits": bool(role) and has_rows_waiting(desk, case),
         "following": _link_next(desk, work, role),
         "unasked": _count_unasked(desk, case) if manages else 0,
         "board": board,

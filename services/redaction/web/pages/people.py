@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request, url_for
+from flask import Blueprint, flash, redirect, render_template, request
 from marshmallow import Schema, fields, validate
 from werkzeug.wrappers import Response as Redirect
 
@@ -14,6 +14,7 @@ from services.redaction.handlers.deciding import relabelling
 from services.redaction.handlers.deciding.strangers import stranger_of, with_names, with_stranger
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages import table, withdrawing
+from services.redaction.web.pages._table_place import link_after_answer, link_to_row, read_way_back
 from services.redaction.web.pages.named import documents_named
 from services.redaction.web.pages.register import ROLES, entry_error
 from shared.domain.errors import Conflict, Invalid
@@ -77,7 +78,9 @@ def add(pages: Blueprint, desk: Desk) -> None:
             form = _add(desk, case, form)
         if not form.ok:
             return _page(desk, case, form), 422
-        return _done(case, "Added to the register. Lockgate is checking every document against it.")
+        return _done(
+            desk, case, "Added to the register. Lockgate is checking every document against it."
+        )
 
     @pages.post("/cases/<case>/labels")
     @guarded(Action.REDACTION_DECIDE, get_case_target)
@@ -90,13 +93,12 @@ def add(pages: Blueprint, desk: Desk) -> None:
                 form = Form({}, form.typed, {_FIELD.get(form.values["change"], ""): error.message})
         if not form.ok:
             return _page(desk, case, form), 422
-        return _done(case, _DONE[form.values["change"]])
+        return _done(desk, case, _DONE[form.values["change"]])
 
 
-def _done(case: str, words: str) -> Redirect:
+def _done(desk: Desk, case: str, words: str) -> Redirect:
     flash(words, "success")
-    came_from: dict[str, Any] = {"from": request.args.get("from")}
-    return redirect(url_for("redaction.people_page", case=case, **came_from), 303)
+    return redirect(link_after_answer(desk, case, is_row_done=True), 303)
 
 
 def _add(desk: Desk, case: str, form: Form) -> Form:
@@ -153,7 +155,7 @@ def _page(desk: Desk, case: str, form: Form) -> str:
     if one is None:
         return table.show_table(desk, case, Form({}, {}, form.errors))
     record, register = desk.register(case)
-    called, wanted = documents_named(desk, case), request.args.get("from", "")
+    called = documents_named(desk, case)
     registered = [
         (_REGISTERED + entry.label, entry.label)
         for entry in register.entries
@@ -172,7 +174,8 @@ def _page(desk: Desk, case: str, form: Form) -> str:
         others=[("", "Choose a person"), *registered],
         called=called,
         roles=[role for role in ROLES if role[0]],
-        came_from=wanted if wanted in called else None,
+        way_back=read_way_back(desk, case),
+        row_address=link_to_row(desk, case),
         form=Form({}, form.typed if adding else {**form.typed, **offered}, form.errors),
         errors=form.errors,
     )

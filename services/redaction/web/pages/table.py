@@ -22,12 +22,14 @@ from services.redaction.web.case_table import (
     Table,
     change_table,
     draw_picture,
+    glance_at_table,
     open_roles,
     open_table,
     open_word_list,
     show_places,
 )
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._table_place import read_table_place
 from services.redaction.web.pages._undone import describe_undo
 from services.redaction.web.pages.named import KINDS_OF_FINDING, documents_named
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
@@ -92,12 +94,13 @@ def add(pages: Blueprint, desk: Desk) -> None:
 
 def _change(desk: Desk, case: str, schema: Schema) -> Answer:
     form, code = read_form(schema), ""
+    place = read_table_place(desk, case)
     if form.ok:
         try:
             change_table(desk, case, form.values)
         except (Conflict, Invalid, Refused) as error:
             ask_if_withdrawing(
-                error, url_for("redaction.people_page", case=case, row=form.values["row"])
+                error, url_for("redaction.people_page", case=case, row=form.values["row"], **place)
             )
             code = error.code
             form = Form({}, form.typed, {_FIELDS.get(code, ""): error.message})
@@ -109,20 +112,34 @@ def _change(desk: Desk, case: str, schema: Schema) -> Answer:
         where["undone"] = form.values["key"]
     else:
         where |= {"change": form.values["key"], "was": row}
-    return redirect(url_for("redaction.people_page", case=case, **where, **_keep_asked()), 303)
+    return redirect(url_for("redaction.people_page", case=case, **where, **place), 303)
 
 
-def _keep_asked() -> dict[str, Any]:
-    return {name: request.args.get(name) or None for name in ("section", "from")}
+def _waits_for_me(table: Table, row: Row, *, decides: bool, confirms: bool) -> bool:
+    """Return whether the present person has to decide a row, or to confirm a colleague's."""
+    if decides and table.waits_for_officer(row):
+        return True
+    may_confirm = confirms and identity().actor not in row.authors
+    return may_confirm and table.waits_for_second_reader(row)
+
+
+def has_rows_waiting(desk: Desk, case: str) -> bool:
+    """Return whether the present person should go to the table before the agencies' records."""
+    table, target = glance_at_table(desk, case), Target(case=case)
+    decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
+    rows = filter(table.is_in_wanted_record, table.rows)
+    return any(_waits_for_me(table, row, decides=decides, confirms=confirms) for row in rows)
 
 
 def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) -> str:
     """The page, at the row that is asked for or else the first that waits for this person."""
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
-    rows = [one for one in table.rows if request.args.get("section", "") in {"", one.section}]
-    decided_by_others = [row for row in rows if me not in row.authors]
-    to_confirm = list(filter(table.waits_for_second_reader, decided_by_others)) if confirms else []
+    place = read_table_place(desk, case)
+    rows = [row for row in table.rows if place["section"] in {None, row.section}]
+    to_confirm = [
+        row for row in rows if _waits_for_me(table, row, decides=False, confirms=confirms)
+    ]
     together = _select_together(to_confirm)
     one_by_one = {row.id for row in to_confirm} - {row.id for row in together}
     waiting = {
@@ -142,9 +159,9 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
     return render_template(
         "redaction/table.html",
         record=table.case.record,
-        asked=_keep_asked(),
+        asked=place,
         sections=SECTIONS,
-        words_left=len(open_word_list(desk, case)[0]),
+        words_left=sum(word.is_likely for word in open_word_list(desk, case)[0]),
         kinds=KINDS_OF_FINDING | {PICTURE: "Repeated picture"},
         rows=[table.describe(one) | {"role": roles.get(one.id, "")} for one in shown],
         first=first,

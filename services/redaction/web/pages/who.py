@@ -13,6 +13,12 @@ from services.redaction.handlers.documents.labels import open_labels, rename_can
 from services.redaction.web import views
 from services.redaction.web.case_table import open_table
 from services.redaction.web.desk import Desk, Sight
+from services.redaction.web.pages._table_place import (
+    is_from_table,
+    link_after_answer,
+    link_to_row,
+    read_way_back,
+)
 from services.redaction.web.pages.named import documents_named
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
@@ -39,6 +45,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
         return render_template(
             "redaction/who.html",
             review=sight.review,
+            row_address=link_to_row(desk, sight.review.case) if is_from_table() else "",
             called=documents_named(desk, sight.review.case)[document],
             forms=list(forms.values()),
             more=len(marks[_MOST:]),
@@ -64,8 +71,20 @@ def add(pages: Blueprint, desk: Desk) -> None:
         left = len(doubts) - sum(map(len, chosen.values()))
         if chosen:
             flash("Your answers are saved.", "success")
+        return redirect(_link_onward(desk, document, left, has_more=len(doubts) > _MOST), 303)
+
+
+def _link_onward(desk: Desk, document: str, left: int, *, has_more: bool) -> str:
+    """Return where an answer leads. If the form ``has_more``, some places were not shown."""
+    if not is_from_table():
         page = "show_doubtful_names" if left else "document_page"
-        return redirect(url_for(f"redaction.{page}", document=document), 303)
+        return url_for(f"redaction.{page}", document=document)
+    case = desk.document_target(document).case
+    if left and has_more:
+        way_back = read_way_back(desk, case)
+        return url_for("redaction.show_doubtful_names", document=document, **way_back)
+    # A name that she passed over here has a row of its own, which asks again.
+    return link_after_answer(desk, case)
 
 
 def _list_labels(desk: Desk, document: str) -> set[str]:

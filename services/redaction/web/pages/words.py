@@ -9,6 +9,7 @@ from flask import Blueprint, redirect, render_template, request, url_for
 from services.redaction.domain.records import CaseRegister
 from services.redaction.web.case_table import WORDS_SHOWN, change_table, open_word_list, quote_words
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages._table_place import read_table_place
 from services.redaction.web.pages._undone import describe_undo
 from services.redaction.web.pages.table import SECTIONS, Answer
 from services.redaction.web.pages.withdrawing import ask_if_withdrawing
@@ -22,7 +23,8 @@ from shared.web.guard import get_case_target, guarded, may
 _DONE = {
     "take-out-word": "The last word is redacted everywhere, and gets a row in the table. "
     "Where it may be an everyday word, another row asks.",
-    "pass-words": "Saved as not a name, for later documents too.",
+    "pass-words": "Saved as not a name, for later documents too. "
+    "Where relatives would read [Name], the second reader must agree first.",
 }
 
 
@@ -37,12 +39,12 @@ def add(pages: Blueprint, desk: Desk) -> None:
     @pages.post("/cases/<case>/table/words")
     @guarded(Action.REDACTION_DECIDE, get_case_target)
     def decide_words(case: str) -> Answer:
-        form = read_form(TableChangeSchema())
+        form, asked = read_form(TableChangeSchema()), _keep_asked(desk, case)
         if form.ok:
             try:
                 change_table(desk, case, form.values)
             except (Conflict, Invalid) as error:
-                ask_if_withdrawing(error, url_for("redaction.words_page", case=case))
+                ask_if_withdrawing(error, url_for("redaction.words_page", case=case, **asked))
                 form = Form({}, form.typed, {"": error.message})
         if not form.ok:
             return _show(desk, case, form.errors), 422
@@ -51,18 +53,28 @@ def add(pages: Blueprint, desk: Desk) -> None:
             where["undone"] = form.values["key"]
         elif form.values["words"]:
             where |= {"change": form.values["key"], "was": form.values["words"][0]}
-        return redirect(url_for("redaction.words_page", case=case, **where, **_keep_asked()), 303)
+        return redirect(url_for("redaction.words_page", case=case, **where, **asked), 303)
 
 
-def _keep_asked() -> dict[str, Any]:
-    return {name: request.args.get(name) or None for name in ("passed", "from")}
+def _keep_asked(desk: Desk, case: str) -> dict[str, Any]:
+    """Return which list is open, and the document from which the table was opened."""
+    lists = {name: "yes" if request.args.get(name) else None for name in ("passed", "rest")}
+    return lists | {"from": read_table_place(desk, case)["from"]}
 
 
 def _show(desk: Desk, case: str, errors: object) -> str:
     with desk.units() as uow:
         record = uow.get(CaseRegister, case)
     left, passed = open_word_list(desk, case)
-    words = passed if request.args.get("passed") else left
+    likely = [word for word in left if word.is_likely]
+    rest = [word for word in left if not word.is_likely]
+    asked = _keep_asked(desk, case)
+    if asked["passed"]:
+        words = passed
+    elif asked["rest"]:
+        words = rest
+    else:
+        words = likely
     ids = {at: one.id for at, one in enumerate(words)}
     at = next((at for at, key in ids.items() if key == request.args.get("word")), 0)
     first = at - at % WORDS_SHOWN
@@ -70,9 +82,10 @@ def _show(desk: Desk, case: str, errors: object) -> str:
     return render_template(
         "redaction/words.html",
         record=record,
-        asked=_keep_asked(),
+        asked=asked,
         sections=SECTIONS,
-        words_left=len(left),
+        words_left=len(likely),
+        words_folded=len(rest),
         words_passed=len(passed),
         words=shown,
         chosen=shown[at - first] if shown else None,

@@ -204,8 +204,8 @@ def test_the_table_leads_to_the_list_which_works_without_javascript(table):
     """Take out, undo, and pass all on the screen."""
     table.upload(a=MISSED)
     browser = table.site.browser(OFFICER)
-    assert "Words that could be names (2 left)" in browser.get(f"/cases/{CASE}/people")
-    page, said = html.fromstring(browser.get(WORDS)), []
+    assert "Words that could be names (0 left)" in browser.get(f"/cases/{CASE}/people")
+    page, said = html.fromstring(browser.get(f"{WORDS}?rest=yes")), []
     for key in "tua":
         form = page.xpath(f"//button[@data-key='{key}']")[0].getparent()
         data = {name: form.xpath(f".//*[@name='{name}']/@value") for name in form.fields}
@@ -214,7 +214,7 @@ def test_the_table_leads_to_the_list_which_works_without_javascript(table):
         )
         page = html.fromstring(browser.get(answer.location.removeprefix("/redaction")))
         said.append(page.get_element_by_id("table-chosen").text)
-    assert said == ["Saturday", "zorvath", "There are no words to check"]
+    assert said == ["Saturday", "zorvath", "There are no less likely words"]
 
 
 def test_pairs_of_words_are_keyed_by_what_is_destroyed_with_the_sources(table):
