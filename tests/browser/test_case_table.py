@@ -75,7 +75,7 @@ def test_a_repeated_picture_and_the_last_list_are_decided_by_keyboard(served):
     officer = served.visit(OFFICER, f"/cases/{CASE}/people")
     assert officer.page.locator(".table-picture").evaluate("one => one.decode().then(() => true)")
     officer.look("a repeated picture")
-    assert "words that could be names" in press(officer, "t")
+    assert "Check 1 word that could be" in press(officer, "t")
     officer.page.evaluate("window.stayed = true")
     press(officer, "n")
     officer.page.get_by_role("link", name="Less likely words").focus()
