@@ -46,6 +46,7 @@ STOPS = {
     "redaction/detectors/text/layout.py": _ENDS_LINE,
     "redaction/domain/earlier_text.py": "it finds what earlier releases stored",
     "redaction/domain/passages.py": "it takes a withheld passage's stop, as approved copies have",
+    "redaction/editions/fixed_lines.py": _ONE_PLACE,
     "redaction/ner/scoring.py": "it cuts the model's passages, by which its answers are stored",
     "redaction/readers/layout/cell_paragraphs.py": _ENDS_LINE,
     "redaction/readers/layout/prose_columns.py": _ENDS_LINE,

@@ -13,7 +13,7 @@ _TOKEN = re.compile(
       | (?P<operator> setdistillerparams | setpagedevice )
       | /[^\s()<>\[\]{}/%]*+                                      # a name
       | <[0-9A-Fa-f\s]*+>                                         # a string in hexadecimal
-      | \( (?: [^()\\] | \\. | \( (?: [^()\\] | \\. )*+ \) )*+ \) # a string, which may nest once
+      | \( (?> [^()\\] | \\. | \( (?> [^()\\] | \\. )*+ \) )*+ \) # a string, which may nest once
       | [-+]?[0-9.]++ | true | false | null
     )""",
     re.VERBOSE | re.DOTALL,

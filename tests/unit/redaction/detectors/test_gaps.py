@@ -2,33 +2,17 @@
 
 from __future__ import annotations
 
-import re
-
 import pytest
 
 from services.redaction.detectors.cells.rows import get_pages, with_cells
 from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading, Word
+from services.redaction.domain.reading import Block, BlockKind, PageSource, Reading
 from services.redaction.domain.register import Entry, EntryKind, Register
 from tests.builders.detectors.case_register import CASE
 from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.printed_pages import print_page
 
-LETTER, HEIGHT = 5.0, 10.0
 FULL = "The health visitor called at the flat twice in March and then she spoke at length with"
-
-
-def print_page(*lines, source=PageSource.TEXT):
-    """A paragraph as a page's reader gives it: one space between words, wherever they stand."""
-    written, words, start = [], [], 0
-    for number, line in enumerate(lines):
-        top = 60 + 1.2 * HEIGHT * number
-        for word in re.finditer(r"\S+", line):
-            left, right = (50 + LETTER * edge for edge in word.span())
-            words.append(Word(start, start + len(word[0]), left, top, right, top + HEIGHT, number))
-            written.append(word[0])
-            start += len(word[0]) + 1
-    text = " ".join(written)
-    return with_cells(Reading("pdf", text, (), (Page(1, 595, 842, 0, len(text), source, words),)))
 
 
 LAYOUTS = {

@@ -7,7 +7,7 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.domain.register import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
-from tests.unit.redaction.detectors.test_gaps import print_page
+from tests.builders.detectors.printed_pages import print_page
 
 NAMES = ("Li Wu", "Ali Zia", "Tia Pym", "Christopher Featherstonehaugh")
 REGISTER = Register(entries=tuple(Entry(name, EntryKind.PERSON, names=(name,)) for name in NAMES))
