@@ -136,7 +136,8 @@ def test_an_exact_repeat_is_pointed_out_to_those_who_write_or_choose_for_him(not
     note.upload("letter", PLAN)
     give(note, "note", "on time")
 
-    assert Choosing(note, "letter").hints == ["The same words were left out of another record"]
+    [stop] = Choosing(note, "letter").hints
+    assert stop.startswith("The same words were left out of another record: ")
     assert Choosing(note, "letter", "mother").hints == []
     assert note.read("paper-report") == ""
     [question] = note.list_questions("paper-report", "father")

@@ -105,12 +105,12 @@ def test_no_button_passes_a_stop_that_came_after_she_opened_the_page(case, actio
     assert officer.press(action, **parts).status == 303
 
 
-def test_a_secret_is_struck_through_and_leads_to_the_places_that_may_give_it_away(secret):
+def test_a_secret_is_marked_and_leads_to_the_places_that_may_give_it_away(secret):
     """The place is in another document."""
     secret.upload("letter", RETOLD)
     officer = Choosing(secret, "note").go_to("next door")
-    [struck] = officer.page.get_element_by_id("sheets").find_class("record-secret")
-    assert struck.text_content() == f"Secret: {CALLER}"
+    [marked] = officer.page.get_element_by_id("sheets").find_class("record-secret")
+    assert marked.text_content() == f"Secret: {CALLER}"
 
     address = officer.page.xpath("//*[@class='record-secret-links']/a/@href")[0]
     officer.open(address)

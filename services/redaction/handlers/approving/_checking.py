@@ -55,9 +55,8 @@ class Checking:
         self.questions = [question for question in looked.risks if audience in question.audiences]
         self._write_copy = write_copy
         self._copies: dict[str, Sequence[Replacement]] = {}
-        with record.units() as uow:
-            self._salt = open_salt(record.review.case, uow, record.vault)
-            self._in_earlier_versions = _load_earlier_confirmed(record, uow)
+        self._notes = _Notes(record)
+        self._salt = self._notes.salt
 
     def list_pages(self) -> list[list[Position]]:
         """Return the pages that she reads. For a requester, what is left out needs checking too."""
@@ -119,18 +118,43 @@ class Checking:
         return self._find_who_noted(position, notes, person)
 
     def _find_who_noted(self, position: Position, notes: Sequence[object], person: str) -> str:
-        def is_noted(fact: object) -> bool:
-            return (
-                _hash_fact(position, fact, self._salt) in self.record.selection.confirmed
-                or _hash_by_words(position, fact, self._salt) in self._in_earlier_versions
-            )
-
-        if not any(is_noted(note) for note in notes):
+        if not self._notes.has_any(position, notes):
             return ""
-        return "you" if any(is_noted((note, person)) for note in notes) else "another"
+        her_notes = [(note, person) for note in notes]
+        return "you" if self._notes.has_any(position, her_notes) else "another"
 
     def _needs_check(self, position: Position) -> bool:
         return self.record.for_request or position.state in IN_COPY
+
+
+class _Notes:
+    """The notes of what second readers left out, in this version of a record and earlier ones."""
+
+    def __init__(self, record: RelativesRecord) -> None:
+        self._record = record
+        with record.units() as uow:
+            self.salt = open_salt(record.review.case, uow, record.vault)
+            self._in_earlier_versions = _load_earlier_confirmed(record, uow)
+
+    def has_any(self, position: Position, notes: Sequence[object]) -> bool:
+        """Return whether one of these notes was made of a passage."""
+        return any(
+            _hash_fact(position, note, self.salt) in self._record.selection.confirmed
+            or _hash_by_words(position, note, self.salt) in self._in_earlier_versions
+            for note in notes
+        )
+
+
+def find_what_reader_left_out(record: RelativesRecord, position: Position) -> str:
+    """Return "all" or "part" if a second reader left that out of a passage that still lacks it."""
+    if position.state not in {PassageState.PART, PassageState.LEFT_OUT}:
+        return ""
+    notes = _Notes(record)
+    if notes.has_any(position, [_LEFT_OUT]):
+        return "all"
+    shown = list_shown_parts(position)
+    gone = [part for part in position.file.list_parts(position.number) if part not in shown]
+    return "part" if notes.has_any(position, _list_part_notes(position, gone)) else ""
 
 
 def _hash_fact(position: Position, fact: object, salt: bytes) -> str:

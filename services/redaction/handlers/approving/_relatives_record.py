@@ -28,7 +28,7 @@ from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import SecretHit
 from services.redaction.domain.spans import Category
 from services.redaction.engine._hints import STOPS, Hint, label_marks
-from services.redaction.engine._repeated_sentences import SentenceIndex
+from services.redaction.engine._repeated_sentences import Repeat, SentenceIndex
 from services.redaction.handlers.documents._selections import (
     DocumentOmissions,
     list_passages,
@@ -296,11 +296,20 @@ class RelativesRecord:
         for place in position.passage.text_ranges:
             if file.withheld.touches(*place):
                 hints.add(Hint.PARTLY_WITHHELD)
-            if any(self._left_out_elsewhere.find_repeats(file.reading.text, *place)):
-                hints.add(Hint.REPEAT)
+        if self.list_repeats(position):
+            hints.add(Hint.REPEAT)
         if self.list_secrets_at_risk(position):
             hints.add(Hint.LIKE_SECRET)
         return frozenset(hints)
+
+    def list_repeats(self, position: Position) -> list[Repeat]:
+        """Return where a passage repeats what was left out for her, and of which document."""
+        text = position.file.reading.text
+        return [
+            repeat
+            for place in position.passage.text_ranges
+            for repeat in self._left_out_elsewhere.find_repeats(text, *place)
+        ]
 
     def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:  # noqa: ARG002
         """Return the same as ``list_own_hints``. Programs written for release 0.6.0 call it."""

@@ -64,6 +64,13 @@ def gather_approved(record: RelativesRecord, uow: UnitOfWork) -> tuple[str, ...]
     return write_choices(list_approved(record.selection, also=shown))
 
 
+def has_live_copy(record: RelativesRecord) -> bool:
+    """Return whether a copy of this record is approved for her, and not closed."""
+    audience = str(record.audience)
+    with record.units() as uow:
+        return bool(uow.count(Edition, document=record.review.id, audience=audience, state=LIVE))
+
+
 def name_copies_showing(record: RelativesRecord, places: Sequence[Choice]) -> list[str]:
     """Return the names of the documents in which she can read a sentence of these places."""
     case, vault = record.review.case, record.vault

@@ -113,8 +113,8 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if not checking.is_ready_to_check(record):
         raise Conflict("passages-not-submitted", "These passages are not waiting for you")
     action, _, position_id = request.form.get("do", "").partition(":")
-    if request.form.getlist("part") and action == "confirm":
-        raise Invalid("parts-ticked", "You ticked parts. Leave them out, or untick them")
+    if action not in {"leave-out", "leave-out-parts"}:
+        record_pages.require_no_ticks()
     if action == "confirm":
         return _confirm(desk, record)
     left_out: list[Choice] = []

@@ -28,14 +28,17 @@ from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS
 from services.redaction.domain.records import ReviewState
 from services.redaction.handlers.approving import _choosing as choosing
-from services.redaction.handlers.approving._checking import open_note
+from services.redaction.handlers.approving._checking import find_what_reader_left_out, open_note
 from services.redaction.handlers.approving._first_choices import add_first_choices
 from services.redaction.handlers.approving._relatives_record import (
     PassageState,
     Position,
     RelativesRecord,
 )
-from services.redaction.handlers.approving.relatives_copies import name_copies_showing
+from services.redaction.handlers.approving.relatives_copies import (
+    has_live_copy,
+    name_copies_showing,
+)
 from services.redaction.handlers.approving.stops import list_stops
 from services.redaction.handlers.approving.work_queue import list_case_work
 from services.redaction.handlers.deciding import withholding
@@ -53,8 +56,8 @@ from shared.web.guard import guarded, identity
 Range = tuple[int, int]
 
 _PATH = "/documents/<document>/passages"
-_SHOWING_ALL = frozenset({"show", "show-hinted", "show-run"})
-_SHOWING = _SHOWING_ALL | {"show-parts"}
+_SHOWING = frozenset({"show", "show-hinted", "show-run", "show-parts"})
+_DECIDING_TICKED_PARTS = frozenset({"show-parts", "secret", "leave-out"})
 
 
 def add(pages: Blueprint, desk: Desk) -> None:
@@ -73,7 +76,10 @@ def add(pages: Blueprint, desk: Desk) -> None:
         at = request.form.get("at", "")
         try:
             record_pages.require_unchanged(record)
-            if request.form.get("do") == "submit":
+            action, _, _ = request.form.get("do", "").partition(":")
+            if action not in _DECIDING_TICKED_PARTS:
+                record_pages.require_no_ticks()
+            if action == "submit":
                 return _submit(desk, record)
             at = _change(desk, record, record.find_position(at))
         except (Conflict, Invalid) as error:
@@ -160,13 +166,12 @@ def _show(
     record: RelativesRecord, current: Position, action: str, argument: str, ticked: Sequence[Range]
 ) -> list[Choice]:
     """Return the choices that show the current passage, or a part of it, and never another."""
-    if ticked and action in _SHOWING_ALL:
-        raise Invalid("parts-ticked", "You ticked parts, so use a button under them")
     stops_seen = request.form["stops"].split() if "stops" in request.form else None
 
     if action == "show-parts":
-        unticked = [part for part in current.file.list_parts(current.number) if part not in ticked]
-        chosen = unticked if argument == "unticked" else ticked
+        going = [*ticked, *_list_parts_left_out(current)]
+        rest = [part for part in current.file.list_parts(current.number) if part not in going]
+        chosen = rest if argument == "unticked" else ticked
         new = choosing.show_parts(current, chosen, _read_reason(record))
         choosing.require_stops_seen(record, current, stops_seen)
         return new
@@ -177,6 +182,15 @@ def _show(
         return choosing.show_run(run)
     passes_stops = action == "show-hinted"
     return choosing.show(record, current, despite_hints=passes_stops, stops_seen=stops_seen)
+
+
+def _list_parts_left_out(position: Position) -> list[Range]:
+    """Return the parts that were cut from a passage. They stay out when she cuts another."""
+    if position.state is not PassageState.PART:
+        return []
+    file = position.file
+    parts = file.list_parts(position.number)
+    return [part for part in parts if file.choices.left_out.touches(*part)]
 
 
 def _read_reason(record: RelativesRecord) -> str:
@@ -368,6 +382,8 @@ def _render(
         note=open_note(record),
         counts=Counter(str(position.state) for position in to_decide),
         is_handed_on=record.selection.state is not SelectionState.CHOOSING,
+        is_approved=record.selection.state is SelectionState.APPROVED,
+        has_copy=has_live_copy(record),
         can_undo=record.selection.choices_before is not None
         and record.selection.changed_by == identity().actor,
         reasons=record_pages.REASON_WORDS,
@@ -406,6 +422,8 @@ def _describe_page(desk: Desk, record: RelativesRecord, current: Position) -> di
         "above": record_pages.list_headings_above(pages[page_index][0]),
         "headings": headings,
         "parts_of_passage": parts if len(parts) > 1 and not current.is_heading else [],
+        "starts_left_out": [start for start, _ in _list_parts_left_out(current)],
+        "second_reader_left_out": find_what_reader_left_out(record, current),
         "own_secrets": _list_own_secrets(desk, record, current),
         "secret_link": _link_nearest_secret(record, current, pages[page_index]),
         "readable_in": name_copies_showing(record, _list_left_out(current)),

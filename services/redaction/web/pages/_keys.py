@@ -57,7 +57,7 @@ KEYS: dict[str, tuple[KeyRow, ...]] = {
         KeyRow("T", "Redact or cover. A suggestion is redacted in the whole case", (WORKBENCH,)),
         KeyRow("K", "Keep. It is kept in the whole case if the second reader agrees", (WORKBENCH,)),
         KeyRow("Shift+T Shift+K", "Redact, or keep, here only", (WORKBENCH,)),
-        KeyRow("Y", "Show the passage", (CHOOSING,)),
+        KeyRow("Y", "Show the passage, but leave out the parts that are ticked", _PASSAGES),
         KeyRow("X", "Leave the passage out", _PASSAGES),
         KeyRow("Shift+X", "Leave out the rest of the page", (CHOOSING,)),
         KeyRow(_DIGITS, "Give the answer with this number", SCREENS),

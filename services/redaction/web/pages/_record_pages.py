@@ -28,6 +28,7 @@ from services.redaction.handlers.approving._relatives_record import (
 )
 from services.redaction.handlers.approving.stops import Stop
 from services.redaction.web.desk import Desk
+from services.redaction.web.pages.named import documents_named
 from services.redaction.web.pages.secrets_beside import quote_secrets
 from services.redaction.web.paper_secrets import list_my_secrets
 from shared.domain.audience import Audience
@@ -89,6 +90,12 @@ def require_unchanged(record: RelativesRecord) -> None:
         )
 
 
+def require_no_ticks() -> None:
+    """Raise Invalid ``parts-ticked``, so that no button drops ticks that it makes no use of."""
+    if request.form.getlist("part"):
+        raise Invalid("parts-ticked", "You ticked parts. Use a button under them, or untick them")
+
+
 class Piece(NamedTuple):
     """Words of a passage, which are ``out`` if the relative's copy has the rest and not these."""
 
@@ -106,6 +113,8 @@ class ShownStop(NamedTuple):
     id: str
     words: str
     secrets: Sequence[str]
+    repeats: Sequence[tuple[str, str]] = ()
+    """The words that were left out elsewhere, each with the name of that record."""
 
 
 class Line(NamedTuple):
@@ -207,8 +216,22 @@ def describe_stops(desk: Desk, record: RelativesRecord, stops: Sequence[Stop]) -
     for stop in stops:
         words = _IN_HEADING[stop.kind] if stop.is_in_heading else HINTS[stop.kind]
         quoted = [quotations.get(secret, _CANNOT_OPEN) for secret in stop.secrets]
-        shown.append(ShownStop(stop.id, words, list(dict.fromkeys(quoted))))
+        repeats = _quote_repeats(desk, record, stop.found_in) if stop.kind is Hint.REPEAT else []
+        shown.append(ShownStop(stop.id, words, list(dict.fromkeys(quoted)), repeats))
     return shown
+
+
+def _quote_repeats(
+    desk: Desk, record: RelativesRecord, position: Position
+) -> list[tuple[str, str]]:
+    """Return the words as this passage has them, so the other record need not be opened."""
+    names = documents_named(desk, record.review.case)
+    text = position.file.reading.text
+    quoted = [
+        (text[repeat.start : repeat.end], names[repeat.source])
+        for repeat in record.list_repeats(position)
+    ]
+    return list(dict.fromkeys(quoted))
 
 
 def _list_within(places: Covered, position: Position) -> list[Range]:

@@ -43,6 +43,8 @@ def _list_links(desk: Desk, review: Review) -> list[RelativesLink]:
         offered = [
             relative for relative in family if recipients.is_offered(review.id, str(relative))
         ]
+        chosen_for = recipients.list_chosen(review)
+        offered.sort(key=lambda relative: str(relative) not in chosen_for)  # Recipients come first.
         selections = load_selections(review, offered, uow)
     return [_make_link(review, relative, chosen) for relative, chosen in selections.items()]
 
