@@ -101,5 +101,11 @@ def write_edition_title(reading: Reading, wanted: pipeline.Wanted, labeller: Lab
 
 
 def _is_mostly_withheld(reading: Reading, wanted: pipeline.Wanted) -> bool:
-    """A copy of a withheld file is withheld by passages."""
+    """Return whether so much is withheld that the copy gets only a standard title.
+
+    A copy of a withheld file is withheld by passages. A copy of chosen passages often lacks most
+    of its file, but has its heading only if that was chosen too, so its size says nothing.
+    """
+    if wanted.is_chosen and not is_everything(wanted.withheld):
+        return False
     return 2 * sum(one.end - one.start for one in wanted.withheld) > len(reading.text)
