@@ -360,6 +360,15 @@ class RelativesRecord:
             details += [found.span() for found in topics.GUARDED.finditer(text, *place)]
         return list_secret_ranges(text, position.passage, Covered(details))
 
+    def quote_secret_part(self, position: Position) -> str:
+        """Return those words if they are only some cells of the passage, and otherwise nothing."""
+        if not any(block.cells for block in position.passage.blocks):
+            return ""
+        text, secret = position.file.reading.text, self.list_secret_ranges(position)
+        if not list_pieces(text, position.passage.text_ranges, Covered(secret)):
+            return ""
+        return " ".join(text[start:end] for start, end in secret)
+
     def _load_marks(self, file: RecordFile) -> tuple[Sequence[Proposal], Labeller]:
         with self.units() as uow:
             stored = uow.get(CaseRegister, self.review.case)

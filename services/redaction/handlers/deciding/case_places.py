@@ -75,10 +75,17 @@ def describe_reach(
     )
     if doubts := len(places) - len(sure) + len(list_open_likenesses(case, uow, secrets)):
         said.append(f"{_count(doubts, 'other place')} may give it away.")
-    held_it = uow.tally(Edition, ("id",), case=case, withdrawn_for=tuple(secrets))
-    closed = [edition for (edition,) in held_it] or closed
-    if named := name_copies(list_copies(case, closed, uow)):
+    found = uow.tally(Edition, ("id",), case=case, withdrawn_for=tuple(secrets))
+    held_it = [edition for (edition,) in found]
+    if any(secret.startswith(SecretKind.WORDS) for secret in secrets):
+        held_it = list(closed)  # An edition notes only the passage for which it was withdrawn.
+    if named := name_copies(list_copies(case, held_it, uow)):
         said.append(f"These copies included it and are withdrawn: {named}.")
+    # A copy also closes for a new question, such as a mention of an informant.
+    others = [edition for edition in closed if edition not in held_it]
+    if named := name_copies(list_copies(case, others, uow)):
+        told = "These copies are closed until the second reader approves them again"
+        said.append(f"{told}: {named}.")
     return " ".join(said)
 
 

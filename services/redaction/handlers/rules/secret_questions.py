@@ -43,6 +43,11 @@ _KINDS = {
     Match.SIMILAR: RiskKind.LIKE_WITHHELD,
     Match.MENTION: RiskKind.INFORMANT,
 }
+_OTHER_WORDS = {
+    RiskKind.INFORMANT: "The informant's passage is withheld",
+    RiskKind.LIKE_WITHHELD: "The passage that it resembles is withheld",
+}
+"""The words of these questions are not withheld themselves, so their source says what is."""
 _WHOLE_FILE = (
     "This file is the same as one that is withheld there, or is part of the withheld passage"
 )
@@ -84,6 +89,8 @@ class FileSecrets:
             for risk in self._ask(secret, wording, audience, withheld):
                 whole = risk.places == ((0, TO_THE_END),)
                 said = f"{source}. {_WHOLE_FILE}" if whole else source
+                if risk.kind in _OTHER_WORDS and not whole:
+                    said = re.sub(r"^Withheld", _OTHER_WORDS[risk.kind], said)
                 yield replace(risk, source=said, about=(secret.id,))
         for taken in self._select_words(self.words, audience):
             shown = [one for one in self.words[taken] if self._is_shown(*one, withheld)]

@@ -417,8 +417,11 @@ def _tell_shown_again(check: checking.Checking, position: Position) -> str:
 
 
 def _write_note(risk: Risk, words: str) -> str:
-    source = f" ({risk.source})" if risk.source else ""
-    return f"{RISKS[risk.kind]}: \u201c{_shorten(words)}\u201d{source}"
+    quoted = f"\u201c{_shorten(words)}\u201d"
+    if risk.source:
+        # After the sentence, this document's words would be taken for the secret's.
+        return f"{quoted}: {RISKS[risk.kind]}. {risk.source}"
+    return f"{RISKS[risk.kind]}: {quoted}"
 
 
 def _name_reasons(record: RelativesRecord, position: Position) -> str:

@@ -276,9 +276,13 @@ def _mark_secret(
     chosen = [Chosen([EVERY_RELATIVE], reason, file.item.id, *place) for place in places]
     # As at approval, so that the document need not be opened for decisions again.
     told = withhold_all(desk, record.review.id, chosen, at_approval=True)
-    what = "What you ticked" if ticked else "It"
-    reach = told.removeprefix("It is withheld.")
-    flash(f"{what} is withheld from every relative.{reach}", "success")
+    if ticked:
+        said = "What you ticked is withheld from every relative."
+    elif record.quote_secret_part(current):
+        said = "Part of the passage is withheld from every relative. The rest of it is no secret."
+    else:
+        said = "It is withheld from every relative."
+    flash(said + told.removeprefix("It is withheld."), "success")
 
 
 def _take_back(

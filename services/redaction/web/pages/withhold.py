@@ -146,11 +146,12 @@ def withhold_all(
         reconcile_case(case, [document], uow, desk.vault, desk.clock.now())
         if ask_first:
             closings.refuse_any()
+        closed = closings.list_ids()
         uow.commit()
     catch_up_passages(case, desk.units, desk.vault)
     compare_files(case, desk.units, desk.vault, desk.sandbox)
     with desk.units() as uow:
-        return f"It is withheld. {describe_reach(case, keys, uow)}".strip()
+        return f"It is withheld. {describe_reach(case, keys, uow, closed)}".strip()
 
 
 def _place(passage: Passage) -> tuple[str, int, int]:
