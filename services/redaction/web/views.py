@@ -5,9 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 
 from services.redaction.domain.comparison import apply_within
 from services.redaction.domain.guesses import join_notes, replace_guesses
+from services.redaction.domain.looks import Look
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Proposal
@@ -16,6 +18,9 @@ from services.redaction.domain.spans import Replacement
 BLOCKS_AT_ONCE = 120
 """No page of text has more blocks than this; ``domain.pagination`` divides them."""
 
+Withheld = tuple[int, int, Look]
+"""The start, the end and the look of a withheld passage."""
+
 
 @dataclass(frozen=True, slots=True)
 class Piece:
@@ -23,6 +28,8 @@ class Piece:
 
     text: str
     proposal: Proposal | None = None
+    look: Look | None = None
+    """Without a proposal, the look of the withheld passage that it lies in."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,20 +51,25 @@ def _blocks(reading: Reading, screen: int) -> Sequence[Block]:
     return pages[screen - 1].blocks if 1 <= screen <= len(pages) else ()
 
 
-def shown_blocks(reading: Reading, proposals: Sequence[Proposal], screen: int) -> tuple[Shown, ...]:
+def shown_blocks(
+    reading: Reading, proposals: Sequence[Proposal], screen: int, withheld: Sequence[Withheld] = ()
+) -> tuple[Shown, ...]:
     """The blocks of one page (from 1), with proposals in place; none of a printed page."""
     blocks = _blocks(reading, screen)
     if not blocks:
         return ()
     near = [p for p in proposals if p.end > blocks[0].start and p.start < blocks[-1].end]
-    return shown(reading, blocks, near)
+    return shown(reading, blocks, near, withheld)
 
 
 def shown(
-    reading: Reading, blocks: Sequence[Block], proposals: Sequence[Proposal]
+    reading: Reading,
+    blocks: Sequence[Block],
+    proposals: Sequence[Proposal],
+    withheld: Sequence[Withheld] = (),
 ) -> tuple[Shown, ...]:
     """Some blocks of a reading, with proposals in place."""
-    return tuple(_shown(block, reading.text, proposals) for block in blocks)
+    return tuple(_shown(block, reading.text, proposals, withheld) for block in blocks)
 
 
 def on_screen(reading: Reading, proposals: Sequence[Proposal], screen: int) -> list[Proposal]:
@@ -66,26 +78,41 @@ def on_screen(reading: Reading, proposals: Sequence[Proposal], screen: int) -> l
     return [p for p in proposals if screen in {at(p.start), at(p.end - 1)}]
 
 
-def _shown(block: Block, text: str, proposals: Sequence[Proposal]) -> Shown:
+def _shown(
+    block: Block, text: str, proposals: Sequence[Proposal], withheld: Sequence[Withheld]
+) -> Shown:
     ranges = block.cells or ((block.start, block.end),)
-    cells = tuple(tuple(_pieces(text, start, end, proposals)) for start, end in ranges)
+    cells = tuple(tuple(_pieces(text, start, end, proposals, withheld)) for start, end in ranges)
     return Shown(str(block.kind), block.level, cells)
 
 
-def _pieces(text: str, start: int, end: int, proposals: Sequence[Proposal]) -> Iterator[Piece]:
+def _pieces(
+    text: str, start: int, end: int, proposals: Sequence[Proposal], withheld: Sequence[Withheld]
+) -> Iterator[Piece]:
     at = start
     for proposal in proposals:
         if proposal.end <= at or proposal.start >= end:
             continue
         if proposal.start > at:
-            yield Piece(text[at : proposal.start])
+            yield from _cut_at_passages(text, at, proposal.start, withheld)
         stop = min(proposal.end, end)
         if stop <= max(at, proposal.start):
             continue
         yield Piece(text[max(at, proposal.start) : stop], proposal)
         at = stop
     if at < end:
-        yield Piece(text[at:end])
+        yield from _cut_at_passages(text, at, end, withheld)
+
+
+def _cut_at_passages(
+    text: str, start: int, end: int, withheld: Sequence[Withheld]
+) -> Iterator[Piece]:
+    """Yield a stretch without proposals, cut where a withheld passage begins or ends."""
+    edges = {edge for passage in withheld for edge in passage[:2] if start < edge < end}
+    for first, last in pairwise(sorted({start, end, *edges})):
+        looks = [look for begins, ends, look in withheld if begins <= first < ends]
+        strictest = Look.HIDDEN if Look.HIDDEN in looks else next(iter(looks), None)
+        yield Piece(text[first:last], look=strictest)
 
 
 def previewed(reading: Reading, made: Sequence[Replacement]) -> str:

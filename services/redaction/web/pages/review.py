@@ -59,6 +59,7 @@ from services.redaction.handlers.deciding.proposals import (
 from services.redaction.handlers.documents.reopenings import find_reopening, list_reasons
 from services.redaction.handlers.documents.reviews import current_items, name_documents
 from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.copies import describe_copies
 from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.reading_requests import can_read_again
@@ -519,6 +520,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         if mark.state is ProposalState.OPEN and mark.id not in needless
     ]
     outcomes = _load_outcomes(desk, item, reading) if item and reading else {}
+    withheld = _list_withheld(desk, sight.review, outcomes)
     # Asking whom it may go to opens the register, which is put on the record: only when needed.
     approving = sight.review.state is ReviewState.SUBMITTED and may(
         Action.REDACTION_APPROVE, Target(case=sight.review.case)
@@ -529,7 +531,7 @@ def _forms(desk: Desk, document: str, item: Item | None, *, deciding: bool) -> d
         "page": page,
         "pages": pages,
         "paged": bool(reading and page <= len(reading.pages)),
-        "blocks": views.shown_blocks(reading, proposals, page) if reading else (),
+        "blocks": views.shown_blocks(reading, proposals, page, withheld) if reading else (),
         "first_shown": first_shown and not (repeats and repeats.checked),
         "unseen": unseen,
         "faults": _find_faults(desk, sight.review) if deciding else [],
@@ -569,6 +571,17 @@ def _load_outcomes(desk: Desk, item: Item, reading: Reading) -> Outcomes:
     with desk.units() as uow:
         record = uow.get(CaseRegister, item.case)
     return recall_outcomes(desk, item, reading, desk.open_register(record))
+
+
+def _list_withheld(desk: Desk, review: Review, outcomes: Outcomes) -> list[views.Withheld]:
+    """Return the withheld passages of the file that has these outcomes, but not a whole file."""
+    with desk.units() as uow:
+        passages = passages_of(review, uow)
+    return [
+        (passage.start, passage.end, outcomes[passage.id][ALWAYS].look)
+        for passage in passages
+        if passage.id in outcomes and not passage.takes_file
+    ]
 
 
 def _choose_outcome(mark: Proposal, outcomes: Outcomes, needless: Collection[str]) -> Outcome:
@@ -694,11 +707,15 @@ def _marked_image(desk: Desk, item_id: str, number: int) -> bytes:
     moved = find_moved_marks(sight.regions, sight.proposals)
     boxed = {box.mark for box in sight.regions if box.id in moved}
     areas: list[tuple[Edges, Look]] = []
-    for mark in sight.proposals:
-        is_on_page = mark.item == item.id and mark.start < page.end and page.start < mark.end
-        if is_on_page and mark.id not in boxed:
-            look = _choose_outcome(mark, outcomes, needless).look
-            words = [word for word in page.words if word.start < mark.end and mark.start < word.end]
+    places = _list_withheld(desk, sight.review, outcomes)
+    places += [
+        (mark.start, mark.end, _choose_outcome(mark, outcomes, needless).look)
+        for mark in sight.proposals
+        if mark.item == item.id and mark.id not in boxed
+    ]
+    for start, end, look in places:
+        if start < page.end and page.start < end:
+            words = [word for word in page.words if word.start < end and start < word.end]
             for _, line in groupby(words, key=attrgetter("line")):
                 areas.append((_find_edges(list(line), scale), look))
     for region in sight.regions:

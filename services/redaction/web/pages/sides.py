@@ -16,6 +16,7 @@ from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Item, ProposalState, Region, SpotState
 from services.redaction.domain.spans import Category, Replacement
 from services.redaction.handlers.approving.second_reading import Change
+from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.web import views
 from services.redaction.web.desk import Desk, Sight
 from services.redaction.web.pages.preview import is_paged, list_boxes
@@ -63,8 +64,17 @@ def side_by_side(
     pagination = Pagination(reading)
     part, parts, places = screen_of(part, len(pagination.pages), PAGES_AT_ONCE)
     pictured = is_paged(desk, item, reading, Audience.parse(shown))
+    with desk.units() as uow:
+        passages = passages_of(sight.review, uow)
+    withheld = Covered(
+        (passage.start, min(passage.end, len(reading.text)))
+        for passage in passages
+        if passage.item == item.id and not passage.takes_file
+    )
     return {
-        "viewer": _describe_file(sight, item, pagination, written[shown], boxes, sides.differing),
+        "viewer": _describe_file(
+            sight, item, pagination, written[shown], boxes, sides.differing, withheld
+        ),
         "guessed": bool(reading.handwritten),
         "pictured": pictured,
         "part": part,
@@ -93,6 +103,7 @@ def _describe_file(
     made: Sequence[Replacement],
     boxes: Sequence[Region],
     differing: Covered,
+    withheld: Covered,
 ) -> dict[str, Any]:
     """What ``workbench/read-only.js`` draws for one recipient: places and labels, without text."""
     moved = find_moved_marks(boxes, sight.proposals).values()
@@ -107,6 +118,14 @@ def _describe_file(
         for one in sight.proposals
         if one.item == item.id
         and (one.state is ProposalState.REJECTED or not out.touches(one.start, one.end))
+        and not withheld.holds(one.start, one.end)
+    ]
+    # What they read of a passage that is withheld from others is read by some, even if it is kept.
+    marks += [
+        (start, end, None, Look.SOME)
+        for page in pagination.pages
+        for passage in withheld.list_within(page.start, page.end)
+        for start, end in out.list_gaps(*passage)
     ]
     return {
         "item": item.id,

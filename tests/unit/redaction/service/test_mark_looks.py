@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import io
+import json
 
+import lxml.html
 import pypdfium2
 import pytest
 
@@ -12,7 +14,7 @@ from services.redaction.handlers.building.editions import preview_file
 from shared.domain.audience import Audience
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import CASE, worded_pages
-from tests.builders.redaction.site import OFFICER, make_site
+from tests.builders.redaction.site import APPROVER, OFFICER, make_site
 from tests.builders.redaction.workbench import Bench, bench
 
 __all__ = ["bench"]
@@ -154,3 +156,35 @@ def test_the_list_without_javascript_has_the_same_looks_sentences_and_key(record
         "Mother (if given the passage) reads it as written; everybody else reads [Child A]." in page
     )
     assert "Read by some recipients" in page
+
+
+@pytest.fixture
+def withheld(record) -> Bench:
+    """The record, with a kept date in a passage that is withheld from relatives."""
+    record.site.decide_all("doc-1")
+    record.decide(record.marks("2 February 2026"), "rejected", scope="here")
+    start = TEXT.index(SECRET)
+    record.do(
+        "withhold", item=record.item, start=start, end=len(TEXT),
+        audiences=["FAMILY"], reason="informant",
+    )  # fmt: skip
+    record.site.submit("doc-1")
+    return record
+
+
+def test_the_second_reader_sees_a_passage_that_only_others_lose(withheld):
+    """She reads as the reviewer, who gets it."""
+    page = withheld.site.browser(APPROVER).get("/documents/doc-1/approval?recipient=REVIEWER")
+    file = json.loads(lxml.html.fromstring(page).get_element_by_id("sides").get("data-file"))
+    marked = [(TEXT[start:end], look) for _, start, end, _, _, look in file["marks"]]
+    assert (SECRET[SECRET.index(" on ") :], Look.SOME) in marked
+    assert ("2 February 2026", Look.KEPT) not in marked
+
+
+def test_the_list_without_javascript_marks_a_withheld_passage(withheld):
+    """It is the officer's page once the document is sent on."""
+    page = withheld.site.browser(OFFICER).get("/documents/doc-1")
+    marked = lxml.html.fromstring(page).xpath("//*[@class='lockgate-paper']//*[@data-look='some']")
+    assert "on 2 February 2026 that the curtains stayed shut." in "".join(
+        mark.text for mark in marked
+    )
