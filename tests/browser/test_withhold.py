@@ -1,7 +1,11 @@
 """Withholding in a browser: the officer's form, and the second reader's questions."""
 
-import pytest
+import re
 
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.workbench_steps import use_menu
 from tests.builders.browser.redaction import BOARD, served
 from tests.builders.redaction.site import APPROVER, OFFICER
 from tests.builders.redaction.withheld_files import (
@@ -107,3 +111,22 @@ def test_two_people_lift_a_passage_that_a_correction_left_out(served):
     approver.page.get_by_text("It is no longer withheld").wait_for()
     assert approver.page.locator(".govuk-summary-card").count() == 1
     assert served.faults == []
+
+
+def test_the_dialog_fits_a_laptop_and_says_what_an_informant_adds(served):
+    """No reason is chosen for her."""
+    served.site.accept("doc-1", REPORT)
+    officer = served.visit(OFFICER, "/documents/doc-1")
+    page = officer.page
+    page.set_viewport_size({"width": 1280, "height": 800})
+    page.wait_for_selector("#workbench[data-ready]")
+    use_menu(page, "Find words")
+    page.get_by_label("Words to find").fill("A neighbour reported shouting")
+    page.get_by_role("button", name="Find", exact=True).click()
+    page.get_by_role("button", name="Withhold from").click()
+
+    button = page.get_by_role("button", name="Withhold", exact=True)
+    expect(button).to_be_in_viewport(ratio=1)
+    expect(page.get_by_label("Why?").locator(":checked")).to_have_text("Choose a reason")
+    expect(page.get_by_label("Why?")).to_have_accessible_description(re.compile("An informant"))
+    officer.look("the dialog for withholding")
