@@ -183,7 +183,8 @@ def test_she_sees_the_officers_highlights_and_stops_and_no_guess(case):
     officer.show("spring").submit()
 
     page = Checking(case, "note").page
-    [name], [secret] = page.find_class("record-name"), page.find_class("record-secret")
+    sheets = page.get_element_by_id("sheets")  # The key above them has a sample of each look.
+    [name], [secret] = sheets.find_class("record-name"), sheets.find_class("record-secret")
     assert "Carys Pugh" in name.text_content()
     assert ILLNESS in secret.text_content()
     first, second = (said.text_content().strip() for said in page.find_class("record-warnings"))
