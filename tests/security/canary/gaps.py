@@ -86,6 +86,7 @@ UNMARKED = {
         redaction/documents/check/agreement.note
         redaction/people.names,role,stranger redaction/register/forecast.register
         redaction/register/import.register redaction/register/table.addresses,dob,names,nhs
+        redaction/register/table.phones
         redaction/register/entry.addresses,emails,handles,identifiers,names,phones""",
     "A label, which every audience reads": """
         redaction/documents/words.label redaction/people.label redaction/register/entry.label

@@ -51,7 +51,7 @@ class ListedWord:
 
 
 def list_words(case: str, uow: UnitOfWork, salt: bytes = b"") -> list[ListedWord]:
-    """Return the words that are not taken out, likeliest first. No file is opened.
+    """Return the words that are not taken out, in order of rank. No file is opened.
 
     Only keys of the words are stored, so given names are known only with the case's ``salt``.
     """
@@ -85,7 +85,7 @@ def list_words(case: str, uow: UnitOfWork, salt: bytes = b"") -> list[ListedWord
     for key, word in words.items():
         word.is_likely = key in likely
     left = (one for one in words.values() if not decided.get(f"{case}.{one.id}"))
-    return sorted(left, key=lambda word: (not word.is_likely, -word.rank))
+    return sorted(left, key=lambda word: -word.rank)
 
 
 def pass_words(words: Sequence[ListedWord], deciding: Deciding) -> None:

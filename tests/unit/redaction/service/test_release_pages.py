@@ -246,7 +246,7 @@ def test_people_nobody_registered_are_added_on_the_page(site: Site):
     page = officer.get(f"{people}?from=doc-1")
     assert f'href="{PATH}" class="govuk-back-link"' in page
     [row] = re.findall(r"row=(\w+)[^>]*>[^<]*<span[^>]*>: Carol", page)
-    [label] = re.findall(r'label=([\w+]+)"', officer.get(f"{people}?row={row}"))
+    [label] = re.findall(r'[?;]label=([\w+]+)["&]', officer.get(f"{people}?row={row}"))
     [stranger] = set(
         re.findall(r'"stranger" value="(\w+)"', officer.get(f"{people}?label={label}"))
     )
