@@ -23,7 +23,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 
@@ -189,9 +188,11 @@ def outdates_dates(before: Register, after: Register, audience: Audience) -> boo
 def is_own(span: Span, audience: Audience, register: Register) -> bool:
     """Whether the span shows this audience only what is theirs, or kept for them."""
     entry = register.entry(span.entry) if span.entry else None
-    if entry is not None and span.detector == BY_HAND:
-        entry = replace(entry, name_for=())  # what a person took out may be more than a name
-    return entry is not None and may_stay(entry, span.category, audience)
+    if entry is None:
+        return False
+    # What a person took out may be more than a name, so it needs the right to the whole entry.
+    category = Category.OTHER if span.detector == BY_HAND else span.category
+    return may_stay(entry, category, audience)
 
 
 def may_stay(entry: Entry, category: Category, audience: Audience) -> bool:

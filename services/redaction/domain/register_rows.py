@@ -24,6 +24,7 @@ from services.redaction.domain.register import (
     load_register,
     normalise_label,
 )
+from services.redaction.domain.relative_names import keep_to_names
 from shared.domain.delimited import MOST_TITLES, TOLD, count_filled, delimiter_of, records
 from shared.domain.errors import Invalid
 from shared.text.dates import MONTH_FIRST, read_date
@@ -274,11 +275,13 @@ def _apply(
     entry: Entry, cells: Mapping[str, str], before: Register
 ) -> tuple[Entry, dict[str, str]]:
     wrong = {}
+    unedited = entry
     for column, text in cells.items():
         try:
             entry = _with_cell(entry, column, text)
         except Invalid as error:
             wrong[column] = error.message
+    entry = keep_to_names(unedited, entry)
     try:
         check_relatives(load_register(dump_register(Register(entries=(entry,)))), before)
     except Invalid as error:

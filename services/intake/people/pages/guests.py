@@ -201,9 +201,11 @@ def _one(guest_id: str, desk: Desk, **once: object) -> Response:
     with desk.uow_factory() as uow:
         [one] = shown([uow.get(Guest, guest_id)], uow, desk)
         refused = uow.count(EmailChoice, id=f"{one.guest.case}/{guest_id}", wanted=False)
+        is_relative = not one.person.agency and not uow.count(Advocate, id=guest_id)
     page = render_template(
         "people/guest.html",
         one=one,
+        is_relative=is_relative,
         emails=bool(one.person.email) and not refused,
         mobile=guest_links.mobile_of(one.guest, desk.vault),
         texts=guest_codes.gets_texts(one.guest, desk),

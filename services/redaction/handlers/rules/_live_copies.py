@@ -25,6 +25,7 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.relative_names import reads_name_only
 from services.redaction.domain.second_reading import Why
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.case_files import SEARCHER
@@ -281,9 +282,9 @@ def _note_shows_less(due: DueCopy, uow: UnitOfWork) -> None:
         return
     uow.save(replace(edition, reason=SHOWS_LESS))
     assert due.copy.registers is not None
-    # A parent who is to read a child's name should not have to ask for it.
+    # A relative who is to read somebody's name should not have to ask for it.
     entries = due.copy.registers.now.entries
-    if any(due.copy.audience in entry.name_for for entry in entries):
+    if any(reads_name_only(entry, due.copy.audience) for entry in entries):
         review = uow.get(Review, edition.document)
         if review.state is ReviewState.SUBMITTED:
             announce_submitted(review, uow)

@@ -25,6 +25,7 @@ from services.redaction.domain.register import (
     Register,
     dump_register,
 )
+from services.redaction.domain.relative_names import keep_to_names, reads_name_only
 from services.redaction.engine import register_import
 from services.redaction.handlers.documents._record_dates import apply_to_records
 from services.redaction.handlers.reading._report_names import list_real_report_names
@@ -171,6 +172,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             real_report_names=_list_real_report_names(desk, record, register),
             dates=_dates_shown(register, record),
             unmatched=desk.unmatched(case, register),
+            reads_name_only=reads_name_only,
             readers=dict(_readers(register)),
         )
 
@@ -469,6 +471,16 @@ def _typed(register: Register, label: str) -> dict[str, Any]:
     return typed
 
 
+def _keep_to_names(old: Entry, entry: dict[str, Any]) -> None:
+    """Change a typed entry so that a relative who read only its name reads no more of it."""
+    still_ticked = tuple(reader for reader in old.keep_for if str(reader) in entry["keep_for"])
+    edited = Entry(entry["label"], EntryKind(entry["kind"]), entry.get("role", ""))
+    limited = keep_to_names(old, replace(edited, keep_for=still_ticked))
+    dropped = {str(reader) for reader in still_ticked if reader not in limited.keep_for}
+    entry["keep_for"] = [reader for reader in entry["keep_for"] if reader not in dropped]
+    entry["name_for"] = [*entry.get("name_for", []), *map(str, limited.name_for)]
+
+
 def _with_entry(register: Register, values: Any, old_label: str) -> str:
     """The register with one entry put in or changed, as JSON text to be checked as usual."""
     raw = json.loads(dump_register(register))
@@ -490,6 +502,8 @@ def _with_entry(register: Register, values: Any, old_label: str) -> str:
     entry["keep_for"] = values["keep_for"]
     if old and values["kind"] == old.kind and values["role"] in CHILDREN:
         entry["name_for"] = [str(one) for one in old.name_for]
+    if old:
+        _keep_to_names(old, entry)
     entry["identifiers"] = [
         {"type": kind, "value": value}
         for kind, _, value in (line.partition(":") for line in values["identifiers"].splitlines())

@@ -28,16 +28,23 @@ def asking() -> bool:
 
 
 def save_register(
-    desk: Desk, case: str, text: str, version: int, *, sent: Mapping[str, str] | None = None
+    desk: Desk,
+    case: str,
+    text: str,
+    version: int,
+    *,
+    sent: Mapping[str, str] | None = None,
+    cancel: str = "",
 ) -> None:
     """Save the register, unless the request ends here with what that would withdraw.
 
-    ``sent`` are fields to send again in place of the form's own. Raises as saving does.
+    ``sent`` are fields to send again in place of the form's own. ``cancel`` is the page to go
+    back to, if it is not the register's. Raises as saving does.
     """
     if asking():
         actor = Actor(identity().actor, "register-change")
         found = would_withdraw(case, text, version, units=desk.units, vault=desk.vault, actor=actor)
-        say_first(desk, case, found, sent=sent, estimate=True)
+        say_first(desk, case, found, sent=sent, estimate=True, cancel=cancel)
     desk.save_register(case, text, version)
 
 
@@ -54,11 +61,12 @@ def say_first(
     *,
     sent: Mapping[str, str] | None = None,
     estimate: bool = False,
+    cancel: str = "",
 ) -> None:
     """End the request with the page that asks, if there are any editions."""
     if editions:
         people = request.path.rstrip("/").rpartition("/")[2] in {"people", "labels"}
-        cancel = url_for(
+        cancel = cancel or url_for(
             "redaction.people_page" if people else "redaction.register_page", case=case
         )
         with desk.units() as uow:

@@ -1,0 +1,193 @@
+"""The page that shows and sets whose names a relative reads; with real detectors."""
+
+from __future__ import annotations
+
+import json
+from functools import partial
+
+import lxml.html
+import pytest
+
+from services.redaction.domain.labels import Labeller
+from services.redaction.domain.policy import replacements
+from services.redaction.domain.records import EditionState
+from services.redaction.domain.register import load_register
+from services.redaction.domain.register_rows import Row, with_rows
+from services.redaction.domain.relative_names import NameAccess, find_access, set_names
+from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.handlers.reading import readings
+from shared.domain.audience import Audience
+from tests.builders.redaction.copies import read
+from tests.builders.redaction.room import CASE
+from tests.builders.redaction.site import APPROVER, MANAGER, Browser, Site, make_site
+
+REGISTER_PAGE = f"/cases/{CASE}/register"
+NAMES = f"{REGISTER_PAGE}/names"
+MOTHERS, FATHERS = f"{NAMES}?relative=Mother", f"{NAMES}?relative=Father+1"
+MOTHER = Audience.parse("FAMILY:Mother")
+ENTRIES = [
+    {"label": "Child A", "role": "child", "names": ["Amelia", "Millie"], "dob": "2019-05-04"},
+    {"label": "Sibling 1", "role": "sibling", "names": ["Kyle"], "keep_for": ["FAMILY:Father 1"]},
+    {"label": "Mother", "role": "parent", "names": ["Becky"]},
+    {"label": "Father 1", "role": "parent", "names": ["Lewis"]},
+    {"label": "Father 2", "role": "parent", "names": ["Darren"], "keep_for": ["FAMILY:Father 1"]},
+    {"label": "Aunt", "role": "relative", "names": ["Lorraine"], "phones": ["07700 900284"]},
+    {"label": "Key Worker", "role": "professional", "names": ["Priya Raman"]},
+]
+REGISTER = {"entries": [entry | {"kind": "person"} for entry in ENTRIES]}
+NOTE = b"Lorraine, on 07700 900284, brought Amelia, born 4 May 2019, to Becky and Lewis."
+
+
+@pytest.fixture
+def site(make_database, clock) -> Site:
+    """A case with two fathers, an aunt and a professional on its register."""
+    made = make_site(make_database, clock)
+    made.consumers["document.accepted"] = partial(
+        readings.on_document_accepted,
+        units=made.units,
+        vault=made.vault,
+        read=made.read,
+        detect=DETECT,
+    )
+    made.open_case()
+    made.register(REGISTER)
+    made.work()
+    return made
+
+
+def list_boxes(page: str) -> dict[str, bool]:
+    """Return whether each label that the page offers is ticked."""
+    boxes = lxml.html.fromstring(page).xpath("//input[@name='shown'][@type='checkbox']")
+    return {box.get("value"): box.checked for box in boxes}
+
+
+def list_ticked(page: str) -> list[str]:
+    """Return the labels that are ticked."""
+    return [label for label, is_ticked in list_boxes(page).items() if is_ticked]
+
+
+def list_hidden_fields(page: str) -> dict[str, list[str]]:
+    """Return what the page's form sends without being asked."""
+    fields: dict[str, list[str]] = {}
+    for field in lxml.html.fromstring(page).xpath("//main//input[@type='hidden']"):
+        if field.name != "csrf_token":
+            fields.setdefault(field.name, []).append(field.value)
+    return fields
+
+
+def choose(manager: Browser, path: str, *labels: str, status: int = 303) -> str:
+    """Open a relative's page, and save it with these labels ticked."""
+    fields = list_hidden_fields(manager.get(path))
+    return manager.post(path, path, status, shown=list(labels), **fields)
+
+
+def test_the_page_says_what_the_policy_gives_and_offers_no_more(site: Site):
+    """Only the register ticks a box, and neither another father nor a professional has one."""
+    manager = site.browser(MANAGER)
+    mothers, fathers = manager.get(MOTHERS), manager.get(FATHERS)
+    assert list_ticked(mothers) == []
+    assert "always reads their own name: Becky" in mothers
+    assert "Amelia; Millie" in mothers
+    offered = {"Child A": False, "Sibling 1": True, "Mother": False, "Aunt": False}
+    assert list_boxes(fathers) == offered
+    assert "also reads this entry\u2019s other details" in fathers
+    assert "these people here: Father 2; Key Worker." in fathers
+    for label in ("Father 2", "Key Worker", "Father 1", "Nobody"):
+        assert "Saved" not in choose(manager, FATHERS, "Aunt", label, status=422)
+    assert list_boxes(manager.get(FATHERS)) == offered
+    choose_for_stranger = f"{NAMES}?relative=Key+Worker"
+    assert "not listed as a relative" in manager.get(choose_for_stranger)
+    manager.post(MOTHERS, choose_for_stranger, 422, version=2, shown="Aunt")
+    assert site.browser(APPROVER).client.get(MOTHERS).status_code in {403, 404}
+
+
+def test_a_tick_gives_a_name_alone_and_unticking_closes_the_copy(site: Site):
+    """Her copy names the aunt and the child, without number or birthday, until she unticks."""
+    manager = site.browser(MANAGER)
+    site.accept("doc-1", NOTE)
+    site.through("doc-1", "REVIEWER", str(MOTHER))
+    assert list_ticked(choose(manager, MOTHERS, "Child A", "Aunt")) == ["Child A", "Aunt"]
+    site.work()
+    site.answer("doc-1", str(MOTHER))
+    site.approve("doc-1", str(MOTHER))
+    site.work()
+    copy = read(site, "doc-1", str(MOTHER))
+    assert all(name in copy for name in ("Lorraine", "Amelia", "Becky"))
+    assert not any(detail in copy for detail in ("900284", "2019", "Lewis"))
+    assert "Lorraine" not in read(site, "doc-1")
+    assert manager.get(REGISTER_PAGE).count("Name shown to: Mother") == 2
+
+    warning = choose(manager, MOTHERS, "Child A", status=200)
+    assert "This change will withdraw 1 redacted copy" in warning
+    assert "Lorraine" in read(site, "doc-1", str(MOTHER))
+    saved = manager.post(MOTHERS, MOTHERS, **list_hidden_fields(warning))
+    assert list_ticked(saved) == ["Child A"]
+    assert [copy.audience for copy in site.editions("doc-1", EditionState.PROVED)] == ["REVIEWER"]
+
+
+def test_one_relatives_ticks_leave_anothers_alone(site: Site):
+    """The father keeps what he reads while the mother gains and loses the same names."""
+    manager = site.browser(MANAGER)
+    labels = ["Child A", "Sibling 1", "Aunt"]
+    choose(manager, FATHERS, *labels)
+    choose(manager, MOTHERS, *labels)
+    assert list_ticked(choose(manager, MOTHERS)) == []
+    assert list_ticked(manager.get(FATHERS)) == labels
+    assert "Their own; Child A; Sibling 1; Aunt" in manager.get(NAMES)
+    assert list_ticked(choose(manager, FATHERS)) == []
+
+
+def test_the_released_form_leaves_an_adults_name_alone(site: Site):
+    """A program that sends each child's relatives changes the children's names only."""
+    manager = site.browser(MANAGER)
+    choose(manager, MOTHERS, "Child A", "Aunt")
+    version = list_hidden_fields(manager.get(MOTHERS))["version"]
+    manager.post(MOTHERS, NAMES, version=version, **{"for-Sibling 1": str(MOTHER)})
+    assert list_ticked(manager.get(MOTHERS)) == ["Sibling 1", "Aunt"]
+    assert list_ticked(manager.get(FATHERS)) == ["Sibling 1"]
+
+
+def test_a_stale_choice_is_refused_and_shown_again(site: Site):
+    """Her ticks stay, each marked where the register differs, and a second try saves them."""
+    manager = site.browser(MANAGER)
+    opened = list_hidden_fields(manager.get(MOTHERS))
+    choose(manager, MOTHERS, "Sibling 1")
+    refused = manager.post(MOTHERS, MOTHERS, 422, shown="Aunt", **opened)
+    assert "nothing was saved" in refused
+    assert list_ticked(refused) == ["Aunt"]
+    assert "this name is hidden" in refused
+    assert "this name is shown" in refused
+    assert list_ticked(manager.get(MOTHERS)) == ["Sibling 1"]
+    saved = manager.post(MOTHERS, MOTHERS, shown="Aunt", **list_hidden_fields(refused))
+    assert list_ticked(saved) == ["Aunt"]
+
+
+@pytest.mark.parametrize(
+    ("role", "access"),
+    [("sibling", NameAccess.NAME_ONLY), ("professional", NameAccess.NOT_OFFERED)],
+)
+def test_correcting_a_role_does_not_turn_a_name_into_details(site: Site, role, access):
+    """Neither the table nor the entry's form gives the mother the number of a ticked adult."""
+    ticked = set_names(load_register(json.dumps(REGISTER)), MOTHER, ["Aunt"])
+    shown = {"label": "Aunt", "role": "relative"}
+    corrected, wrong = with_rows(ticked, [Row(shown | {"role": role}, shown)])
+    assert not wrong
+    assert find_access(corrected.entry("Aunt"), MOTHER) is access
+
+    manager, path = site.browser(MANAGER), f"{REGISTER_PAGE}/entry?label=Aunt"
+    version = list_hidden_fields(choose(manager, MOTHERS, "Aunt"))["version"]
+    typed = {"label": "Aunt", "kind": "person", "role": role, "names": "Lorraine"}
+    page = manager.post(path, path, version=version, keep_for=str(MOTHER), **typed)
+    assert "Can be read by: Mother" not in page
+    assert "other details" not in manager.get(MOTHERS)
+    assert ("Name shown to: Mother" in page) == (access is NameAccess.NAME_ONLY)
+
+
+def test_words_redacted_by_hand_are_not_shown_with_an_adults_name():
+    """What an officer hid under the aunt's label may be more than her name."""
+    register = set_names(load_register(json.dumps(REGISTER)), MOTHER, ["Aunt"])
+    text = "the woman at the refuge in Elland"
+    span = Span(0, len(text), Category.PERSON, "Aunt", Reason.DIRECT_ID, BY_HAND, 1.0, "Aunt")
+    written = replacements(text, [span], MOTHER, register, Labeller())
+    assert [replacement.text for replacement in written] == ["[Aunt]"]
