@@ -12,11 +12,16 @@ from itertools import groupby
 from operator import attrgetter
 
 from services.redaction.domain.decisions import Covered
+from services.redaction.domain.passages import WITHHELD
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
+from services.redaction.domain.running_margins import RunningMargins
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pixels import REMOVED, Region
 
 NOTHING_SHOWN = "The whole of this file is withheld from this copy."
+NOT_CHOSEN = WITHHELD.strip("[]")
+"""The label of the box over a picture that nobody chose."""
+_NO_MARGINS = RunningMargins()
 _CLEAR = 1.5  # points between a cover and a word that stays
 
 
@@ -28,13 +33,17 @@ def in_place_of_all(reading: Reading, mark: str) -> tuple[Reading, list[Replacem
 
 
 def without_blocks(reading: Reading, withheld: Sequence[Replacement]) -> Reading:
-    """The reading without the blocks that lie inside a passage, after its first visible one."""
+    """The reading without the blocks that lie inside a passage, after its first visible one.
+
+    A passage without a mark needs no block to hold one.
+    """
     text = reading.text
-    after_first_character = Covered(
-        (passage.end - len(text[passage.start : passage.end].lstrip()) + 1, passage.end)
-        for passage in withheld
-    )
-    blocks = [b for b in reading.blocks if not after_first_character.holds(b.start, b.end)]
+    ranges = []
+    for passage in withheld:
+        first_character = passage.end - len(text[passage.start : passage.end].lstrip())
+        ranges.append((first_character + 1 if passage.text else passage.start, passage.end))
+    gone = Covered(ranges)
+    blocks = [block for block in reading.blocks if not gone.holds(block.start, block.end)]
     return replace(reading, blocks=tuple(blocks))
 
 
@@ -43,28 +52,43 @@ def with_covers(
     withheld: Sequence[Replacement],
     drawn: Sequence[Region],
     chosen_pictures: Sequence[Region] | None = None,
+    margins: RunningMargins = _NO_MARGINS,
 ) -> list[Region]:
     """The boxes that people drew, and covers over the passages; a box under one loses its label.
 
-    A cover over a passage keeps clear of the ``chosen_pictures``.
+    A cover over a passage keeps clear of the ``chosen_pictures``. One that hides nothing but
+    the running ``margins`` has no label.
     """
+    running = Covered(margins.blocks)
     covers = [
         box
         for passage in withheld
         for page in reading.pages
-        for box in _covers(page, passage, chosen_pictures)
+        for box in _covers(page, passage, chosen_pictures, running)
     ]
-    boxes = [
-        replace(box, label="")
-        if any(c.page == box.page and c.meets(box) for c in covers)
-        else replace(box, label=box.label or REMOVED)
-        for box in drawn
-    ]
+    logos = [box for box in drawn if is_over_logo(box, margins)]
+    boxes = []
+    for box in drawn:
+        above = [cover for cover in covers if cover.page == box.page and cover.meets(box)]
+        if box.label == NOT_CHOSEN:
+            # A picture that reaches into a footer is still a gap, and something must say so.
+            above = [cover for cover in above if cover.label]
+        is_in_logo = any(logo.page == box.page and box.is_inside(logo) for logo in logos)
+        is_unlabelled = above or box in logos or is_in_logo
+        boxes.append(replace(box, label="" if is_unlabelled else box.label or REMOVED))
     return [*boxes, *covers]
 
 
+def is_over_logo(box: Region, margins: RunningMargins) -> bool:
+    """Return whether a box hides a running logo that nobody chose."""
+    return any(
+        box == Region(logo.page, logo.x0, logo.y0, logo.x1, logo.y1, NOT_CHOSEN)
+        for logo in margins.logos
+    )
+
+
 def _covers(
-    page: Page, passage: Replacement, chosen_pictures: Sequence[Region] | None
+    page: Page, passage: Replacement, chosen_pictures: Sequence[Region] | None, running: Covered
 ) -> Iterator[Region]:
     if page.end < passage.start or passage.end < page.start:
         return
@@ -87,7 +111,9 @@ def _covers(
         else:
             runs.append(line)
     for run in runs:
-        yield from _fitted(run, page, passage, staying)
+        is_running = all(running.holds(word.start, word.end) for word in run)
+        for cover in _fitted(run, page, passage, staying):
+            yield replace(cover, label="") if is_running else cover
 
 
 def _around(page: Page, parts: Sequence[Word], label: str) -> Region:

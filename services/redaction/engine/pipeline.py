@@ -24,6 +24,7 @@ from services.redaction.domain.policy import may_stay
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.register import Entry, Register, dump_register
+from services.redaction.domain.running_margins import RunningMargins, unmark_margins
 from services.redaction.domain.sender_marks import HIDDEN
 from services.redaction.domain.spans import Category, Replacement, Span
 from services.redaction.editions._stamp_covers import STAMP, cover_stamps
@@ -45,6 +46,7 @@ from services.redaction.editions.text_edition import build_text_edition, list_pa
 from services.redaction.editions.withheld import (
     NOTHING_SHOWN,
     in_place_of_all,
+    is_over_logo,
     with_covers,
     without_blocks,
 )
@@ -121,6 +123,8 @@ class Wanted:
     """Whether the original's comments follow its printed pages."""
     agencies: Sequence[Agency] = ()
     """With ``wordings``, the agencies that the case has asked."""
+    margins: RunningMargins = RunningMargins()  # noqa: RUF009 - it is immutable
+    """With ``is_chosen``, the running headers and footers that are left out without a mark."""
 
 
 def edition_type(reading: Reading, wanted: Wanted) -> str:
@@ -180,10 +184,12 @@ def build(
     evidence = pictures or witness
     if evidence and not is_paged(reading, wanted) and edition_type(reading, wanted) == "pdf":
         evidence.words = count_expected_words(reading, made)
-    gone = [*wanted.withheld, *(one for one in made if one.text == f"[{HIDDEN}]")]
-    if gone and not is_paged(reading, wanted):
-        reading = without_blocks(reading, gone)
     if not is_paged(reading, wanted):
+        gone = [*wanted.withheld, *(one for one in made if one.text == f"[{HIDDEN}]")]
+        gone = unmark_margins(reading.text, gone, wanted.margins)
+        made = unmark_margins(reading.text, made, wanted.margins)
+        if gone:
+            reading = without_blocks(reading, gone)
         kind = edition_type(reading, wanted)
         figures = pictures.make_figures(reading, made) if pictures and kind == "pdf" else ()
         typeset = partial(_typeset, reading, kind, made, wanted.title, _notes(wanted), figures)
@@ -247,7 +253,9 @@ def _build_pages(
 
 def list_covers(reading: Reading, wanted: Wanted, made: Sequence[Replacement]) -> list[Region]:
     """The boxes of a page edition: people's, and those over withheld pictures and over stamps."""
-    covers = with_covers(reading, wanted.withheld, wanted.regions, wanted.chosen_pictures)
+    covers = with_covers(
+        reading, wanted.withheld, wanted.regions, wanted.chosen_pictures, wanted.margins
+    )
     return [*covers, *cover_stamps(reading, made, covers)]
 
 
@@ -302,7 +310,8 @@ def _typeset(
 
 def _notes(wanted: Wanted) -> list[str]:
     """What a recipient must be told of what is missing, here and in the files that came with it."""
-    notes = [_ONLY_CHOSEN] if wanted.is_chosen and wanted.withheld else []
+    lacks_a_logo = any(is_over_logo(box, wanted.margins) for box in wanted.regions)
+    notes = [_ONLY_CHOSEN] if wanted.is_chosen and (wanted.withheld or lacks_a_logo) else []
     if not wanted.held_back:
         return notes
     # Numbers with only commas between them could spell an identifier.

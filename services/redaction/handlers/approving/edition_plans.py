@@ -16,7 +16,7 @@ from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
 from services.redaction.domain.decisions import Covered, accepted_spans, span_of
 from services.redaction.domain.paper_dates import is_kept_by_rule
-from services.redaction.domain.passages import WITHHELD, concerns
+from services.redaction.domain.passages import concerns
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
@@ -31,8 +31,10 @@ from services.redaction.domain.records import (
     SpotState,
 )
 from services.redaction.domain.register import Register
+from services.redaction.domain.running_margins import find_running_margins
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
 from services.redaction.editions.page_edition import Region as Box
+from services.redaction.editions.withheld import NOT_CHOSEN
 from services.redaction.engine import pipeline
 from services.redaction.handlers.approving.action_dates import drop_action_dates
 from services.redaction.handlers.approving.subject_access import open_to_requester
@@ -68,7 +70,6 @@ from shared.ports.vault import Actor, Vault
 from shared.web.titles import titles_of
 
 _TITLED = frozenset({RAPID_REVIEW, REPORT, IMPROVEMENTS})
-_NOT_CHOSEN = WITHHELD.strip("[]")
 
 
 class FilePlans:
@@ -175,7 +176,8 @@ class FilePlans:
         if self._regions:
             wanted = self._add_boxes(wanted)
         if omissions.is_by_officer:
-            wanted = replace(wanted, is_chosen=True)
+            margins = find_running_margins(reading, wanted.withheld)
+            wanted = replace(wanted, is_chosen=True, margins=margins)
             # A picture in another file's text is chosen there, and as a whole.
             if pipeline.is_paged(reading, wanted) and not self._omissions.find_holder(item):
                 wanted = _show_only_chosen(wanted, reading, omissions)
@@ -294,7 +296,7 @@ def _show_only_chosen(
         if list_pieces(reading.text, passage.ranges, gone)
         for outline in list_outlines(reading, passage)
     ]
-    covers = [_make_box(picture, _NOT_CHOSEN) for picture in omissions.hidden_pictures]
+    covers = [_make_box(picture, NOT_CHOSEN) for picture in omissions.hidden_pictures]
     return replace(
         wanted,
         regions=[*wanted.regions, *covers],
