@@ -32,6 +32,21 @@ def read_cell(element: Any, text: str) -> Cell:
     return Cell(text, *spans.values())
 
 
+def list_irregular(rows: Sequence[Sequence[Cell]], heading: Sequence[Cell]) -> list[bool]:
+    """Return, for each row, whether its cells take other columns than those of the ``heading``."""
+    irregular = []
+    free_from: dict[int, int] = {}  # of each cell of the heading, the first row in which it is free
+    for number, row in enumerate(rows):
+        free = [column for column in range(len(heading)) if free_from.get(column, 0) <= number]
+        widths = [heading[column].columns for column in free]
+        is_regular = [cell.columns for cell in row] == widths
+        irregular.append(not is_regular)
+        if is_regular:
+            for column, cell in zip(free, row, strict=True):
+                free_from[column] = number + cell.rows
+    return irregular
+
+
 def align_rows(rows: Sequence[Sequence[Cell]]) -> list[tuple[str, ...]]:
     """Each row with an empty cell wherever a merged one goes on; a cell alone stays alone.
 

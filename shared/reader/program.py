@@ -16,22 +16,24 @@ import ctypes
 import hashlib
 import io
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
-from typing import Any
+from functools import partial
+from typing import Any, NamedTuple
 
 import pypdfium2
 import pypdfium2.raw as pdfium
 
 from shared.pdf.fonts import ARABIC
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
-from shared.reader.merged_cells import Cell, align_rows, read_cell
+from shared.reader.merged_cells import Cell, align_rows, list_irregular, read_cell
 from shared.reader.page_content import list_drawn, read_runs
 from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
 from shared.reader.watermark import watermarked
 
 _ROWS_AT_ONCE = 200
 _ROWS_TO_A_PAGE = 40
+_FURTHEST_HEADING = 60  # pages; a long typeset table begins afresh, with its heading, before that
 _LONGEST_SIDE = 1400  # pixels
 _HYPHEN_AT_THE_END = {"\x02": "-", "\ufffe": "-"}  # as pdfium gives one that ends a line
 _HYPHENS = str.maketrans(_HYPHEN_AT_THE_END)
@@ -89,10 +91,11 @@ def _pages(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> Non
             emit({"count": count, "section": asdict(Section(number, passages))})
         return
     document = pypdfium2.PdfDocument(source.file())
+    sections = _Sections(document, source)
     for number in numbers(len(document)):
         page = document[number - 1]
         drawn = list(list_drawn(page))
-        section = asdict(_section(page, number, source, drawn))
+        section = asdict(sections.read(page, number, drawn))
         words = list(_words(page)) if request["words"] else []
         about = {"count": len(document), "size": page.get_size(), "pixels": _hash_pictures(drawn)}
         if request.get("figures"):
@@ -173,26 +176,71 @@ def _of_pdf(source: ProgramSource, asked: int) -> Screen:
     document = pypdfium2.PdfDocument(source.file())
     number, count, pages = screen_of(asked, len(document), PAGES_AT_ONCE)
     shown = ((document[at], at + 1) for at in pages)
-    sections = (_section(page, at, source, list(list_drawn(page))) for page, at in shown)
-    return Screen(number, count, tuple(sections))
+    sections = _Sections(document, source)
+    read = (sections.read(page, at, list(list_drawn(page))) for page, at in shown)
+    return Screen(number, count, tuple(read))
 
 
-def _section(page: Any, number: int, source: ProgramSource, drawn: Sequence[Any]) -> Section:
-    pictures = [shape for shape in drawn if shape.type == pdfium.FPDF_PAGEOBJ_IMAGE]
-    edges = [picture.get_bounds()[0] for picture in pictures]
-    typeset = 0 not in edges  # a page edition's picture begins at its page's left edge
-    marked = _marked_text(page, keep_breaks=typeset)
-    if re.search(f"[{ARABIC}]", "".join(marked.values())):
-        from shared.reader.drawing_order import read_marked_text  # noqa: PLC0415 - slow to load
+class _LastTable(NamedTuple):
+    """A page's last table, which may go on: how many rows its body has in all, and its heading.
 
-        marked = read_marked_text(source.file(), number - 1, typeset=typeset)
-    tags = _Tags(marked)
-    tree = pdfium.FPDF_StructTree_GetForPage(page)
-    tops = _list_tops(tree)
-    found = [passage for top in tops for passage in tags.passages(top) if any(passage.cells)]
-    has_figure = any(map(_holds_figure, tops))
-    pdfium.FPDF_StructTree_Close(tree)
-    return Section(number, tuple(found), has_figure or (bool(edges) and not typeset))
+    The heading is None if it is on an earlier page that has not been read.
+    """
+
+    length: int
+    heading: Sequence[Cell] | None
+
+
+_FindHeading = Callable[[int], Sequence[Cell] | None]
+
+
+class _Sections:
+    """Reads the pages of one PDF.
+
+    A typeset table's heading row is tagged only where the table begins, so reading a later page
+    of it means going back there.
+    """
+
+    def __init__(self, document: Any, source: ProgramSource) -> None:
+        self._document, self._source = document, source
+        self._last_tables: dict[int, _LastTable | None] = {}
+
+    def read(self, page: Any, number: int, drawn: Sequence[Any]) -> Section:
+        return self._read(page, number, drawn, partial(self._find_heading, number))
+
+    def _read(
+        self, page: Any, number: int, drawn: Sequence[Any], find_heading: _FindHeading
+    ) -> Section:
+        pictures = [shape for shape in drawn if shape.type == pdfium.FPDF_PAGEOBJ_IMAGE]
+        edges = [picture.get_bounds()[0] for picture in pictures]
+        typeset = 0 not in edges  # a page edition's picture begins at its page's left edge
+        marked = _marked_text(page, keep_breaks=typeset)
+        if re.search(f"[{ARABIC}]", "".join(marked.values())):
+            from shared.reader.drawing_order import read_marked_text  # noqa: PLC0415 - slow to load
+
+            marked = read_marked_text(self._source.file(), number - 1, typeset=typeset)
+        tags = _Tags(marked, find_heading)
+        tree = pdfium.FPDF_StructTree_GetForPage(page)
+        tops = _list_tops(tree)
+        found = [passage for top in tops for passage in tags.passages(top) if any(passage.cells)]
+        has_figure = any(map(_holds_figure, tops))
+        pdfium.FPDF_StructTree_Close(tree)
+        self._last_tables[number] = tags.last_table
+        return Section(number, tuple(found), has_figure or (bool(edges) and not typeset))
+
+    def _find_heading(self, number: int, length: int) -> Sequence[Cell]:
+        """Return the heading of the table of so many rows that goes on into a page, if any."""
+        for earlier in range(number - 1, max(0, number - 1 - _FURTHEST_HEADING), -1):
+            if earlier not in self._last_tables:
+                page = self._document[earlier - 1]
+                self._read(page, earlier, list(list_drawn(page)), lambda _: None)
+                page.close()
+            table = self._last_tables[earlier]
+            if table is None or table.length != length:
+                break
+            if table.heading is not None:
+                return table.heading
+        return ()
 
 
 def _marked_text(page: Any, *, keep_breaks: bool) -> dict[int, str]:
@@ -220,18 +268,16 @@ def _whole(text: str) -> str:
 class _Tags:
     """Walks the structure of one page."""
 
-    def __init__(self, marked: Mapping[int, str]) -> None:
-        self._marked = marked
+    def __init__(self, marked: Mapping[int, str], find_heading: _FindHeading) -> None:
+        self._marked, self._find_heading = marked, find_heading
         self._tables = 0
+        self.last_table: _LastTable | None = None
 
     def passages(self, element: Any) -> Iterator[Passage]:
         """What stands under a tag. An item or a note begins with its number."""
         tag = _tag(element)
         if tag == "Table":
-            self._tables += 1
-            rows = list(self._rows(element))
-            for (kind, _), cells in zip(rows, align_rows([row for _, row in rows]), strict=True):
-                yield Passage(kind, cells, self._tables)
+            yield from self._read_table(element)
         elif tag == "P" and any(child and _tag(child) == "Code" for child in _children(element)):
             yield Passage("fixed-line", (_keep_gaps(self._raw(element)),))
         elif tag in _KINDS:
@@ -248,6 +294,33 @@ class _Tags:
                     label = ""
                 else:
                     yield one
+
+    def _read_table(self, element: Any) -> list[Passage]:
+        """Return the rows that a table has on this page. Tags of other pages have no element."""
+        self._tables += 1
+        rows = list(self._rows(element))
+        cells = [row for _, row in rows]
+        head_rows = [row for kind, row in rows if kind == "head-row"]
+        heading: Sequence[Cell] | None = head_rows[0] if head_rows else ()
+
+        *head_tags, body_tag = _children(element) or [None]
+        length = len(_children(body_tag)) if body_tag and _tag(body_tag) == "TBody" else 0
+        earlier_headings: tuple[str, ...] = ()
+        if length and head_tags and not any(head_tags):
+            heading = self._find_heading(length)
+            earlier_headings = tuple(cell.text for cell in heading or ())
+        # Which of several heading rows is a column's own cannot be told.
+        self.last_table = _LastTable(length, heading) if len(head_rows) <= 1 else None
+
+        passages = []
+        irregular = list_irregular(cells, heading) if heading else [False] * len(rows)
+        described = zip(rows, align_rows(cells), irregular, strict=True)
+        for (kind, _), texts, is_irregular in described:
+            passage = Passage(kind, texts, self._tables, is_irregular=is_irregular)
+            if any(texts):
+                passages.append(replace(passage, earlier_headings=earlier_headings))
+                earlier_headings = ()
+        return passages
 
     def _rows(self, element: Any) -> Iterator[tuple[str, list[Cell]]]:
         """The kind and the cells of each row of a table, or of its head or body."""

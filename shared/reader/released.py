@@ -45,7 +45,14 @@ def _passage(untrusted: Any) -> Passage:
     leads_to = int(untrusted.get("leads_to", 0))
     if leads_to and not (len(cells) == 1 and cells[0].endswith(f" {leads_to}")):
         raise _crash()
-    return Passage(untrusted["kind"], cells, int(untrusted["table"]), leads_to)
+    return Passage(
+        untrusted["kind"],
+        cells,
+        int(untrusted["table"]),
+        leads_to,
+        is_irregular=bool(untrusted.get("is_irregular")),
+        earlier_headings=tuple(map(str, untrusted.get("earlier_headings", ()))),
+    )
 
 
 def released_pages(

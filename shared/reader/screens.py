@@ -7,6 +7,8 @@ import zlib
 from dataclasses import dataclass
 from itertools import groupby
 
+from shared.reader.column_headings import list_headings
+
 PAGES_AT_ONCE = 5
 KINDS = frozenset({"heading", "paragraph", "list-item", "row", "head-row", "note", "fixed-line"})
 ROWS = frozenset({"row", "head-row"})
@@ -26,6 +28,10 @@ class Passage:
     cells: tuple[str, ...]
     table: int = 0
     leads_to: int = 0
+    is_irregular: bool = False
+    """Whether a row's cells are merged otherwise than those of its table's heading row."""
+    earlier_headings: tuple[str, ...] = ()
+    """For the first row on a page, the heading row that its table has on an earlier page."""
 
     @property
     def anchor(self) -> str:
@@ -47,6 +53,11 @@ class Section:
         """Return the passages, with those of one table, list or table of contents together."""
         together = groupby(self.passages, lambda passage: (_name_run(passage), passage.table))
         return [(kind, list(run)) for (kind, _), run in together]
+
+    @staticmethod
+    def list_headings(rows: list[Passage]) -> list[tuple[str, ...]]:
+        """Return, for each row of one of its tables, the heading of each cell that has one."""
+        return list_headings(rows)
 
     def anchor_of(self, heading: Passage) -> str:
         """Return the id of one of its headings; nothing if an earlier one has the same words."""

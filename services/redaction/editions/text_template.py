@@ -296,32 +296,41 @@ _PAGES = rb"""
   for note in d.notice { par(note) }
   if d.at("key", default: "") != "" { par(text(11pt, (looks.note)(d.key))) }
 }))
-// Other paper begins a new page. So that the first is not left empty, the title and the few words
-// above a wide log or table stand on its paper.
-#let log-at = d.items.position(item => item.k not in ("paragraph", "heading"))
-#let opens-wide = d.page == 1 and log-at != none and {
-  let log = d.items.at(log-at)
-  let above = d.items.slice(0, log-at).map(item => json.encode(item, pretty: false))
-  log.k in ("fixed", "table") and log.sheet > 0 and above.sum(default: "").len() < 1500
-}
 #let opening = {
   counter(page).update(d.page)
   if d.page == 1 { heading(level: 1, d.title); notice }
 }
-#if opens-wide {
-  let log = d.items.at(log-at)
-  on-paper(log.sheet, {
-    opening
-    for item in d.items.slice(0, log-at) { draw(item) }
-    draw(log + (sheet: 0))
-  })
-} else { opening }
-#for (at, item) in d.items.enumerate().slice(if opens-wide { log-at + 1 } else { 0 }) {
+#let draw-between(start, end) = for at in range(start, end) {
+  let item = d.items.at(at)
   if item.k == "footer" and d.items.slice(at).all(one => one.k == "footer") and (
     at == 0 or d.items.at(at - 1).k != "footer"
   ) { v(1fr) }
   draw(item)
 }
+#let are-few-words(start, end) = end - start < 40 and {
+  let items = d.items.slice(start, end)
+  let words = items.map(item => json.encode(item, pretty: false)).sum(default: "")
+  items.all(item => item.k not in ("table", "fixed", "diagram")) and words.len() < 1500
+}
+// Other paper begins a new page. So that no page is left nearly empty, the few words above a wide
+// log or table stand on its paper, and so do those below the last one.
+#let wide = range(d.items.len()).filter(at => d.items.at(at).at("sheet", default: 0) > 0)
+#let drawn = 0
+#if wide == () or not are-few-words(0, wide.first()) { opening }
+#for at in wide {
+  let start = if are-few-words(drawn, at) { drawn } else { at }
+  let takes-rest = at == wide.last() and are-few-words(at + 1, d.items.len())
+  let end = if takes-rest { d.items.len() } else { at + 1 }
+  draw-between(drawn, start)
+  on-paper(d.items.at(at).sheet, {
+    if start == 0 { opening }
+    draw-between(start, at)
+    draw(d.items.at(at) + (sheet: 0))
+    draw-between(at + 1, end)
+  })
+  drawn = end
+}
+#draw-between(drawn, d.items.len())
 """
 
 TEXT_TEMPLATE = _SETTINGS + STYLED + _PIECES + TABLES + DIAGRAMS + _PAGES

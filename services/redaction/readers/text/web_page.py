@@ -247,6 +247,7 @@ class _Page(HTMLParser):
         self._lists: list[_List] = []
         self._mark = ""
         self._wider = 0
+        self._cell_tags: set[str] = set()  # of the row that is open
         self._quotes = 0
         self._pre = 0
         self._has_pre = False  # whether the text so far is preformatted
@@ -378,6 +379,7 @@ class _Page(HTMLParser):
             self._grids[-1].begin_row()
             self._cells.append([])
             self._wider = 0
+            self._cell_tags = set()
 
     def _reach_free_column(self, rows: str = "") -> None:
         """Pass by what cells of rows above fill, and note how many ``rows`` the next one fills."""
@@ -405,6 +407,7 @@ class _Page(HTMLParser):
 
     def _after(self, tag: str) -> None:
         if tag in _CELLS and self._cells:
+            self._cell_tags.add(tag)
             if fill := self._looks[-1].fill:
                 self._fills[len(self._cells[-1])] = fill
             self._cells[-1].append(self._taken())
@@ -492,7 +495,9 @@ class _Page(HTMLParser):
         fills, self._fills = self._fills, {}
         cells = [*cells, left] if left else cells
         styles = self._grids[-1].end_row([bool(cell) for cell in cells], fills)
-        self._rows.append(Row(list(enumerate(cells)), fills=fills, styles=styles))
+        # A row with both kinds of cell is a form's, whose heading stands beside its value.
+        is_heading = self._cell_tags == {"th"} and len(cells) > 1 and not self._rows
+        self._rows.append(Row(list(enumerate(cells)), is_heading, fills=fills, styles=styles))
 
     def _write_rows(self) -> None:
         rows, self._rows = self._rows, []
@@ -500,7 +505,9 @@ class _Page(HTMLParser):
             grid = sum(len(row.cells) > 1 for row in rows) > 1  # anything less is page layout
             for row in note_fills(rows) if grid else rows:
                 cells = [lines_of(cell) for _, cell in row.cells]
-                add_row(self._assembly, cells, self._tables[-1], styles=row.styles)
+                add_row(
+                    self._assembly, cells, self._tables[-1], header=row.header, styles=row.styles
+                )
 
     def _leave_row(self) -> None:
         """Write the row so far as text: one that holds a table is there for the layout."""
