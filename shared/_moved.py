@@ -299,6 +299,7 @@ NAMES = {
     },
     "services.notification.web.pack_pages": {"of_case": "get_case_target"},
     "services.redaction.domain.policy": {
+        "replace": "dataclasses:replace",
         "age_band": "services.redaction.domain.age_labels:age_band",
         "days_from": "services.redaction.domain.date_labels:days_from",
         "month_and_year": "services.redaction.domain.date_labels:month_and_year",

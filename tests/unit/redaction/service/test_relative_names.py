@@ -191,3 +191,10 @@ def test_words_redacted_by_hand_are_not_shown_with_an_adults_name():
     span = Span(0, len(text), Category.PERSON, "Aunt", Reason.DIRECT_ID, BY_HAND, 1.0, "Aunt")
     written = replacements(text, [span], MOTHER, register, Labeller())
     assert [replacement.text for replacement in written] == ["[Aunt]"]
+
+
+def test_a_name_on_the_page_stays_text(site: Site):
+    """Markup in a registered name is escaped in the hint under its box."""
+    entry = {"label": "Lodger", "kind": "person", "names": ["Jo <i>Quill"]}
+    site.register({"entries": [*REGISTER["entries"], entry]})
+    assert "Jo &lt;i&gt;Quill" in site.browser(MANAGER).get(MOTHERS)
