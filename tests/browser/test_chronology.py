@@ -86,9 +86,9 @@ def _upload(story, people):
 def _confirm(story, people):
     manager = people("manager")
     manager.page.goto(f"/cases/{story.case}")
-    manager.reads("Confirm the columns of 3 chronologies")
+    manager.reads("Add 3 documents to the chronology")
     manager.follow("Open the integrated chronology", "nothing confirmed")
-    manager.follow("Confirm the columns", "agencies chronologies")
+    manager.follow("Add documents to the chronology", "agencies chronologies")
     manager.follow("Check and confirm", "columns")
     manager.page.select_option("#column-1-2", "notes")
     manager.press("Confirm the columns")
@@ -159,10 +159,7 @@ def _review(story, people):
         "2026-05-03",
         "2026-09-07",
     ]
-    assert (
-        rows[8][7]
-        == "Key practice episode 1; Under: Child's name | [Child A]; Action taken: Scan arranged"
-    )
+    assert rows[8][7] == "Key practice episode 1; Action taken: Scan arranged"
     reviewer.follow("Key practice episodes")
     reviewer.reads("key practice episode 1 (H-01, row 4)")
     reviewer.follow("Timeline", "timeline with an episode")

@@ -17,12 +17,9 @@ from shared.domain.public_services import SERVICES, PublicService
 
 _ALIKE = 0.6
 _NEIGHBOURS = 100  # rows of one day that each is compared with
-_NOT_SEEN = re.compile(
-    r"(?i)\b(?:not (?:seen|brought|present|at home|attend\w*)|no (?:contact|access|reply|answer|"
-    r"involvement)|dna|wnb|failed to attend|cancelled|absent|missed)\b"
-    r"|^\W*(?:(?:tele)?phone|t/?c\b|call\b|e-?mail|letter|text\b)"
-)
-_YES = re.compile(r"(?i)\W*(?:y|yes|seen|true)\b|[\u2611\u2612\u2713\u2714]")
+_TICKS = "\u2611\u2612\u2713\u2714"
+_EMPTY_BOX = "\u2610"
+_YES = re.compile(rf"(?i)\W*(?:y|yes|seen|true)\b(?! ?/ ?no?\b)|[{_TICKS}]$")
 
 
 def duplicates(events: Sequence[Event], dating: Dating) -> Iterator[tuple[Event, Event]]:
@@ -52,14 +49,17 @@ class Gap(NamedTuple):
 
 
 def gaps(events: Sequence[Event], dating: Dating, least: int) -> Iterator[Gap]:
-    """Periods of ``least`` days or more, up to the last row, in which no row saw the child."""
+    """Yield the periods of ``least`` days or more in which no row records the child as seen.
+
+    They lie between the first row that does, and the last row of all.
+    """
     placed = sorted(
         ((days, one) for one in events if not one.is_note and (days := one.days(dating))),
         key=lambda pair: pair[0][0],
     )
     day, seen, until = timedelta(days=1), None, date.min
     for (first, last), event in placed:
-        if not _saw_the_child(event):
+        if not is_recorded_as_seen(event):
             continue
         if seen and (first - until).days > least:
             yield Gap(until + day, first - day, seen, event)
@@ -70,10 +70,37 @@ def gaps(events: Sequence[Event], dating: Dating, least: int) -> Iterator[Gap]:
         yield Gap(until + day, end, seen, None)
 
 
-def _saw_the_child(event: Event) -> bool:
-    if said := event.said(Column.SEEN):
-        return bool(_YES.match(said))
-    return not _NOT_SEEN.search(event.said(Column.EVENT))
+def is_recorded_as_seen(event: Event) -> bool:
+    """Return whether the agency itself answered Yes, in its column for whether it saw the child."""
+    answer = event.said(Column.SEEN)
+    # A form prints both answers, each with a box before it or after it. The unticked one goes.
+    words = f"[^{_EMPTY_BOX}{_TICKS}]*"
+    has_box_first = answer.startswith((_EMPTY_BOX, *_TICKS))
+    unticked = _EMPTY_BOX + words if has_box_first else words + _EMPTY_BOX
+    if _EMPTY_BOX in answer:
+        answer = re.sub(unticked, "", answer).strip()
+    return bool(_YES.match(answer))
+
+
+class Answers(NamedTuple):
+    """What the agencies said about seeing the child.
+
+    ``answered`` and ``unanswered`` count rows. ``silent`` are the agencies of the latter.
+    """
+
+    answered: int
+    unanswered: int
+    silent: Sequence[str]
+    first_seen: Event | None
+
+
+def count_answers(events: Sequence[Event], dating: Dating) -> Answers:
+    """Return how many rows say whether the child was seen, and the first dated one with a Yes."""
+    entries = [event for event in events if not event.is_note]
+    unanswered = [event for event in entries if not event.said(Column.SEEN)]
+    sightings = (event for event in entries if is_recorded_as_seen(event) and event.days(dating))
+    silent = sorted({event.agency for event in unanswered})
+    return Answers(len(entries) - len(unanswered), len(unanswered), silent, next(sightings, None))
 
 
 class Mention(NamedTuple):

@@ -130,6 +130,19 @@ class Dating:
         names = [name.split()[0] for one in children for name in one.names]
         return [*(f"[{one.label}]" for one in children), *names]
 
+    @cached_property
+    def only_child_names(self) -> list[str]:
+        """The label and names of the child under review; none if several children are."""
+        children = [entry for entry in self.register.entries if entry.role == "child"]
+        if len(children) != 1:
+            return []
+        [child] = children
+        others = (entry for entry in self.register.entries if entry is not child)
+        taken = {word for entry in others for name in entry.names for word in name.split()}
+        first_names = [name.split()[0] for name in child.names]
+        own = [name for name in (*child.names, *first_names) if name not in taken]
+        return [f"[{child.label}]", *own]
+
     def generalise(self, cell: str) -> str:
         """A cell of a copy; if it is a date that no detector knew, as the policy writes that."""
         when = When() if "[date" in cell else read_when(normalise_date(cell))

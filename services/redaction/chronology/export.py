@@ -10,6 +10,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from services.redaction.chronology.columns import Column
+from services.redaction.chronology.coverage import Shortfall
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.listing import Listed
 from services.redaction.chronology.merged import Event
@@ -30,6 +31,9 @@ _PRINTED = ("When", "Agency", "Source", "Event", "Reference")
 _WIDTHS = (36.0, 22.0, 28.0, 132.0, 35.0)  # millimetres
 _UNUSED = "Not taken as events"
 _LISTED = ("Place", "Reason", "Text, or its first line")
+_INCOMPLETE = "What this chronology lacks"
+_SHORTFALLS = ("Document", "From", "What is missing")
+_EVENTS = "Events in date order, with undated events last"
 _TITLE = "Integrated chronology"
 _LABEL = re.compile(r"\[[^\[\]\n\t]{1,60}\]")
 _ASKED = (
@@ -63,32 +67,38 @@ def export(
     file_type: str,
     episodes: Mapping[str, int],
     listed: Sequence[Listed] = (),
+    shortfalls: Sequence[Shortfall] = (),
 ) -> Export:
     """The events as a file of one of the ``TYPES``; ``episodes`` are numbers by a row's key.
 
-    What is ``listed`` follows the events, in a workbook on a sheet of its own.
+    What is ``listed`` follows the events, in a workbook on a sheet of its own. So do the
+    ``shortfalls``, except that a PDF begins with them.
     """
     printed = file_type == "pdf"
     rows: list[Sequence[str]] = [_PRINTED if printed else COLUMNS]
     write = _printed if printed else as_row
     rows += (write(event, dating, episodes.get(event.row.key, 0)) for event in events)
     more: list[Sequence[str]] = [(one.reference, one.reason, one.words) for one in listed]
+    lacking = [(lack.cited, lack.sender, lack.describe()) for lack in shortfalls]
     if file_type == "csv":
         listed = _note_on_events(rows, events, listed)
         more = [
             (*[""] * 7, f"Not taken as an event. {one.reason}: {one.words}", one.reference)
             for one in listed
         ]
+        more += [(*[""] * 7, f"From: {sender}. {said}", cited) for cited, sender, said in lacking]
     kept = kept_in([*rows, *more], [(), *(it.kept for it in events), *(it.kept for it in listed)])
     days = {day for event in events for day in (event.when.start, event.when.end)}
     kept += [KeptMention("", day, "") for day in dating.mistakable if day in days]
     if printed:
-        return Export(_pdf(rows, more), kept)
+        return Export(_pdf(rows, more, lacking), kept)
     if file_type == "csv":
         return Export(as_csv([*rows, *more]), kept)
     sheets = [Sheet("Chronology", _fit_cells(rows), 1, dates=(0, 1), filtered=True)]
     if more:
         sheets.append(Sheet(_UNUSED, _fit_cells([_LISTED, *more]), 1, filtered=True))
+    if lacking:
+        sheets.append(Sheet(_INCOMPLETE, _fit_cells([_SHORTFALLS, *lacking]), 1))
     return Export(write_workbook([*sheets, Sheet("About", [(_TITLE,), (notice(),)])]), kept)
 
 
@@ -168,8 +178,16 @@ def _printed(event: Event, dating: Dating, episode: int) -> Sequence[str]:
     return when_said(event, dating), event.agency, event.said(Column.SOURCE), what, event.reference
 
 
-def _pdf(events: Sequence[Sequence[str]], listed: Sequence[Sequence[str]]) -> bytes:
-    rows = [*events, (_UNUSED,), _LISTED, *listed] if listed else events
+def _pdf(
+    events: Sequence[Sequence[str]],
+    listed: Sequence[Sequence[str]],
+    lacking: Sequence[Sequence[str]],
+) -> bytes:
+    rows = list(events)
+    if lacking:
+        rows = [(_INCOMPLETE,), _SHORTFALLS, *lacking, (_EVENTS,), *rows]
+    if listed:
+        rows += [(_UNUSED,), _LISTED, *listed]
     text = "\n".join("\t".join(row) for row in rows)
     labels = [Replacement(*found.span(), found[0]) for found in _LABEL.finditer(text)]
     reading = Reading("csv", text, tuple(_blocks(rows)))

@@ -56,6 +56,14 @@ def row_blocks(reading: Reading) -> list[Block]:
     return [row for row, _ in _unnested(reading)]
 
 
+def has_rows_or_dated_notes(reading: Reading) -> bool:
+    """Return whether a file has a table, or a paragraph that opens with a date."""
+    if row_blocks(reading):
+        return True
+    opening_dates = (paragraph.cells[0] for paragraph in find_paragraphs(reading, ()))
+    return any(start < end for start, end in opening_dates)
+
+
 def _unnested(reading: Reading) -> Iterator[tuple[Block, bool]]:
     """Each row, and whether it lies within the one before.
 

@@ -17,6 +17,7 @@ from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.lines import tuples_as
 from services.redaction.chronology.rows import FLAGS, GUESSES, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place, strip_headings
+from services.redaction.chronology.titles import says_only_whose
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
 from services.redaction.domain.register import DateStyle
 from shared.system.heap import collector_paused
@@ -178,7 +179,10 @@ class Event(NamedTuple):
         if not any(name in one for one in titles for name in ("[", *dating.children)):
             common = (source.quote_line(at, dating) for at in source.rows.titles)
             titles[:0] = [one for one in common if any(name in one for name in dating.children)]
-        return [f"Under: {' / '.join(one.rstrip(':') for one in titles)}"] if titles else []
+        # That a row is about the one child under review goes without saying.
+        if all(says_only_whose(title, dating.only_child_names) for title in titles):
+            return []
+        return [f"Under: {' / '.join(one.rstrip(':') for one in titles)}"]
 
 
 @lru_cache(maxsize=256)

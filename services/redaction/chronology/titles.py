@@ -18,6 +18,17 @@ _MOST_WORDS = 14
 _WHOSE = re.compile(r"(?i)(?:name of )?(?:child|pupil|patient|subject|name)(?:.?s)?(?: name)?\W*")
 
 
+def says_only_whose(title: str, names: Sequence[str]) -> bool:
+    """Return whether a title is one of these names, alone or after words such as "Child's name"."""
+    title = title.rstrip(" :.")
+    for name in names:
+        if title.casefold().endswith(name.casefold()):
+            caption = title[: -len(name)]
+            if not caption or (_WHOSE.fullmatch(caption) and not caption[-1].isalpha()):
+                return True
+    return False
+
+
 class Titles(NamedTuple):
     """``above`` has the titles of each line of the tables, outermost first.
 

@@ -49,16 +49,26 @@ class ChronologyFileSchema(_FilterSchema):  # type: ignore[valid-type, misc]
     type = fields.String(required=True, validate=validate.OneOf(TYPES))
 
 
+class IncompleteFileSchema(Schema):
+    """A file that ``gave`` "none" or "some" events; of the latter, ``passages`` were left out."""
+
+    reference = fields.String()
+    gave = fields.String()
+    passages = fields.Integer()
+
+
 class ChronologySchema(Schema):
     """Some ``rows`` of ``total``; ``left_out`` has the reference and reason of missing files.
 
     ``listed``, if there is any, has the place, reason and words of what is no event.
+    ``incomplete``, if there is any, has the caller's files that gave no events or only some.
     """
 
     total = fields.Integer()
     rows = fields.List(fields.Nested(ChronologyRowSchema))
     left_out = fields.List(fields.List(fields.String()))
     listed = fields.List(fields.List(fields.String()))
+    incomplete = fields.List(fields.Nested(IncompleteFileSchema))
 
 
 class RowMarkSchema(Schema):
@@ -183,4 +193,16 @@ def _listed(
     ]
     answer = {"total": len(events), "rows": rows, "left_out": chronology.left_out}
     listed = [(one.reference, one.reason, one.words) for one in chronology.list_unused()]
-    return answer | {"listed": listed} if listed else answer
+    if listed:
+        answer["listed"] = listed
+    incomplete = [
+        {
+            "reference": lack.cited,
+            "gave": "some" if lack.passages else "none",
+            "passages": lack.passages,
+        }
+        for _, lack in chronology.list_shortfalls()
+    ]
+    if incomplete:
+        answer["incomplete"] = incomplete
+    return answer

@@ -94,6 +94,14 @@ def current_files(case: str, uow: UnitOfWork) -> list[ChronologyFile]:
     return sorted(current, key=lambda file: reviews[file.document].number)
 
 
+def count_unconfirmed(case: str, uow: UnitOfWork) -> int:
+    """Return how many documents in force have dated entries that wait to be confirmed."""
+    if not uow.count(ChronologyFile, case=case, confirmed=False):
+        return 0
+    files = current_files(case, uow)
+    return len({file.document for file in files if file.rows and not file.confirmed})
+
+
 def readable_items(document: str, uow: UnitOfWork) -> list[Item]:
     """The files of an agency's document that is in force; of any other, none."""
     review = uow.get(Review, document)

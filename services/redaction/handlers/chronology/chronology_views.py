@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
 from services.redaction.chronology.copies import Copy
+from services.redaction.chronology.coverage import Shortfall, count_passages_left
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.export import export
 from services.redaction.chronology.listing import Listed, list_unused
@@ -27,6 +28,12 @@ from services.redaction.handlers.chronology.chronology_files import (
     is_outdated,
     lines_context,
     open_rows,
+)
+from services.redaction.handlers.chronology.readable_files import (
+    ReadableFile,
+    cite_file,
+    list_released_files,
+    list_staff_files,
 )
 from services.redaction.handlers.deciding.withholding import is_withheld
 from services.redaction.handlers.documents._record_dates import apply_to_records
@@ -78,6 +85,7 @@ class Chronology:
     """``left_out`` has what each file is cited as, and the code of why its rows are not here.
 
     ``people`` are those whom its rows may name, by label, with the words that name them.
+    ``readable`` are all the agencies' files that the viewer can open, with or without rows.
     """
 
     viewer: Viewer
@@ -89,6 +97,18 @@ class Chronology:
     left_out: Sequence[tuple[str, str]]
     released_as: Mapping[str, str] = field(default_factory=dict)
     sources: Sequence[Source] = ()
+    readable: Sequence[ReadableFile] = ()
+
+    def list_shortfalls(self) -> list[tuple[ReadableFile, Shortfall]]:
+        """Return the viewer's files that gave no events, or that may have more than they gave."""
+        giving = {event.source.id: event.source for event in self.events}
+        found = []
+        for file in self.readable:
+            if file.item.id not in giving:
+                found.append((file, Shortfall(file.cited, file.sender)))
+            elif passages := count_passages_left(giving[file.item.id], self.viewer.audience):
+                found.append((file, Shortfall(file.cited, file.sender, passages)))
+        return found
 
     def list_unused(self) -> list[Listed]:
         """What is no event in the files whose rows are here."""
@@ -148,6 +168,7 @@ def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
         items = {one.id: uow.get(Item, one.id) for one in files}
         titles = titles_of({one.document for one in files}, uow)
         offers = [(one, _offer(one, viewer, uow)) for one in files]
+        readable = _list_readable(viewer, uow)
     if record is None:
         raise Conflict("case-arriving", "This case is still being opened. Try again in a minute.")
     register = apply_to_records(open_register(record, vault, MERGER).register, record)
@@ -162,10 +183,7 @@ def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
     for file, offer in offers:
         if offer is None:
             continue
-        path = items[file.id].path
-        cited = (titles[file.document].reference or "Document") + f", file {path[2:]}" * (
-            path != "0"
-        )
+        cited = cite_file(items[file.id], titles[file.document])
         if viewer.released:
             released_as[file.id], cited = viewer.released.items[offer.edition]
         data = None
@@ -195,7 +213,16 @@ def opened(viewer: Viewer, workshop: Workshop) -> Chronology:
         left_out,
         released_as,
         sources,
+        readable,
     )
+
+
+def _list_readable(viewer: Viewer, uow: UnitOfWork) -> list[ReadableFile]:
+    if viewer.view:
+        return list_staff_files(viewer.case, viewer.view, viewer.views, uow)
+    if viewer.released:
+        return list_released_files(viewer.case, viewer.audience, viewer.released, uow)
+    return []
 
 
 @dataclass(frozen=True, slots=True)
@@ -260,7 +287,7 @@ def exported(
 ) -> bytes:
     """The events as a file that the verifier has passed and the log knows.
 
-    Unless they are filtered, what is no event is listed after them.
+    Unless they are filtered, it also says which files and lines gave no events.
     Raises Refused ``downloads-not-allowed``, Invalid ``too-many-rows`` and Conflict
     ``verifier-found``.
     """
@@ -270,8 +297,13 @@ def exported(
     if file_type == "pdf" and len(events) > MOST_PRINTED:
         said = f"A PDF holds up to {MOST_PRINTED:,} rows. Choose a period, or use the spreadsheet."
         raise Invalid("too-many-rows", said)
-    listed = chronology.list_unused() if len(events) == len(chronology.events) else ()
-    made = export(events, chronology.dating, file_type, episodes, listed)
+    listed: list[Listed] = []
+    shortfalls: list[Shortfall] = []
+    if len(events) == len(chronology.events):
+        listed = chronology.list_unused()
+        # The manager passes her download on, so it names only files that its audience has.
+        shortfalls = [lack for file, lack in chronology.list_shortfalls() if file.is_in_view]
+    made = export(events, chronology.dating, file_type, episodes, listed, shortfalls)
     content = made.content
     if file_type == "pdf":
         content = workshop.sign_pdf(content, workshop.clock.now())

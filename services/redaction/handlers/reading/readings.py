@@ -17,7 +17,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
 
-from services.redaction.chronology.lines import row_blocks
+from services.redaction.chronology.lines import has_rows_or_dated_notes
 from services.redaction.domain._selection_records import Selection
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.decisions import (
@@ -407,7 +407,7 @@ def _compare_with_case(
 def _has_chronology_rows(review: Review, files: Sequence[ReadItem]) -> bool:
     if review.agency == PARTNERSHIP:
         return False
-    return any(row_blocks(file.reading) for file in files if file.reading)
+    return any(has_rows_or_dated_notes(file.reading) for file in files if file.reading)
 
 
 # --- the transaction that stores it ---------------------------------------------------------------

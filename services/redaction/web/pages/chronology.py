@@ -38,7 +38,7 @@ ROWS_AT_ONCE = 50
 GAP_DAYS = (14, 28, 56, 91, 182)
 _WORDS = "chronology-filter"
 LEFT_OUT = {
-    "not-confirmed": "its columns have not been confirmed yet",
+    "not-confirmed": "it has dated entries, which have not been added yet",
     "not-approved": "this copy has not been approved yet",
     "being-made": "its rows are being checked. Try again in a minute",
     "withheld": "something in it is withheld from the partners, so it cannot be read with names",
@@ -221,6 +221,7 @@ def _add_review(pages: Blueprint, workshop: Workshop, asked: Callable[[str], Ask
             now,
             least=least,
             lengths=GAP_DAYS,
+            answers=analysis.count_answers(events, now.chronology.dating),
             mentions=analysis.never_asked(events, known[0].codes) if known else None,
             **_part(list(analysis.gaps(events, now.chronology.dating, least))),
         )

@@ -17,6 +17,7 @@ from services.redaction.handlers.chronology import chronology_checks as checks
 from services.redaction.handlers.chronology.chronology_files import (
     check_columns,
     confirm,
+    count_unconfirmed,
     current_files,
 )
 from shared.domain.policy import Action, Target
@@ -34,7 +35,7 @@ _MEANINGS = {
     Column.AGENCY: "The agency or service that recorded the event.",
     Column.SOURCE: "The record that the row comes from, such as case notes or a call log.",
     Column.EVENT: "What happened. This is the main text of the row.",
-    Column.SEEN: "Yes or no. Lockgate uses it to find periods in which nobody saw the child.",
+    Column.SEEN: "Yes or no. The Gaps page counts the child as seen only where this says Yes.",
     Column.NOTES: (
         "Anything else, such as comments or outcomes. It is shown under the event. "
         "This is the only choice that you can use for more than one column."
@@ -50,6 +51,11 @@ def may_confirm(case: str) -> bool:
 def add(pages: Blueprint, workshop: Workshop) -> None:
     """The routes."""
     pages.add_app_template_global(may_confirm, "confirms_columns")
+
+    @pages.app_template_global("count_unconfirmed_chronologies")
+    def count_waiting(case: str) -> int:
+        with workshop.units() as uow:
+            return count_unconfirmed(case, uow)
 
     def target(args: Mapping[str, Any]) -> Target:
         with workshop.units() as uow:
@@ -86,6 +92,7 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
             "chronology/files.html",
             case=case,
             files=found,
+            waiting=count_waiting(case),
             others=others,
             titles=titles,
             reads=reads,

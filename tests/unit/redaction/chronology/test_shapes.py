@@ -222,7 +222,8 @@ def test_a_csv_file_as_windows_saves_it(run, tmp_path):
     )
     rows = written(run({"a.csv": text.encode("cp1252")}), tmp_path)
     assert [row["event"] for row in rows] == ["one \u00a35; then\nhome", "two, of them"]
-    assert rows[0]["notes"].split("; ")[:2] == ["Author's note", "Under: Name | [Child A]"]
+    assert rows[0]["notes"].split("; ")[0] == "Author's note"
+    assert "Under" not in rows[0]["notes"]
 
 
 def test_dates_that_may_have_the_month_first_are_uncertain(run, tmp_path):

@@ -76,6 +76,7 @@ def test_rows_join_once_a_person_has_confirmed_the_columns(case):
         "total": 0,
         "rows": [],
         "left_out": [["H-01", "not-confirmed"]],
+        "incomplete": [{"reference": "H-01", "gave": "none", "passages": 0}],
     }
     assert case.site.sent("chronology.read") == [
         {"document": "doc-h", "rows": 4, "flagged": 0, "confirmed": False}
@@ -86,7 +87,8 @@ def test_rows_join_once_a_person_has_confirmed_the_columns(case):
     case.confirm("doc-h", **{"column-1-2": "event", "column-1-3": "notes"})
     assert column(case.rows(MANAGER), "event") == ["Clinic notes"] * 2 + ["Call log"] * 2
     case.confirm("doc-h", **{"table-1": "no"})
-    assert case.ask(MANAGER).json == {"total": 0, "rows": [], "left_out": []}
+    answer = case.ask(MANAGER).json
+    assert (answer["total"], answer["rows"], answer["left_out"]) == (0, [], [])
 
 
 def test_the_manager_reads_it_with_names_and_filters_it(merged):
@@ -133,16 +135,16 @@ def test_a_restricted_case_shows_its_manager_no_word_with_names(merged):
 
 
 def test_duplicates_gaps_and_services_never_asked(merged):
-    """The two accounts of one visit stand side by side; nobody saw the child until May."""
+    """The two accounts of one visit stand side by side; no agency says who saw the child."""
     manager = merged.site.browser(MANAGER)
     page = manager.get(f"{HERE}/duplicates")
     assert "1 likely duplicate" in page
     assert page.index("Home visit") < page.index("Ambulance called")
     merged.site.hear("services.asked", services=["police", "gp"])
     page = manager.get(f"{HERE}/gaps")
-    assert "2 February 2016 to 9 May 2016" in page
+    assert "No entry says whether the child was seen" in page
+    assert "no such period" not in page
     assert re.search(r"Ambulance service</th><td[^>]*>2 rows", page)
-    assert "no such period" in manager.get(f"{HERE}/gaps?days=182")
     page = manager.get(f"{HERE}/timeline")
     assert page.count("chronology-timeline__lane") == 2
     assert "1 February 2016 to 7 February 2016" in page
