@@ -192,3 +192,12 @@ def test_a_title_is_left_out_only_where_it_names_the_one_child_alone(case, role,
     assert row["notes"] == (f"Under: Child's name | {notes}" if notes else "")
     [with_names] = case.rows(MANAGER, agency="Police")
     assert bool(with_names["notes"]) == bool(notes)
+
+
+def test_a_long_list_is_folded_under_its_counts(case):
+    """The events stay near the top of the page."""
+    for number in range(9):
+        send_parts(case, f"doc-{number}", "police", [f"This is letter {number} of the series."])
+    notice = read_notice(case, MANAGER)
+    assert "Of your 10 documents from agencies, 9 gave no events and 0 gave only some" in notice
+    assert notice.count("(Police)") == 9
