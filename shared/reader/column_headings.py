@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import Protocol
 
 _PAIR = 2  # columns
@@ -45,6 +46,18 @@ def list_headings(rows: Sequence[_Row]) -> list[tuple[str, ...]]:
         else:
             listed.append(("",) * len(row.cells))
     return listed
+
+
+def needs_columns(rows: Sequence[_Row]) -> bool:
+    """Return whether a table must stay a grid, because only its column says what a cell means.
+
+    That is so for a cross after an empty cell, if no heading can be put beside the cross.
+    """
+    for row, headings in zip(rows, list_headings(rows), strict=True):
+        follows_empty_cell = any(cell and not before for before, cell in pairwise(row.cells))
+        if row.kind == "row" and follows_empty_cell and not any(headings):
+            return True
+    return False
 
 
 def _find_headings(rows: Sequence[_Row]) -> tuple[str, ...]:

@@ -7,7 +7,7 @@ import zlib
 from dataclasses import dataclass
 from itertools import groupby
 
-from shared.reader.column_headings import list_headings
+from shared.reader.column_headings import list_headings, needs_columns
 
 PAGES_AT_ONCE = 5
 KINDS = frozenset({"heading", "paragraph", "list-item", "row", "head-row", "note", "fixed-line"})
@@ -58,6 +58,11 @@ class Section:
     def list_headings(rows: list[Passage]) -> list[tuple[str, ...]]:
         """Return, for each row of one of its tables, the heading of each cell that has one."""
         return list_headings(rows)
+
+    @staticmethod
+    def needs_columns(rows: list[Passage]) -> bool:
+        """Return whether one of its tables must stay a grid on a narrow screen."""
+        return needs_columns(rows)
 
     def anchor_of(self, heading: Passage) -> str:
         """Return the id of one of its headings; nothing if an earlier one has the same words."""

@@ -154,3 +154,15 @@ def test_no_page_has_only_the_name_of_a_sheet(copy, sandbox):
     wide = [[f"Observation{letter}" for letter in "abcdefghi"]] * 3
     pages = list(released_pages(sandbox, copy(make_workbook(wide, wide)), "pdf", 1))
     assert [len(list_blocks(page)) for page in pages] == [2, 2]
+
+
+def test_a_cross_stays_under_a_heading_that_is_not_marked_as_one(copy, sandbox):
+    """In a block without headings, nothing would say which column the cross was in."""
+    document = docx.Document()
+    table = document.add_table(rows=0, cols=3)
+    for cells in (["Name", "Present", "Absent"], ["The nurse", "", "X"]):
+        for cell, text in zip(table.add_row().cells, cells, strict=True):
+            cell.text = text
+    page = released_page(sandbox, copy(save(document)), "pdf", 1)
+    [shown] = show(page).xpath("//table")
+    assert "lockgate-blocks" not in shown.classes
