@@ -1,6 +1,7 @@
 """The roles that a case's recipients may read beside its labels: a sealed object for each version.
 
-Redaction writes it, and storage shows each recipient those of the labels in their own copies.
+Redaction writes it, and storage shows each recipient those of the labels in their own copies. The
+object also holds the names that each reviewer was given, so that these go whenever the roles do.
 """
 
 from __future__ import annotations
@@ -13,6 +14,11 @@ from shared.contracts.envelope import canonical
 from shared.ports.vault import Actor, ObjectContext, Vault
 
 _PADDED_TO = 4096
+
+
+def make_names_key(person: str) -> str:
+    """Return what stands in place of an audience for the names that one reviewer was given."""
+    return f"names:{person}"
 
 
 def seal_roles(

@@ -63,19 +63,32 @@ def on_roles_changed(event: Event, uow: UnitOfWork) -> None:
 
 def open_roles(release: Release, units: UnitOfWorkFactory, vault: Vault) -> dict[str, str] | None:
     """By label, the roles that a release's audience may read; None while they are being checked."""
+    return open_newest_list(release.case, release.audience, units, vault)
+
+
+def open_newest_list(
+    case: str, key: str, units: UnitOfWorkFactory, vault: Vault
+) -> dict[str, str] | None:
+    """Return what redaction last listed under a key, by label; None while it is being checked."""
     with units() as uow:
-        known = uow.find(RolesFact, id=release.case)
+        known = uow.find(RolesFact, id=case)
     if known and not known[0].object:
         return None
     with ignore_destroyed_key():
         if known:
-            return read_roles(release.case, known[0].object, release.audience, vault, _LISTER)
+            return read_roles(case, known[0].object, key, vault, _LISTER)
     return {}
 
 
 def blank_example(text: str) -> str:
     """The text, at the same length, without the label by which a copy explains its labels."""
     return _EXAMPLE.sub(lambda found: found[1].ljust(len(found[0])), text)
+
+
+def list_bracketed(text: str) -> list[str]:
+    """Return the words in each pair of square brackets on a page, once each and sorted."""
+    found = _BRACKETED.findall(blank_example(text))
+    return sorted({" ".join(words.split()) for words in found})
 
 
 def list_labels(view: ReleaseView, texts: Iterable[tuple[ReleaseItem, str]]) -> list[Label]:

@@ -14,6 +14,7 @@ from werkzeug.wrappers import Response as Redirect
 from services.storage.domain.passages import Highlighter
 from services.storage.domain.records import ReleaseItem
 from services.storage.domain.search import LONGEST, Query
+from services.storage.handlers.label_key import list_bracketed
 from services.storage.handlers.reading import ReleaseView
 from services.storage.web.downloads import download
 from services.storage.web.notes import Notes
@@ -21,10 +22,11 @@ from services.storage.web.passages import Passages
 from services.storage.web.passages_api import NewPassageSchema, PassageNoteSchema
 from services.storage.web.reader import HITS_AT_ONCE, Found, Reader, highlights, open_to
 from services.storage.web.reader_api import BundleSearchSchema, PageNoteSchema
+from services.storage.web.reviewer_names import list_named_labels, show_names
 from shared.domain.errors import Invalid
 from shared.domain.policy import Action
 from shared.web.forms import read_form
-from shared.web.guard import guarded, subject
+from shared.web.guard import guarded, identity, subject
 
 Guard = Callable[[Any], Any]
 _LONGEST_NUMBER = 7
@@ -67,7 +69,7 @@ def add(pages: Blueprint, reader: Reader) -> None:
     _add_passages(pages, reader, own)
 
 
-def _render(name: str, view: ReleaseView, **more: Any) -> str:
+def _render(name: str, view: ReleaseView, /, **more: Any) -> str:
     """A page of the reader. The key lets its script keep unsent notes in the browser, sealed."""
     secret = current_app.secret_key or b""
     secret = secret.encode() if isinstance(secret, str) else secret
@@ -120,7 +122,25 @@ def _add_bundle(pages: Blueprint, reader: Reader, own: Guard) -> None:
     def labels(release: str) -> str:
         view = desk.readable(release, subject())
         found, unsearched = reader.labels(view)
-        return _render("labels", view, labels=found, unsearched=unsearched)
+        names = show_names(desk, view, identity(), [label.text for label in found])
+        return _render("labels", view, labels=found, unsearched=unsearched, names=names)
+
+    @pages.get("/bundles/<release>/read/<item>/pages/<int:page>/name")
+    @own
+    def name_for_label(release: str, item: str, page: int) -> str:
+        """Say who a label on this page stands for, if the reviewer was given that name."""
+        view, file = open_to(desk, release, item, subject())
+        label = request.args.get("label", "")
+        on_page = list_bracketed(reader.page(view, file, page, words=False).text)
+        asked = [label] if label in on_page else []
+        name = show_names(desk, view, identity(), asked, file.document).get(label, "")
+        roles = view.open_roles() if name else None
+        role = roles.get(label, "") if roles else ""
+        back = url_for("library.read", release=release, item=item, page=page)
+        citation = view.citation(file, page)
+        return _render(
+            "name", view, citation=citation, label=label, name=name, role=role, back=back
+        )
 
 
 def _add_document(pages: Blueprint, reader: Reader, own: Guard) -> None:
@@ -178,6 +198,9 @@ def _sheet(reader: Reader, viewing: Viewing, number: int) -> Mapping[str, Any]:
         "passage_boxes": [box for one in marked for box in one.find_boxes(shown)],
         "seal_for_question": partial(passages.seal_for_question, view),
         "answered": passages.list_answered(view, item) if number == 1 else (),
+        "named_labels": list_named_labels(
+            reader.desk, view, identity(), list_bracketed(shown.text)
+        ),
         "viewing": viewing,
         "item": item,
         "page": number,

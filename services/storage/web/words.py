@@ -62,6 +62,7 @@ KINDS = {
     "release.expired": "Access ended",
     "release.downloads-changed": "Downloading allowed or stopped",
     "release.notes-exported": "Recipient downloaded their notes",
+    "release.names-shown": "Reviewer looked at the names behind labels",
     "release.bound": "Single PDF made for recipient",
     "release.packaged": "Package made for recipient",
     "release.key-confirmed": "Downloads encrypted to recipient's key",
