@@ -12,6 +12,7 @@ from services.redaction.domain._closed_items import RECORDS as CLOSED_ITEMS
 from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
 from services.redaction.domain.decisions import CERTAIN
 from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
+from services.redaction.domain.name_choices import RECORDS as NAME_CHOICES
 from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.recipients import RECORDS as RECIPIENTS
 from services.redaction.domain.records import RECORDS as OWN_RECORDS
@@ -50,6 +51,7 @@ from services.redaction.handlers.reading.registers import _copy_older_incidents
 from services.redaction.handlers.reading.verifier_readings import VerifierReadings
 from services.redaction.handlers.rules import likenesses, secret_origins
 from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.rules.name_changes import follow_names
 from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages, open_rules
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
@@ -97,6 +99,7 @@ RECORDS = (
     *FILE_TITLES,
     *CLOSED_ITEMS,
     *ROLES,
+    *NAME_CHOICES,
     *projection.RECORDS,
     *titles.RECORDS,
 )
@@ -270,7 +273,9 @@ def _consumers(
     return {
         **projection.consumers(),
         "membership.granted": waiting_work.on_membership_granted,
-        "membership.revoked": waiting_work.follow_recipients(projection.on_membership_revoked),
+        "membership.revoked": follow_names(
+            waiting_work.follow_recipients(projection.on_membership_revoked)
+        ),
         "work.asked": waiting_work.on_work_asked,
         "case.opened": partial(registers.on_case_opened, vault=vault),
         "case.linked": partial(registers.on_case_linked, vault=vault),
@@ -313,7 +318,9 @@ def _consumers(
             chronology_copies.on_chronology_requested, workshop=workshop
         ),
         "services.asked": chronology_files.on_services_asked,
-        "reading.chosen": waiting_work.follow_recipients(case_reading.on_reading_chosen),
+        "reading.chosen": follow_names(
+            waiting_work.follow_recipients(case_reading.on_reading_chosen)
+        ),
         "document.replaced": ended_versions.on_document_replaced,
         "document.withdrawn": partial(on_document_withdrawn, vault=vault),
         "wrong-file.decided": waiting_work.follow_recipients(

@@ -111,6 +111,9 @@ class Action(StrEnum):
     CHRONOLOGY_READ = "chronology.read"  # the rows of the documents that one may read
     CHRONOLOGY_MARK = "chronology.mark"  # key practice episodes, and one's own notes
     CHRONOLOGY_CONFIRM = "chronology.confirm"  # what the columns of an agency's table hold
+    REVIEWER_NAMES_SEE = "reviewer-names.see"  # the list of whose names a reviewer may know
+    REVIEWER_NAMES_CHOOSE = "reviewer-names.choose"
+    REVIEWER_NAMES_AGREE = "reviewer-names.agree"
 
 
 _R, _S, _A = Role, Scope, Action
@@ -197,6 +200,9 @@ TABLE: dict[Action, frozenset[tuple[Role, Scope]]] = {
     _A.REDACTION_ALLOCATE: frozenset(
         (role, _S.CASE) for role in (_R.MANAGER, _R.REDACTION_OFFICER, _R.REDACTION_APPROVER)
     ),
+    _A.REVIEWER_NAMES_SEE: frozenset({(_R.MANAGER, _S.CASE), (_R.REDACTION_APPROVER, _S.CASE)}),
+    _A.REVIEWER_NAMES_CHOOSE: frozenset({(_R.MANAGER, _S.CASE)}),
+    _A.REVIEWER_NAMES_AGREE: frozenset({(_R.REDACTION_APPROVER, _S.CASE)}),
     _A.RELEASE_MANAGE: frozenset({(_R.MANAGER, _S.CASE)}),
     _A.RELEASE_READ: _ITS_RECIPIENT,
     _A.RELEASE_DOWNLOAD: _ITS_RECIPIENT,

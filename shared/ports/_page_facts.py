@@ -6,8 +6,8 @@ allows. Every question raises Unavailable if the other service does not answer.
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from dataclasses import dataclass
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
 from typing import NoReturn
 
 from shared.domain.errors import Unavailable
@@ -60,6 +60,8 @@ class Returns:
     documents: tuple[ReceivedDocument, ...]
     report_due_on: str = ""
     """The day, in ISO form, by which a review that is under way must be published."""
+    reviewers: Mapping[str, str] = field(default_factory=dict)
+    """The name of each reviewer who is appointed now, by the person's id."""
 
 
 @dataclass(frozen=True, slots=True)

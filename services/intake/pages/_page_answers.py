@@ -20,7 +20,9 @@ from services.intake.handlers.deadlines import clocks_of
 from services.intake.handlers.listing import ShownDocument, shown_documents
 from services.intake.handlers.recipients import find_untold
 from services.intake.pages.shown import file_size
+from services.intake.people.handlers.directory import names_of
 from services.intake.review.handlers.board import ShownRequest, requests_of
+from services.intake.review.handlers.reviewers import appointed
 from shared.contracts.inner_wire import RETURNS, SENDER
 from shared.domain._wrong_child import FileAccess
 from shared.domain.policy import Action, Target
@@ -46,7 +48,10 @@ class PageAnswers:
     front: Front
 
     def find_returns(self, case: str) -> Returns:
-        """Return a case's requests and documents, oldest first. Nothing encrypted is opened."""
+        """Return a case's requests and documents, oldest first, and its appointed reviewers.
+
+        Nothing encrypted is opened but those reviewers' own names.
+        """
         desk = self.front.desk
         unfinished = tuple(state for state in UploadState if not state.is_final)
         with self.front.units() as uow:
@@ -58,10 +63,13 @@ class PageAnswers:
             stored = uow.find(Document, case=case, order_by="accepted_at")
             documents = shown_documents(stored, uow, desk, file_names=False)
             arriving = uow.count(Upload, case=case, state=unfinished)
+            appointees = {appointment.about for appointment in appointed(case, uow)}
+            reviewers = names_of(appointees, uow=uow, vault=desk.vault) if appointees else {}
         states = [shown.request.state for shown in requests]
         return Returns(
             is_destroyed=found.state is CaseState.DESTROYED,
             report_due_on=_find_report_day(clocks),
+            reviewers=reviewers,
             asked=sum(state is not RequestState.CANCELLED for state in states),
             answered=sum(state.is_answer for state in states),
             arriving=arriving,

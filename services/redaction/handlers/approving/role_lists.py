@@ -7,27 +7,27 @@ a person who is named in a passage that is withheld from them.
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Mapping, Sequence
-from itertools import chain
 
 from services.redaction.domain import person_labels
 from services.redaction.domain.case_table import Row
-from services.redaction.domain.passages import LiftedPassage, Passage, concerns
-from services.redaction.domain.records import CaseRegister, Proposal
+from services.redaction.domain.passages import concerns
+from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import Register
 from services.redaction.domain.register_rows import ROLES
 from services.redaction.domain.role_records import RolesVersion
+from services.redaction.handlers.approving.name_offers import list_agreed_names
+from services.redaction.handlers.approving.passage_people import find_named_in_passages
 from services.redaction.handlers.approving.title_checker import TitleChecker
 from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.case_terms import load_terms
 from services.redaction.handlers.rules.role_changes import (
     ROLE,
     get_entry_role,
     list_confirmed_rows,
     list_hidden_people,
 )
-from services.redaction.handlers.rules.word_rules import WordRules, load_word_rules
+from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
@@ -52,14 +52,18 @@ def on_roles_changed(event: Event, uow: UnitOfWork, *, checker: TitleChecker) ->
 
 
 def list_roles(case: str, checker: TitleChecker) -> dict[str, dict[str, str]]:
-    """By audience and label, the confirmed roles that pass the check of typed text today."""
+    """By audience and label, the confirmed roles that pass the check of typed text today.
+
+    Beside the audiences, ``names:<person>`` has the names that one reviewer may read.
+    """
     units, vault = checker.units, checker.vault
     with units() as uow:
         record = uow.get(CaseRegister, case)
     register = open_register(record, vault, _LISTER).register
     with units() as uow:
         loaded = load_terms(case, uow, vault, entries=[one.label for one in register.entries])
-        named = _find_named_in_passages(loaded, load_word_rules(case, uow, vault), uow)
+        named = find_named_in_passages(loaded, load_word_rules(case, uow, vault), uow)
+        names = list_agreed_names(register, loaded, uow, vault)
     rows = list_confirmed_rows(loaded.rows)
     typed, listed = _open_typed(case, rows, loaded.rows, vault), {}
     for audience in map(Audience, READERS):
@@ -75,6 +79,8 @@ def list_roles(case: str, checker: TitleChecker) -> dict[str, dict[str, str]]:
         listed[str(audience)] = {
             label: role for at, (label, role) in enumerate(roles.items()) if f"r{at}" not in failing
         }
+    for reviewer, by_label in names.items():
+        listed[f"names:{reviewer}"] = by_label
     return listed
 
 
@@ -113,27 +119,3 @@ def _open_typed(
         for label, (role, *others) in by_label.items()
         if not others and names.isdisjoint(person_labels.split_words(role))
     }
-
-
-def _find_named_in_passages(
-    loaded: CaseTerms, rules: WordRules, uow: UnitOfWork
-) -> list[tuple[Passage, set[str]]]:
-    """Each withheld passage of the case, with the labels of the rows that have a mark in it."""
-    passages = [*uow.find(Passage, case=rules.case), *uow.find(LiftedPassage, case=rules.case)]
-    stored = defaultdict(set)  # for marks whose files are gone
-    for one in chain.from_iterable(rules.stored.values()):
-        stored[one.fingerprint].add(one.name_row(rules.labeller)[0])
-    marks: dict[str, list[tuple[Proposal, str]]] = {one.document: [] for one in passages}
-    for mark in uow.find(Proposal, document=tuple(marks)) if marks else ():
-        term = loaded.terms.find(mark)
-        labels = {term.row.name} if term else {mark.entry, *stored[mark.fingerprint]}
-        marks[mark.document] += [(mark, label) for label in labels]
-    return [
-        (one, {label for mark, label in marks[one.document] if _is_within(mark, one)})
-        for one in passages
-    ]
-
-
-def _is_within(mark: Proposal, passage: Passage) -> bool:
-    touches = mark.start < passage.end and passage.start < mark.end
-    return passage.whole or (mark.item == passage.item and touches)

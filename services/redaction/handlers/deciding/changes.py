@@ -261,7 +261,7 @@ def _spread(work: _Work, change: Change, log: UndoLog, uow: UnitOfWork) -> None:
         key = MarkKey(mark.item, mark.fingerprint, Category.OTHER, label, label, BY_HAND, 1.0, -1)
         words = file.reading.text[mark.start : mark.end]
         term = add_chosen_words(file.item, key, words, uow, by.vault)
-        deciding.record(load(review.id), [term], take_out=True)
+        deciding.record(load(review.id), [term], take_out=True, from_all=True)
 
 
 def _has_no_row(mark: Proposal) -> bool:

@@ -68,6 +68,7 @@ from services.redaction.handlers.rules.due_files import list_due_files
 from services.redaction.handlers.rules.following import follow_rules
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
 from services.redaction.handlers.rules.left_out_labels import add_new_labels
+from services.redaction.handlers.rules.name_changes import note_name_changes
 from services.redaction.handlers.rules.name_search import index_file, pass_over, search_file
 from services.redaction.handlers.rules.namesakes import follow_namesakes
 from services.redaction.handlers.rules.older_decisions import (
@@ -129,6 +130,7 @@ def reconcile_case(
             note_role_changes(case, uow, vault)
     else:
         _announce_if_changed(case, None, uow)
+    note_name_changes(case, uow)
     changed_documents = {mark.document for mark in changed_marks}
     _refuse_earlier_looks(changed_documents, uow)
     touched |= changed_documents

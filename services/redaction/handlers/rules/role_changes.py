@@ -120,6 +120,18 @@ def store_roles_digest(case: str, digest: str, uow: UnitOfWork) -> None:
         _emit_roles_changed(first, uow)
 
 
+def store_names_digest(case: str, digest: str, uow: UnitOfWork) -> None:
+    """Do the same for the names that a case's reviewers may read, which share the roles' list."""
+    stored = uow.find(RolesVersion, id=case)
+    if stored:
+        if (stored[0].names_digest or "") != digest:
+            _announce_next_version(replace(stored[0], names_digest=digest), uow)
+    elif digest:
+        first = RolesVersion(case, 1, "", names_digest=digest)
+        uow.add(first)
+        _emit_roles_changed(first, uow)
+
+
 def announce_roles(case: str, uow: UnitOfWork) -> None:
     """Have a case's roles, if any, checked again: a label, the register or a secret changed."""
     for roles in uow.find(RolesVersion, id=case):

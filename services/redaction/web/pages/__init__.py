@@ -24,6 +24,7 @@ from services.redaction.web.pages import (
     register,
     release,
     review,
+    reviewer_names,
     schedule,
     who,
     words,
@@ -58,4 +59,5 @@ def blueprint(
     who.add(pages, desk)
     read_again.add(pages, desk)
     schedule.add(pages, desk)
+    reviewer_names.add(pages, desk, others)
     return pages

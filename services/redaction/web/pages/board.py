@@ -34,6 +34,7 @@ from services.redaction.web.pages import queue
 from services.redaction.web.pages._held_back import explain_held_back
 from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices, load_part
 from services.redaction.web.pages.named import audience_named, documents_named
+from services.redaction.web.pages.reviewer_names import list_name_links
 from services.redaction.web.pages.table import has_rows_waiting
 from shared.domain.audience import Audience, name_audiences
 from shared.domain.document_names import sender_of
@@ -191,6 +192,7 @@ def _render(
         record=record,
         returns=returns,
         access=load_part(others.list_access, case) if manages_access else None,
+        name_links=list_name_links(desk, case, returns),
         shows_redaction=shows_redaction,
         manages=may(Action.CASE_MANAGE, target),
         manages_access=manages_access,
