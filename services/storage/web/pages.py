@@ -22,6 +22,7 @@ from services.storage.web.desk import Desk
 from services.storage.web.downloads import download, send
 from services.storage.web.last_day import propose_last_day
 from services.storage.web.reader import Reader
+from services.storage.web.reviewer_names import list_looks
 from services.storage.web.schemas import (
     DownloadsSchema,
     LastDayForm,
@@ -246,6 +247,7 @@ def _manage(
         "library/release.html",
         view=view,
         recalled=view.release.state is ReleaseState.RECALLED,
+        looks=list_looks(desk, view.release),
         reasons=REASONS,
         choices=MANAGER_REASONS,
         errors=errors or {},

@@ -9,7 +9,9 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from services.storage.domain.records import Release
 from services.storage.handlers.label_key import open_newest_list
+from services.storage.handlers.logbook import Line, Question
 from services.storage.handlers.reading import ReleaseView, is_recipient
 from services.storage.web.desk import Desk
 from shared.domain.audience import AudienceKind
@@ -17,6 +19,8 @@ from shared.domain.ids import new_id
 from shared.ports.vault import LogEntry
 from shared.sealed.label_roles import make_names_key
 from shared.web.access import Identity
+
+_NAMES_SHOWN = "release.names-shown"
 
 
 def list_named_labels(
@@ -43,8 +47,14 @@ def show_names(
     }
     if document:
         facts["document"] = document
-    desk.vault.log(LogEntry(new_id("log"), "release.names-shown", view.release.case, facts))
+    desk.vault.log(LogEntry(new_id("log"), _NAMES_SHOWN, view.release.case, facts))
     return names
+
+
+def list_looks(desk: Desk, release: Release) -> list[Line]:
+    """Return the log's entries for each time that the recipient looked at names, newest first."""
+    lines = desk.ask(Question(case=release.case, actor=release.person, kind=_NAMES_SHOWN))
+    return [line for line in lines if line.facts["release"] == release.id]
 
 
 def _open_names(

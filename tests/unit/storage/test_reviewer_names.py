@@ -23,12 +23,12 @@ from tests.plain_words import jargon_in, said
 
 pytestmark = pytest.mark.slow
 
-TEXT = "[Health Visitor 1] met [Person 2] and [Person 1 or Person 2?]."
+TEXT = "[Health Visitor 1] met [Person 2] and [Person 1 or Person 2?]. In boxes, such as [Child A]."
 NAMES = {
     "Health Visitor 1": "Ngozi <b>Quill</b>",
     "Person 1 or Person 2?": "Uncertain Ulric",
     "Person 7": "Absent Abel",
-    "Child A": "Example Edith",  # Every typeset copy explains its labels with this one.
+    "Child A": "Example Edith",  # A copy may explain its labels with this one.
 }
 
 
@@ -50,6 +50,10 @@ def site(room: Room) -> Site:
     room.grant("mem-1", "per-reviewer")
     room.grant("mem-2", "per-colleague")
     room.grant("mem-3", "per-father", "FAMILY:Father")
+    room.hear(
+        "membership.granted", membership="mem-4", person="per-manager",
+        role="partnership-manager", agency="", audience="",
+    )  # fmt: skip
     room.hear("edition.proved", **room.edition("ed-1", data=edition_of(TEXT)))
     room.hear("edition.proved", **room.edition("ed-2", "FAMILY:Father", data=edition_of(TEXT)))
     list_names(room, 1, NAMES)
@@ -91,12 +95,14 @@ def test_she_reads_a_name_in_the_key_and_for_a_label_and_each_look_is_logged(sit
     looks = [(line.actor, line.facts.get("document")) for line in list_looks(site.room)]
     assert looks == [("per-reviewer", "doc-1"), ("per-reviewer", None)]
     log = site.client("per-auditor", Role.AUDITOR).get("/log?case=case-1").text
-    assert "Reviewer looked at the names behind labels" in log
+    assert re.search("<td[^>]*>Reviewer looked at the names behind labels", log)
+    access = site.client("per-manager").get(f"/releases/{reviewer.release.id}").text
+    assert "2 times, last on" in said(access)
     assert b"Quill" not in at_rest(site.room)
 
 
 def test_only_she_gets_a_name_and_only_for_a_certain_label_in_her_copies(site: Site):
-    """Another reviewer, a relative and a bearer token get none."""
+    """Another reviewer, a relative, the manager and a bearer token get none."""
     reviewer = Recipient(site, "per-reviewer")
     assert read_names(reviewer) == {NAMES["Health Visitor 1"]}
     for person in ("per-colleague", "per-father"):
@@ -106,6 +112,7 @@ def test_only_she_gets_a_name_and_only_for_a_certain_label_in_her_copies(site: S
         for address in list_addresses(reviewer):
             assert other.browser.get(address).status_code == 404
     for address in list_addresses(reviewer):
+        assert site.client("per-manager").get(address).status_code == 404
         assert site.client().get(address, headers=reviewer.headers).status_code == 303
 
 
