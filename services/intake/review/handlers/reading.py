@@ -27,6 +27,7 @@ READING = Kind(
     lead=(
         "This applies to every document in the case. Until you answer here, they read"
         " redacted copies only. Reviewers, relatives and the Panel always get redacted copies."
+        " A reviewer can be given people's names only if you choose documents with names."
     ),
     fields=(
         Field(
