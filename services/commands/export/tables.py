@@ -25,6 +25,7 @@ _OMITTED_COLUMNS = frozenset(
     {"object.header", "log_leaf.leaf_hash", "log_leaf.path", "log_leaf.checkpoint"}
     | {"message.sealed_passage"}  # a quotation, which its copy may have lost since
     | {"edition.sealed_stops"}  # words of a source, for the officer who mends its copy
+    | {"name_choice.name_key"}  # a keyed hash, which says nothing without the case's key
     | {"case_register.sealed_linked_incidents"}  # facts of other cases
 )
 

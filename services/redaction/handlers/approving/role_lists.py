@@ -32,7 +32,7 @@ from shared.contracts.envelope import Event
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
-from shared.sealed.label_roles import seal_roles
+from shared.sealed.label_roles import make_names_key, seal_roles
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 READERS = (AudienceKind.REVIEWER, AudienceKind.PARTNER, AudienceKind.PANEL)
@@ -54,7 +54,7 @@ def on_roles_changed(event: Event, uow: UnitOfWork, *, checker: TitleChecker) ->
 def list_roles(case: str, checker: TitleChecker) -> dict[str, dict[str, str]]:
     """By audience and label, the confirmed roles that pass the check of typed text today.
 
-    Beside the audiences, ``names:<person>`` has the names that one reviewer may read.
+    Beside the audiences, each reviewer who was given names has a key of her own.
     """
     units, vault = checker.units, checker.vault
     with units() as uow:
@@ -80,7 +80,7 @@ def list_roles(case: str, checker: TitleChecker) -> dict[str, dict[str, str]]:
             label: role for at, (label, role) in enumerate(roles.items()) if f"r{at}" not in failing
         }
     for reviewer, by_label in names.items():
-        listed[f"names:{reviewer}"] = by_label
+        listed[make_names_key(reviewer)] = by_label
     return listed
 
 

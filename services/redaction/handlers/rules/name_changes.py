@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from services.redaction.domain.case_reading import CaseReading
 from services.redaction.domain.case_table import Decisions
 from services.redaction.domain.name_choices import NameChoice
 from services.redaction.domain.overlap import PEOPLE
@@ -16,7 +17,6 @@ from services.redaction.domain.passages import concerns
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Proposal, Review
 from services.redaction.domain.term_records import TermDecision
 from services.redaction.domain.terms import derive_id
-from services.redaction.handlers.building.case_reading import allows_names
 from services.redaction.handlers.rules.role_changes import store_names_digest
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.word_rules import load_decisions
@@ -37,7 +37,7 @@ def list_reviewers(case: str, uow: UnitOfWork) -> dict[str, str]:
 
     A national review may not, nor may a case that is restricted to redacted copies.
     """
-    if not allows_names(case, uow):
+    if not uow.count(CaseReading, id=case, names=True):
         return {}
     records = uow.find(CaseRegister, id=case)
     if not records or records[0].reference.startswith(f"{NATIONAL}-"):
