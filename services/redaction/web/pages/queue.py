@@ -11,6 +11,7 @@ from functools import partial
 from flask import Blueprint, render_template
 
 from services.redaction.domain.records import CaseRegister, Review, ReviewState
+from services.redaction.handlers.approving.name_lists import list_waiting_reviewers
 from services.redaction.handlers.approving.work_queue import (
     Stage,
     Work,
@@ -86,7 +87,18 @@ def add(pages: Blueprint, desk: Desk) -> None:
                 work = list_work(reviews, CaseRecipients(record.id, uow), uow)
             cases.append(summarise_case(desk, record.id, work))
         cases.sort(key=lambda one: (not one.mine, one.due[0] if one.due else date.max))
-        return render_template("redaction/queue.html", cases=cases, stages=STAGES)
+        waiting = {case.record.id: _list_names_to_check(desk, case.record.id) for case in cases}
+        return render_template(
+            "redaction/queue.html", cases=cases, stages=STAGES, names_to_check=waiting
+        )
+
+
+def _list_names_to_check(desk: Desk, case: str) -> list[str]:
+    """Return the reviewers whose names wait for the present person's agreement."""
+    if not may(Action.REVIEWER_NAMES_AGREE, Target(case=case)):
+        return []
+    with desk.units() as uow:
+        return sorted(list_waiting_reviewers(case, uow))
 
 
 def find_role(case: str) -> str:
