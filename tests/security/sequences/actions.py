@@ -216,7 +216,9 @@ def take_out(case: Case, name: str, mark: str, everywhere: str = "") -> None:
         where = {key: place[key] for key in ("item", "start", "end")}
         case.change(name, "select", **where, everywhere=bool(everywhere))
     case.model.documents[name].taken_out.add(mark)
-    case.model.out_everywhere |= {mark} if everywhere else set()
+    if everywhere and mark not in case.model.out_everywhere:
+        case.model.out_everywhere.add(mark)
+        case.model.note_secret()
 
 
 def cover(case: Case, name: str) -> None:
@@ -367,6 +369,7 @@ def withhold(case: Case, name: str, what: str, whom: str) -> None:
         )
     )
     case.model.withholdings.append(made)
+    case.model.note_secret(whom)
 
 
 def stop_withholding(case: Case, name: str) -> None:

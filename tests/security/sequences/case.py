@@ -71,6 +71,7 @@ class Case:
         self.exchange, self.model, self.id = exchange, Model(), new_id("case")
         self.opened: set[tuple[str, str]] = set()
         self.reports: set[str] = set()
+        self.releases: set[str] = set()  # those that were ever listed for the reviewer
         self.undos: dict[str, Callable[[], None]] = {}
         self.slips: dict[tuple[str, str], Any] = {}  # results to undo, by document and kind
         exchange.vault.create_case(self.id)

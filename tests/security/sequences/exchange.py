@@ -243,7 +243,7 @@ class Exchange:
         client.set_cookie("lockgate-access", self._make_token(person))
         return client.get(path, buffered=True)
 
-    def send_form(self, person: str, page: str, path: str, **form: object) -> TestResponse:
+    def send_form(self, person: str, page: str, path: str, /, **form: object) -> TestResponse:
         """Send a form of redaction's that stands on ``page``."""
         if person not in self._browsers:
             client = self._services["redaction"].web.test_client()

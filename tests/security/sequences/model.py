@@ -14,6 +14,8 @@ It is written from these promises:
   same bytes anywhere else in the case, unless another agency sent them and the manager releases them.
   What is attached to a wrong child's email is held everywhere too, until the manager releases it
   or a file around it. That is promised only of an email that was read before it was withdrawn.
+- The reviewer reads a name only if the manager ticked it and a second reader agreed after the last
+  secret that is kept from her, and only beside the label that the person had then.
 - Once an officer has chosen in a record, the relative opens only the passages that were chosen.
 - A passage that a relative could open, and that is then left out for him, is closed to him in every
   document until that document is approved again.
@@ -192,6 +194,14 @@ class Decision:
 
 
 @dataclass(slots=True)
+class GivenName:
+    """A name that the manager ticked for the reviewer, with the label that it was for."""
+
+    label: str
+    agreed: bool = False
+
+
+@dataclass(slots=True)
 class Model:
     """One case. ``answered`` has each recipient with the passages that were answered for them."""
 
@@ -212,6 +222,33 @@ class Model:
     """By file and agency, whether it is ``CLOSED`` or ``RELEASED``."""
     ever_chosen: set[tuple[str, str]] = field(default_factory=set)
     """Each recipient with the marks that an officer or an answer chose for them in any document."""
+    given_names: dict[str, GivenName] = field(default_factory=dict)
+    """By the mark of each person who is ticked for the reviewer."""
+    may_give_names: bool = False
+
+    def note_secret(self, whom: str = "reviewer") -> None:
+        """End the agreement to every name, if a new secret is kept from the reviewer."""
+        if whom == "reviewer":
+            for given in self.given_names.values():
+                given.agreed = False
+
+    def drop_names(self, marks: Iterable[str]) -> None:
+        """Take these people off the reviewer's list."""
+        for mark in list(marks):
+            self.given_names.pop(mark, None)
+
+    def find_name_rule(self, mark: str, label: str) -> str:
+        """Return the rule that keeps a person's name from the reviewer, beside this label."""
+        given = self.given_names.get(mark)
+        if given is None:
+            return "not ticked"
+        rules = {
+            "not agreed": not given.agreed,
+            "another label": given.label != label,
+            "recalled": "reviewer" in self.recalled,
+            "hidden from everybody": mark in self.out_everywhere,
+        }
+        return next((rule for rule, applies in rules.items() if applies), "")
 
     def choose_passage(self, name: str, whom: str, mark: str) -> None:
         """Show a relative a passage of a document, with its picture."""

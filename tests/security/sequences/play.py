@@ -12,6 +12,7 @@ from tests.security.sequences.drawing import ACTIONS, draw_steps
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.invariants import INVARIANTS
 from tests.security.sequences.model import PUBLIC
+from tests.security.sequences.name_actions import NAME_ACTIONS, read_names
 from tests.security.sequences.papers import COLOURS
 from tests.security.sequences.twin_actions import TWIN_ACTIONS
 from tests.security.sequences.ways_out import Public, Recipient
@@ -49,9 +50,11 @@ def play_script(exchange: Exchange, steps: Iterable[str]) -> Outcome:
     return _play(exchange, lambda _: steps)
 
 
-def play_seed(exchange: Exchange, seed: int) -> Outcome:
+def play_seed(
+    exchange: Exchange, seed: int, draw: Callable[[int, Case], Iterable[str]] = draw_steps
+) -> Outcome:
     """Draw and play steps."""
-    return _play(exchange, partial(draw_steps, seed))
+    return _play(exchange, partial(draw, seed))
 
 
 def _play(exchange: Exchange, list_steps: Callable[[Case], Iterable[str]]) -> Outcome:
@@ -75,7 +78,7 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
     case.exchange.clock.move(seconds=1)
     outcome.steps.append(step)
     try:
-        (ACTIONS | TWIN_ACTIONS)[name].act(case, *arguments)
+        (ACTIONS | TWIN_ACTIONS | NAME_ACTIONS)[name].act(case, *arguments)
     except Refusal:
         outcome.steps.pop()
         return False
@@ -88,8 +91,19 @@ def _take_step(case: Case, step: str, outcome: Outcome) -> bool:
     for rule, check in INVARIANTS.items():
         for said in check(case):
             outcome.leaks.setdefault(Leak(rule, "words", lasting=True), (len(outcome.steps), said))
+    _compare_names(case, outcome)
     outcome.counts[name] += 1
     return True
+
+
+def _compare_names(case: Case, outcome: Outcome) -> None:
+    """Check each name that the reviewer reads in her key, in a case that was ever to give any."""
+    for label, mark in read_names(case) if case.model.may_give_names else ():
+        if rule := case.model.find_name_rule(mark, label):
+            said = f"the reviewer reads {mark} for {label}"
+            outcome.leaks.setdefault(Leak(rule, "name", lasting=True), (len(outcome.steps), said))
+        else:
+            outcome.counts["name by key"] += 1
 
 
 def _compare(

@@ -67,7 +67,9 @@ def keep_row(case: Case, mark: str) -> None:
 def relabel(case: Case, mark: str) -> None:
     """The officer takes a neighbour out under a new label, with a role."""
     label = f"Lodger {case.exchange.clock.now():%H%M%S}"
-    _decide(case, "label", _find_row(case, mark), label=label, role="a lodger")
+    row = _find_row(case, mark)
+    _decide(case, "label", row, label=label, role="a lodger")
+    case.model.drop_names(_list_marks(row))
 
 
 def merge(case: Case, mark: str) -> None:
@@ -75,6 +77,17 @@ def merge(case: Case, mark: str) -> None:
     row, into = (_find_row(case, one) for one in (mark, *({*NEIGHBOURS} - {mark})))
     require(row["label"] not in {"", into["label"]} and into["label"] and into["state"] != "kept")
     _decide(case, "merge", row, into=into["id"])
+    case.model.drop_names(NEIGHBOURS)
+
+
+def hide_row(case: Case, mark: str) -> None:
+    """The officer presses "Hide from everybody" on a neighbour."""
+    row = _find_row(case, mark)
+    marks = set(_list_marks(row))
+    require(not marks <= case.model.out_everywhere)
+    _decide(case, "hide", row)
+    case.model.out_everywhere |= marks
+    case.model.note_secret()
 
 
 def decide_at_once(case: Case, mark: str, op: str) -> None:
