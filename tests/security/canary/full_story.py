@@ -47,6 +47,7 @@ class FullStory(Story):
         self.answer_subject_access(self.share_twin_scans())
         self.choose_passages()
         self.share_unasked_copies()
+        self.give_reviewer_a_name()
         self.bring_in_case()
         self.appoint_deputies()
         self.site.run_timers()
@@ -85,6 +86,22 @@ class FullStory(Story):
             )
         answer = self.fill(self.people["hospital"], f"/api/v1/requests/{sent['id']}/answer")
         self.approve(case, answer["document"], "REVIEWER")
+
+    def give_reviewer_a_name(self) -> None:
+        """The manager lets the reviewer know who the lodger is, and the second reader agrees."""
+        case, reviewer = self.first, self.people["reviewer"]
+        page = f"/redaction/cases/{case.id}/reviewers/{self.ids['reviewer']}/names"
+        for person, address in ((self.manager, page), (case.approver, f"{page}/agreement")):
+            person.renew_access()
+            form = lxml.html.fromstring(person.get(page).text)
+            (box,) = form.xpath("//input[@id=//label[strong='Lodger 1']/@for]")
+            person.call("POST", address, page=page, form={box.name: box.get("value")})
+        release = self.releases["reviewer"].rpartition("/")[2]
+        reviewer.renew_access()
+        for item in self.manager.call("GET", self.releases["reviewer"])["items"]:
+            document = reviewer.get(f"/library/bundles/{release}/read/{item['id']}?page=1")
+            self.addresses += lxml.html.fromstring(document.text).xpath("//a[@data-named]/@href")
+        assert self.addresses, "no page offers the name"
 
     def choose_passages(self) -> None:
         """Father B gets one of two passages. The second reader then asks the officer for more."""

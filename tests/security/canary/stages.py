@@ -79,6 +79,9 @@ class Canary:
         self._judge("open")
         wanted = {(one, who) for one in self.story.markers.words for who in find_readers(one)[0]}
         self.unseen = wanted - self.seen["open"].keys()
+        for (marker, who), routes in table.ONLY_AT.items():
+            opened = set(map(self._find_page, self.seen["open"].get((marker, who), ())))
+            self.unseen |= {(f"{marker} at {route}", who) for route in routes - opened}
 
     def use_token(self) -> None:
         """Stage ``token``: the reviewer's program tries every route, and reads what she may."""
@@ -259,6 +262,16 @@ class Canary:
             if not self._is_published(stage, marker, places)
             if not (stage in table.ENDS and who == "national-manager" and marker in _PASTED_BY[who])
         }
+        for sighting, routes in table.ONLY_AT.items():
+            places = self.seen[stage].get(sighting, [])
+            if elsewhere := [place for place in places if self._find_page(place) not in routes]:
+                self.leaks[stage].setdefault(sighting, elsewhere)
+
+    def _find_page(self, place: str) -> str:
+        """The route of a page that was opened in a browser; empty for any other place."""
+        # The place of a token's request, or of a form's answer, begins with its method.
+        found = self.story.site.match_route(place, "GET") if place.startswith("/") else None
+        return found[0].path if found else ""
 
     def _is_published(self, stage: str, marker: str, places: list[str]) -> bool:
         """Whether a public marker was seen on public routes only, before it is taken down."""

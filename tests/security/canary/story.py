@@ -83,6 +83,8 @@ class Story:
         self.people["stranger"] = Browser(site, "stranger")
         self.manager = self.people["manager"]
         self.arguments: list[dict[str, Any]] = []
+        self.addresses: list[str] = []
+        """Addresses that answer only to the whole of their query, which everybody tries."""
         self.requests: dict[str, str] = {}
         self.releases: dict[str, str] = {}
         self.records: dict[str, str] = {}
@@ -153,7 +155,7 @@ class Story:
         adopter["phones"] = [self.markers.adopt("register Adopter 1 phone", "07700 900417")]
         self.secrets["register Adopter 1 address"] = adopter["addresses"][0]
         self.secrets["register Adopter 1 phone"] = adopter["phones"][0]
-        self._fill_register(case, *fathers, adopter)
+        self._fill_register(case, *fathers, adopter, self._make_entry("", "Lodger 1", "other"))
         self.add_record("working-title")
         self.add_record("views-wanted")
         self.add_record("partner-view", seat="la")

@@ -138,6 +138,8 @@ class Sweep:
                 for path, arguments in self.list_paths(route).items():
                     for visit in visits if set(without).isdisjoint(arguments.values()) else ():
                         visit.read_views(route, path, arguments)
+        for visit, address in product(visits, self.story.addresses):
+            self.read_address(visit.person, address)
 
     def read_address(self, person: Browser, address: str) -> TestResponse:
         """Open one address, and note the markers in the answer and its headers."""

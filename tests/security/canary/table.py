@@ -37,6 +37,7 @@ READERS = {
     "register Child A": f"{_NAMES} hospital ?housing-guest ?police",  # agencies are asked about the child
     "register Father A": f"{_NAMES} {_FATHER_A}",
     "register Father B": f"{_NAMES} father-b",
+    "register Lodger 1": f"{_NAMES} reviewer",  # see ONLY_AT
     "register *, words taken out": _NAMES,
     "passage from Father A": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_PACK} father-b",
     "passage from relatives": f"{_SOURCE} {_LEADS} {_FACT_CHECK} reviewer {_PACK}",
@@ -114,6 +115,14 @@ READERS = {
     "redaction/documents/risks.*": "approver ?officer",
     "*": _LEADS,
 }
+
+ONLY_AT = {
+    ("register Lodger 1", "reviewer"): {
+        "/library/bundles/<release>/labels",
+        "/library/bundles/<release>/read/<item>/pages/<int:page>/name",
+    },
+}
+"""By marker and reader, the pages on which that reader must see it. Anywhere else it is a leak."""
 
 OUTSIDE_THE_CASE = "case *, reviewer-pool.*, second *, national *"
 ENDS = {
