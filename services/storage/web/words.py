@@ -111,6 +111,7 @@ KINDS = {
     "page-confirmed": "Page with handwriting confirmed by a second reader",
     "child-name-shown": "A relative may read a child's name",
     "child-name-hidden": "A relative may no longer read a child's name",
+    "reviewer-names-changed": "Names that a reviewer may know chosen, agreed or removed",
     "label-changed": "Label changed for the whole case",
     "row-decided": "A person, place or number decided for the whole case",
     "row-confirmed": "A decision for the whole case checked by a second reader",
