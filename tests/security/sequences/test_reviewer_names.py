@@ -12,6 +12,7 @@ from services.redaction.domain.name_choices import NameChoice
 from services.redaction.domain.role_records import RolesVersion
 from services.redaction.handlers.rules import name_changes
 from services.redaction.web.pages._other_services import OtherServices
+from shared.domain.ids import new_id
 from shared.ports.vault import Actor
 from shared.sealed.label_roles import make_names_key, read_roles
 from tests.plain_words import said
@@ -159,7 +160,7 @@ def test_a_split_takes_the_name_of_a_person_who_was_two(exchange):
     table = f"/cases/{case.id}/table"
     [row] = [row for row in case.ask("officer", "GET", table) if EDITH in str(row["forms"])]
     forms = [form["id"] for form in row["forms"] if form["text"] == EDITH]
-    split = {"key": "split-1", "op": "split", "row": row["id"], "version": row["version"]}
+    split = {"key": new_id("key"), "op": "split", "row": row["id"], "version": row["version"]}
     case.ask("officer", "POST", f"{table}/changes", json=split | {"forms": forms})
     assert list_names(play(case, "agree harold")) == set()
 
