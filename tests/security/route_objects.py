@@ -396,7 +396,8 @@ def redaction(world: World) -> Tested:
         "item": _pair("itm"),
         "region": _pair("reg"),
     }
-    return _tested(world, service, things, {"page": "1", "row": "0" * 32, "edition": "edi-1"})
+    details = {"page": "1", "row": "0" * 32, "edition": "edi-1", "reviewer": "per-reviewer"}
+    return _tested(world, service, things, details)
 
 
 class TwoDeadLetters:

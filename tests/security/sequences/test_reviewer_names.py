@@ -5,17 +5,21 @@ from __future__ import annotations
 import json
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
+from unittest.mock import patch
 
 import pytest
 
 from services.redaction.domain.name_choices import NameChoice
+from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.role_records import RolesVersion
 from services.redaction.handlers.rules import name_changes
 from services.redaction.web.pages._other_services import OtherServices
-from shared.domain.ids import new_id
+from shared.domain.ids import NATIONAL, new_id
 from shared.ports.vault import Actor
 from shared.sealed.label_roles import make_names_key, read_roles
 from tests.plain_words import said
+from tests.security.sequences import papers
 from tests.security.sequences.case import Case
 from tests.security.sequences.drawing import ACTIONS
 from tests.security.sequences.exchange import Exchange
@@ -260,11 +264,34 @@ def test_a_restricted_case_offers_no_names(given):
     assert list_names(play(given, "allow-names")) == set()
 
 
+def test_a_national_review_offers_no_names(given):
+    """Its register holds the people of other partnerships' cases."""
+    with given.exchange.units() as uow:
+        uow.save(replace(uow.get(CaseRegister, given.id), reference=f"{NATIONAL}-1"))
+        uow.commit()
+    assert open_list(given, "manager").status_code == 409
+
+
+def test_a_date_that_is_hidden_from_everybody_is_a_secret_too(given):
+    """It has no row in the table, and so is stored in another way."""
+    text = b"She was visited at home on 3 March 2025."
+    with patch.object(papers, "write_file", return_value=text):
+        play(given, "upload B note red; read B")
+    assert CHILD_NAME in list_names(given)
+    [place] = given.ask_about("B", "officer", "POST", "/search", json={"words": "3 March 2025"})[
+        "hits"
+    ]
+    given.change(
+        "B", "select", **{key: place[key] for key in ("item", "start", "end")}, everywhere=True
+    )
+    assert list_names(given) == set()
+
+
 def test_professionals_are_ticked_together_and_a_name_is_picked(exchange):
     """The button saves nothing. Of an entry's names none is assumed, and none has a number."""
     case = play(Case(exchange), "allow-names")
     case.register(label="Health Visitor", role="professional", names=["Gwen Tudor", "Gwen Probert"])
-    case.register(label="Teacher", role="professional", names=["Idris Lloyd"])
+    case.register(label="Teacher", role="professional", names=["Idris Lloyd", "PC 4471 Lloyd"])
     form = read_form(open_list(case, "manager").text) | {"do": ["professionals"]}
     page = send_list(case, "manager", form).text
     people, form = list_people(page), read_form(page)

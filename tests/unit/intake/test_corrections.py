@@ -146,6 +146,16 @@ def test_changing_an_appointment_gives_no_access_back(review):
     assert "no access" in review.refused("reviewer-appointed", APPOINTMENT | {"replaces": made})
 
 
+def test_other_services_hear_of_a_reviewer_only_while_she_is_appointed(review):
+    """Redaction offers names for nobody else."""
+    assert review.find_returns(review.case).reviewers == {}
+    review.adds("reviewer-appointed", APPOINTMENT)
+    assert list(review.find_returns(review.case).reviewers) == [APPOINTMENT["person"]]
+    removal = {"person": APPOINTMENT["person"], "why": "conflict", "reason": "A past post."}
+    review.adds("reviewer-removed", removal)
+    assert review.find_returns(review.case).reviewers == {}
+
+
 def test_the_panels_clock_follows_a_corrected_answer(review):
     """The mistaken, earlier day stops nothing."""
     review.fact(FactKind.PANEL_SENT)
