@@ -282,7 +282,11 @@ def test_a_date_that_is_hidden_from_everybody_is_a_secret_too(given):
         "hits"
     ]
     given.change(
-        "B", "select", **{key: place[key] for key in ("item", "start", "end")}, everywhere=True
+        "B",
+        "select",
+        **{key: place[key] for key in ("item", "start", "end")},
+        category="date",
+        everywhere=True,
     )
     assert list_names(given) == set()
 
