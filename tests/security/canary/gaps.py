@@ -28,8 +28,7 @@ UNOPENED = {
 UNREACHED = {
     "It is about the installation or an account, and the story makes no such thing": """
         /account/sessions/<session>/end /api-tokens/<token>/revoke /holidays/<holiday>/remove
-        /cases/<case>/links/<link>/agree /cases/<case>/links/<link>/stop
-        /api/v1/reviewer-pool/<reviewer>""",
+        /cases/<case>/links/<link>/agree /cases/<case>/links/<link>/stop""",
     "The pack leaves by email here, and nothing fails to be delivered": """
         /deliveries/<delivery>/retry /deliveries/api/v1/deliveries/<delivery>/retry
         /deliveries/packs/<pack>/collected /deliveries/api/v1/packs/<pack>/collected
