@@ -12,6 +12,11 @@ _PAGE_NUMBER = re.compile(r"(?i)^page \d+\b|\bpage \d+(?: ?(?:of|/) ?\d+)?$|^\d{
 _LONGEST_MARGIN = 150
 
 
+def mask_page_number(line: str) -> str:
+    """Return a line as it would read on any page."""
+    return _PAGE_NUMBER.sub("page", line)
+
+
 def find_margins(reading: Reading) -> set[int]:
     """The starts of short blocks at a page's edge that give its number or recur on most pages."""
     starts = [page.start for page in reading.pages]

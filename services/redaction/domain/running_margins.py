@@ -1,8 +1,8 @@
 """The running headers and footers that a copy of chosen passages leaves out without a mark.
 
 A mark for one would stand in the middle of the reader's text, as if something were missing there.
-A wrong guess here would hide a real gap, so these rules are stricter than ``find_margins``. They
-never change what is left out. This module does no I/O.
+A wrong guess here would hide a real gap, so a line must both recur and lie at the page's edge.
+These rules never change what is left out. This module does no I/O.
 """
 
 from __future__ import annotations
@@ -12,21 +12,20 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from services.redaction.domain._margins import find_margins
+from services.redaction.domain._margins import mask_page_number
 from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Spot, SpotKind
+from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Spot, SpotKind, Word
 from services.redaction.domain.spans import Replacement
 
 _EDGE = 0.12  # of a page's height, at its top and at its foot
 _MARGIN_PARTS = frozenset({"Header", "Footer", "Sheet header or footer"})
 _OF_SECTIONS = re.compile(r"\[(?:header|footer) of sections? ")
-_NUMBER = re.compile(r"\d+")
 
 
 class RunningMargins(NamedTuple):
-    """The ranges of the blocks, and the logos, that get no mark."""
+    """The ranges of the blocks and printed lines, and the logos, that get no mark."""
 
     blocks: tuple[tuple[int, int], ...] = ()
     logos: tuple[Spot, ...] = ()
@@ -35,8 +34,8 @@ class RunningMargins(NamedTuple):
 def find_running_margins(reading: Reading, withheld: Sequence[Replacement]) -> RunningMargins:
     """Return the running blocks that are wholly ``withheld``, and all the running logos."""
     gone = Covered((gap.start, gap.end) for gap in withheld)
-    blocks = [*_list_named(reading), *_list_printed(reading)]
-    ranges = sorted({(block.start, block.end) for block in blocks})
+    named = {(block.start, block.end) for block in _list_named(reading)}
+    ranges = sorted(named.union(_list_printed(reading)))
 
     pages = {page.number: page for page in reading.pages}
     logos = [
@@ -85,25 +84,33 @@ def _list_named(reading: Reading) -> Iterator[Block]:
             yield block
 
 
-def _list_printed(reading: Reading) -> Iterator[Block]:
-    """Yield the blocks at a page's edge that another page has there too, but for their numbers."""
-    starts = find_margins(reading)
-    alike: dict[str, list[tuple[int, Block]]] = defaultdict(list)
-    for block in reading.blocks:
-        if block.start not in starts or block.cells:
-            continue
-        for page in reading.pages:
-            if page.start <= block.start < page.end and _lies_at_edge(block, page):
-                wording = _NUMBER.sub("0", reading.text[block.start : block.end])
-                alike[wording].append((page.number, block))
+def _list_printed(reading: Reading) -> Iterator[tuple[int, int]]:
+    """Yield the ranges of the lines that most pages have at an edge, but for their numbers.
+
+    It goes by lines, since a nearly empty page's header and footer may be read as one paragraph.
+    """
+    rows = Covered((block.start, block.end) for block in reading.blocks if block.cells)
+    alike: dict[str, list[tuple[int, int, int]]] = defaultdict(list)
+    for page in reading.pages:
+        for start, end in _list_lines_at_edge(page):
+            line = reading.text[start:end]
+            # A sentence or a table's row that recurs there is the record's own.
+            if not line.endswith(".") and not rows.touches(start, end):
+                alike[mask_page_number(line)].append((page.number, start, end))
     for places in alike.values():
-        if len({number for number, _ in places}) > 1:
-            yield from (block for _, block in places)
+        pages = {number for number, _, _ in places}
+        # A title page often has no header.
+        if len(pages) >= max(2, len(reading.pages) - 1):
+            yield from ((start, end) for _, start, end in places)
 
 
-def _lies_at_edge(block: Block, page: Page) -> bool:
-    words = [word for word in page.words if block.start <= word.start < block.end]
-    return bool(words) and all(_is_at_edge(page, word.y0, word.y1) for word in words)
+def _list_lines_at_edge(page: Page) -> Iterator[tuple[int, int]]:
+    lines: dict[int, list[Word]] = defaultdict(list)
+    for word in page.words:
+        lines[word.line].append(word)
+    for words in lines.values():
+        if all(_is_at_edge(page, word.y0, word.y1) for word in words):
+            yield min(word.start for word in words), max(word.end for word in words)
 
 
 def _is_at_edge(page: Page, top: float, bottom: float) -> bool:

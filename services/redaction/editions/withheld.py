@@ -111,9 +111,15 @@ def _covers(
         else:
             runs.append(line)
     for run in runs:
-        is_running = all(running.holds(word.start, word.end) for word in run)
-        for cover in _fitted(run, page, passage, staying):
-            yield replace(cover, label="") if is_running else cover
+        if not all(running.holds(word.start, word.end) for word in run):
+            yield from _fitted(run, page, passage, staying)
+        elif chosen_pictures is None:
+            yield from _fitted(run, page, replace(passage, text=""), staying)
+        else:
+            # All that nobody chose is erased anyway. A cover from the last line down to the footer
+            # would look as if it hid half a page.
+            start, end = min(word.start for word in run), max(word.end for word in run)
+            yield from _fitted(run, page, Replacement(start, end, ""), staying)
 
 
 def _around(page: Page, parts: Sequence[Word], label: str) -> Region:

@@ -5,8 +5,10 @@ from __future__ import annotations
 import io
 
 import docx
+import pypdfium2
 import pytest
 from docx.enum.section import WD_SECTION
+from reportlab.pdfgen.canvas import Canvas
 
 from tests.builders.typeset import typeset
 from tests.security.sequences.notes import case, exchange
@@ -107,3 +109,36 @@ def test_a_logo_on_every_page_gets_no_mark_either(case):
     copy, _ = give_only(case, content, "pdf", "on time", "Sunday")
     assert "Withheld" not in copy
     assert PARTIAL in copy
+
+
+def make_sparse_pdf():
+    """Its margins are drawn before its body, and its header is its last page's longest line."""
+    out = io.BytesIO()
+    canvas = Canvas(out)
+    for number, lines in enumerate([[FIRST, RENT], [LAST]], 1):
+        canvas.drawString(70, 805, "kept in confidence and not to be copied or passed on")
+        canvas.drawString(70, 35, f"restricted - page {number}")
+        for index, line in enumerate(lines):
+            canvas.drawString(70, 740 - 14 * index, line)
+        canvas.showPage()
+    canvas.save()
+    return out.getvalue()
+
+
+def test_the_margins_of_a_nearly_empty_page_get_no_mark(case):
+    """Its header and its footer are read as one paragraph."""
+    copy, _ = give_only(case, make_sparse_pdf(), "pdf", "on time", "rent", "Sunday")
+    assert LAST in copy
+    assert "restricted" not in copy
+    assert "Withheld" not in copy
+
+
+def test_the_blank_paper_above_a_footer_stays_blank(case):
+    """A grey box there would look as if it hid most of the page."""
+    give_only(case, make_sparse_pdf(), "pdf", "on time", "rent", "Sunday")
+    [release] = case.ask_storage("father", "GET", "/releases").json
+    [item] = release["items"]
+    copy = case.ask_storage("father", "GET", f"/releases/{release['id']}/files/{item['id']}")
+    with pypdfium2.PdfDocument(copy.data) as pdf:
+        page = pdf[0].render().to_pil().convert("L")
+    assert page.getpixel((page.width // 2, page.height // 2)) == 255
