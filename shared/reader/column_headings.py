@@ -28,6 +28,8 @@ class _Row(Protocol):
     def is_irregular(self) -> bool: ...
     @property
     def earlier_headings(self) -> tuple[str, ...]: ...
+    def get_above(self, column: int) -> str: ...
+    def count_columns(self, column: int) -> int: ...
 
 
 def list_headings(rows: Sequence[_Row]) -> list[tuple[str, ...]]:
@@ -35,17 +37,26 @@ def list_headings(rows: Sequence[_Row]) -> list[tuple[str, ...]]:
     headings = _find_headings(rows)
     listed = []
     for index, row in enumerate(rows):
+        texts = _list_texts(row)
         # Such a cell may stand for its whole row, as a title or a gap's mark does.
-        is_first_alone = not any(row.cells[1:])
+        is_first_alone = not any(texts[1:])
         if index and row.kind == "head-row" and not is_first_alone:
             headings = ()  # Other headings may hold from here on.
         fits = row.kind == "row" and len(row.cells) == len(headings) and not row.is_irregular
-        if fits and not is_first_alone:
-            pairs = zip(headings, row.cells, strict=True)
-            listed.append(tuple(heading if cell else "" for heading, cell in pairs))
-        else:
-            listed.append(("",) * len(row.cells))
+        if not fits or is_first_alone:
+            listed.append(("",) * len(texts))
+            continue
+        own = []
+        for column, text in enumerate(texts):
+            over_cell = headings[column : column + row.count_columns(column)] if text else ()
+            own.append(", ".join(filter(None, over_cell)))
+        listed.append(tuple(own))
     return listed
+
+
+def _list_texts(row: _Row) -> list[str]:
+    """Return a row's cells, with the text of each merged cell that reaches down into it."""
+    return [cell or row.get_above(column) for column, cell in enumerate(row.cells)]
 
 
 def needs_columns(rows: Sequence[_Row]) -> bool:
@@ -54,7 +65,7 @@ def needs_columns(rows: Sequence[_Row]) -> bool:
     That is so for a cross after an empty cell, if no heading can be put beside the cross.
     """
     for row, headings in zip(rows, list_headings(rows), strict=True):
-        follows_empty_cell = any(cell and not before for before, cell in pairwise(row.cells))
+        follows_empty_cell = any(cell and not before for before, cell in pairwise(_list_texts(row)))
         if row.kind == "row" and follows_empty_cell and not any(headings):
             return True
     return False

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import ctypes
+from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Sequence
+from itertools import accumulate
 from typing import Any, NamedTuple
 
 import pypdfium2.raw as pdfium
@@ -17,6 +20,15 @@ class Cell(NamedTuple):
     text: str
     columns: int = 1
     rows: int = 1
+
+
+class Slot(NamedTuple):
+    """What a row has in one column: a cell's ``text``, or a merged cell that goes on there."""
+
+    text: str = ""
+    above: str = ""
+    """The text of the cell that goes on from the row above."""
+    continues_left: bool = False
 
 
 def read_cell(element: Any, text: str) -> Cell:
@@ -33,49 +45,65 @@ def read_cell(element: Any, text: str) -> Cell:
 
 
 def list_irregular(rows: Sequence[Sequence[Cell]], heading: Sequence[Cell]) -> list[bool]:
-    """Return, for each row, whether its cells take other columns than those of the ``heading``."""
+    """Return, for each row, whether a cell begins or ends inside a cell of the ``heading``."""
     irregular = []
     free_from: dict[int, int] = {}  # of each cell of the heading, the first row in which it is free
     for number, row in enumerate(rows):
         free = [column for column in range(len(heading)) if free_from.get(column, 0) <= number]
-        widths = [heading[column].columns for column in free]
-        is_regular = [cell.columns for cell in row] == widths
+        heading_ends = list(accumulate(heading[column].columns for column in free))
+        cell_ends = list(accumulate(cell.columns for cell in row))
+        is_regular = set(cell_ends) <= set(heading_ends) and cell_ends[-1:] == heading_ends[-1:]
         irregular.append(not is_regular)
         if is_regular:
-            for column, cell in zip(free, row, strict=True):
-                free_from[column] = number + cell.rows
+            for column, end in zip(free, heading_ends, strict=True):
+                free_from[column] = number + row[bisect_left(cell_ends, end)].rows
     return irregular
 
 
 def align_rows(rows: Sequence[Sequence[Cell]]) -> list[tuple[str, ...]]:
-    """Each row with an empty cell wherever a merged one goes on; a cell alone stays alone.
+    """Return the texts of ``fill_grid``: an empty one wherever a merged cell goes on."""
+    return [tuple(slot.text for slot in row) for row in fill_grid(rows)]
+
+
+def fill_grid(rows: Sequence[Sequence[Cell]]) -> list[tuple[Slot, ...]]:
+    """Return each row with a slot for every column. A cell that is alone in its row has one slot.
 
     Columns that only merged cells reach into are left out.
     """
-    if all(len(row) == 1 or all(one[1:] == (1, 1) for one in row) for row in rows):
-        return [tuple(cell.text for cell in row) for row in rows]
-    aligned: list[list[str]] = []
+    if all(len(row) == 1 or all(cell[1:] == (1, 1) for cell in row) for row in rows):
+        return [tuple(Slot(cell.text) for cell in row) for row in rows]
+
+    grid: list[list[Slot]] = []
     starts: set[int] = set()
-    alone, taken = set[int](), dict[int, int]()  # of each column, the first row in which it is free
-    for at, row in enumerate(rows):
-        if len(row) == 1 and max(taken.values(), default=0) <= at:
-            alone.add(at)
-        texts: list[str] = []
+    alone: set[int] = set()
+    from_above: dict[int, dict[int, Slot]] = defaultdict(dict)  # by row, and then by column
+    for number, row in enumerate(rows):
+        taken = from_above[number]
+        if len(row) == 1 and not taken:
+            alone.add(number)
+        slots: list[Slot] = []
         for cell in row:
-            while taken.get(len(texts), 0) > at:
-                texts.append("")
-            starts.add(len(texts))
-            taken |= dict.fromkeys(range(len(texts), len(texts) + cell.columns), at + cell.rows)
-            texts += [cell.text, *[""] * (cell.columns - 1)]
-        while taken.get(len(texts), 0) > at:
-            texts.append("")
-        aligned.append(texts)
-    width = max(map(len, aligned))
-    for texts in aligned:  # in a row that began on the page before, a finished cell has no span
-        gap = texts.index("") if "" in texts else len(texts)
-        texts[gap:gap] = [""] * (width - len(texts))
-    used = [at for at in range(width) if at in starts or any(texts[at] for texts in aligned)]
+            while len(slots) in taken:
+                slots.append(taken[len(slots)])
+            starts.add(len(slots))
+            rest = [Slot(continues_left=True)] * (cell.columns - 1)
+            for below in range(number + 1, min(number + cell.rows, len(rows))):
+                from_above[below].update(enumerate([Slot(above=cell.text), *rest], len(slots)))
+            slots += [Slot(cell.text), *rest]
+        while len(slots) in taken:
+            slots.append(taken[len(slots)])
+        grid.append(slots)
+
+    width = max(map(len, grid))
+    for slots in grid:  # in a row that began on the page before, a finished cell has no span
+        gap = next((column for column, slot in enumerate(slots) if not slot.text), len(slots))
+        slots[gap:gap] = [Slot()] * (width - len(slots))
+    used = [
+        column
+        for column in range(width)
+        if column in starts or any(slots[column].text for slots in grid)
+    ]
     return [
-        (rows[at][0].text,) if at in alone else tuple(texts[column] for column in used)
-        for at, texts in enumerate(aligned)
+        (Slot(rows[number][0].text),) if number in alone else tuple(slots[c] for c in used)
+        for number, slots in enumerate(grid)
     ]

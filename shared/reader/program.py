@@ -26,7 +26,7 @@ import pypdfium2.raw as pdfium
 
 from shared.pdf.fonts import ARABIC
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
-from shared.reader.merged_cells import Cell, align_rows, list_irregular, read_cell
+from shared.reader.merged_cells import Cell, fill_grid, list_irregular, read_cell
 from shared.reader.page_content import list_drawn, read_runs
 from shared.reader.screens import PAGES_AT_ONCE, Passage, Screen, Section, screen_of
 from shared.reader.watermark import watermarked
@@ -314,12 +314,21 @@ class _Tags:
 
         passages = []
         irregular = list_irregular(cells, heading) if heading else [False] * len(rows)
-        described = zip(rows, align_rows(cells), irregular, strict=True)
-        for (kind, _), texts, is_irregular in described:
-            passage = Passage(kind, texts, self._tables, is_irregular=is_irregular)
-            if any(texts):
-                passages.append(replace(passage, earlier_headings=earlier_headings))
-                earlier_headings = ()
+        for (kind, _), slots, is_irregular in zip(rows, fill_grid(cells), irregular, strict=True):
+            if not any(slot.text for slot in slots):
+                continue
+            above = tuple(slot.above for slot in slots)
+            passage = Passage(
+                kind,
+                tuple(slot.text for slot in slots),
+                self._tables,
+                is_irregular=is_irregular,
+                earlier_headings=earlier_headings,
+                above=above if any(above) else (),
+                spanned=tuple(column for column, slot in enumerate(slots) if slot.continues_left),
+            )
+            passages.append(passage)
+            earlier_headings = ()
         return passages
 
     def _rows(self, element: Any) -> Iterator[tuple[str, list[Cell]]]:

@@ -52,6 +52,8 @@ def _passage(untrusted: Any) -> Passage:
         leads_to,
         is_irregular=bool(untrusted.get("is_irregular")),
         earlier_headings=tuple(map(str, untrusted.get("earlier_headings", ()))),
+        above=tuple(map(str, untrusted.get("above", ()))),
+        spanned=tuple(map(int, untrusted.get("spanned", ()))),
     )
 
 

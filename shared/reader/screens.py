@@ -29,9 +29,26 @@ class Passage:
     table: int = 0
     leads_to: int = 0
     is_irregular: bool = False
-    """Whether a row's cells are merged otherwise than those of its table's heading row."""
+    """Whether one of a row's cells begins or ends inside a cell of its table's heading row."""
     earlier_headings: tuple[str, ...] = ()
     """For the first row on a page, the heading row that its table has on an earlier page."""
+    above: tuple[str, ...] = ()
+    """For each column, the text of a merged cell that goes on from the row above. Empty if none."""
+    spanned: tuple[int, ...] = ()
+    """The columns in which the merged cell to their left goes on."""
+
+    def get_above(self, column: int) -> str:
+        """Return the text of the merged cell that reaches down into this column of a row."""
+        return self.above[column] if column < len(self.above) else ""
+
+    def count_columns(self, column: int) -> int:
+        """Return how many columns a row's cell takes. It is 0 where another cell goes on."""
+        if column in self.spanned:
+            return 0
+        end = column + 1
+        while end in self.spanned:
+            end += 1
+        return end - column
 
     @property
     def anchor(self) -> str:

@@ -124,8 +124,8 @@ def test_the_answers_of_a_form_do_not_stand_under_its_first_answer(copy, sandbox
     assert list_blocks(page) == [[(None, "Outcome"), (None, "Closed")]]
 
 
-def test_a_cell_across_columns_has_no_heading_and_one_down_rows_shifts_none(copy, sandbox):
-    """Each is in the same Word table."""
+def test_a_merged_cell_stands_under_all_its_headings_and_in_all_its_rows(copy, sandbox):
+    """It is still only once among the page's words."""
     document = docx.Document()
     rows = [HEADINGS, ROW, ["", "No", "A call"], ["Friday", "Away all week", ""]]
     table = add_word_table(document, rows)
@@ -134,8 +134,24 @@ def test_a_cell_across_columns_has_no_heading_and_one_down_rows_shifts_none(copy
     page = released_page(sandbox, copy(save(document)), "pdf", 1)
     first, second, third = list_blocks(page)
     assert first == HEADED
-    assert second[-2:] == [("Seen", "No"), ("Event", "A call")]
-    assert third == [(None, "Friday"), (None, "Away all week")]
+    assert second == [("Seen", "No"), ("Event", "A call")]
+    assert third == [("Day", "Friday"), ("Seen, Event", "Away all week")]
+
+    shown = show(page)
+    [repeated] = shown.xpath("//tbody/tr[2]/*[1]")
+    assert (repeated.get("data-heading"), repeated.get("data-above")) == ("Day", "Monday")
+    assert [cell.get("colspan") for cell in shown.xpath("//tbody/tr[3]/*")] == [None, "2"]
+    assert page.text.count("Monday") == 1
+
+
+def test_a_cell_that_ends_inside_a_heading_has_none(copy, sandbox):
+    """Its columns are not those of the headings."""
+    document = docx.Document()
+    table = add_word_table(document, [["Day", "Seen", "", "Event"], ["Friday", "", "No", "A call"]])
+    table.cell(0, 1).merge(table.cell(0, 2))
+    table.cell(1, 0).merge(table.cell(1, 1))
+    page = released_page(sandbox, copy(save(document)), "pdf", 1)
+    assert list_blocks(page) == [[(None, "Friday"), (None, "No"), (None, "A call")]]
 
 
 @pytest.mark.parametrize(("tag", "headings"), [("th", HEADINGS), ("td", [None] * 3)])
