@@ -95,7 +95,8 @@ class FullStory(Story):
             person.renew_access()
             form = lxml.html.fromstring(person.get(page).text)
             (box,) = form.xpath("//input[@id=//label[strong='Lodger 1']/@for]")
-            person.call("POST", address, page=page, form={box.name: box.get("value")})
+            saved = person.send("POST", address, page=page, form={box.name: box.get("value")})
+            assert person.get(saved.location).status_code == 200, saved.location
         release = self.releases["reviewer"].rpartition("/")[2]
         reviewer.renew_access()
         for item in self.manager.call("GET", self.releases["reviewer"])["items"]:

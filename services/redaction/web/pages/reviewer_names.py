@@ -144,7 +144,8 @@ def _choose(desk: Desk, subject: _Subject) -> _Answer:
         return _refuse(desk, subject, error)
     said = "The list is saved."
     flash(f"{said} Ask a second reader to agree to it." if waits else said, "success")
-    return redirect(request.path, 303)
+    page = url_for("redaction.reviewer_names_page", case=names.case, reviewer=subject.reviewer)
+    return redirect(page, 303)
 
 
 def _agree(desk: Desk, subject: _Subject) -> _Answer:
