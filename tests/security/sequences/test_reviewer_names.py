@@ -311,6 +311,30 @@ def test_professionals_are_ticked_together_and_a_name_is_picked(exchange):
     assert list_names(play(case, "agree-names")) == {"Gwen Probert", "Idris Lloyd"}
 
 
+def test_a_police_officer_is_offered_without_a_collar_number(exchange):
+    """A name that runs on into an address or a telephone number is still not offered."""
+    case = play(Case(exchange), "allow-names")
+    case.register(label="Sergeant", role="professional", names=["DS 5231 Owain Prydderch"])
+    case.register(label="Constable", role="professional", names=["PC Meredith 7714"])
+    others = ["Gwen Tudor 221 Mill Lane", "Gwen Tudor 07700 900123"]
+    case.register(label="Midwife", role="professional", names=others)
+    form = read_form(open_list(case, "manager").text) | {"do": ["professionals"]}
+    send_list(case, "manager", read_form(send_list(case, "manager", form).text))
+    assert list_names(play(case, "agree-names")) == {"Owain Prydderch", "PC Meredith"}
+
+
+def test_part_of_an_informants_name_is_warned_of_under_its_own_label(exchange):
+    """Nobody has said that the two labels are one person."""
+    case = play(Case(exchange), _CONFIRMED)
+    page = f"/documents/{case.make_id('A')}/withhold"
+    passage = {"what": "words", "first": EDITH, "last": EDITH, "reason": "informant"}
+    exchange.send_form(case.make_id("officer"), page, page, **passage, audience="FAMILY:Father")
+    case.register(label="Auntie", role="other", names=["Edith"])
+    case.register(label="Cousin", role="other", names=["Edith Ollerenshaw"])
+    people = list_people(open_list(case, "manager").text)
+    assert ["Warning" in people[label][1] for label in ("Auntie", "Cousin")] == [True, False]
+
+
 def test_no_name_is_offered_after_the_sources_are_destroyed(given):
     """The key of the stored hashes went with them."""
     play(given, "destroy")

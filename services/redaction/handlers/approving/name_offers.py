@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -32,6 +33,7 @@ from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
 _PROFESSIONAL = "professional"
+_WITH_COLLAR_NUMBER = re.compile(r"\S+\s+\d{3,5}\s+(\D+)|(\D+?)\s+\d{3,5}")
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,15 +78,18 @@ def list_offers(
         return []
     hidden = _HiddenFromAll(loaded, rules, open_salt(case, uow, vault))
     reasons = _list_reasons(loaded, rules, uow)
+    people = [*_list_registered(register), *_list_confirmed(loaded, register)]
+    in_secrets = [person for person in people if person.names and reasons[person.label]]
     offers = []
-    for person in (*_list_registered(register), *_list_confirmed(loaded, register)):
+    for person in people:
         names = {}
-        for name in person.names:
-            if _is_only_a_name(name) and not hidden.covers(person.label, name):
+        for name in _list_bare_names(person):
+            if not hidden.covers(person.label, name):
                 name_key = fingerprint(rules.index_key, derive_id(person.identity, name))
                 names[name_key] = name
         if names:
-            withheld_for = tuple(sorted(reasons[person.label]))
+            labels = [other.label for other in in_secrets if _may_be_the_same(person, other)]
+            withheld_for = tuple(sorted({reason for label in labels for reason in reasons[label]}))
             offers.append(
                 Offer(person.label, person.role, names, person.is_registered, withheld_for)
             )
@@ -155,6 +160,29 @@ def _is_confirmed_person(row: Row) -> bool:
         return False
     confirmation = row.confirmation
     return row.state is RowState.TAKEN_OUT and confirmation is not None and confirmation.agreed
+
+
+def _list_bare_names(person: _Person) -> list[str]:
+    """Return a person's names that hold no other detail, and an officer's without her number."""
+    names = list(filter(_is_only_a_name, person.names))
+    for written in person.names if person.role == ROLES[_PROFESSIONAL] else ():
+        match = _WITH_COLLAR_NUMBER.fullmatch(written)
+        name = (match[1] or match[2]) if match else ""
+        if name and _is_only_a_name(name) and not any(_is_part(name, other) for other in names):
+            names.append(name)
+    return names
+
+
+def _may_be_the_same(first: _Person, second: _Person) -> bool:
+    """Return whether either has only names that are part of the other's: "Jo" and "Jo Hill"."""
+    return any(
+        all(any(_is_part(name, full) for full in longer.names) for name in shorter.names)
+        for shorter, longer in ((first, second), (second, first))
+    )
+
+
+def _is_part(name: str, longer: str) -> bool:
+    return set(split_words(name)) <= set(split_words(longer))
 
 
 def _is_only_a_name(name: str) -> bool:
