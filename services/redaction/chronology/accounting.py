@@ -1,6 +1,7 @@
 """Accounts for a whole file: whatever no event uses is listed, with a reason.
 
-The list is what remains when the events' lines are taken away, so no rule can drop a line.
+The list is what remains when the events' lines are taken away, so no rule can drop a line. The
+reasons given here are hints, and ``listing.find_untaken`` lists a paragraph that has none too.
 """
 
 from __future__ import annotations
@@ -8,8 +9,10 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
+from services.redaction.chronology.bodies import find_bodies
 from services.redaction.chronology.columns import Column, by_heading, is_label, is_of_another_table
 from services.redaction.chronology.lines import Line, sort_lines, strip_lines
+from services.redaction.chronology.listing import find_untaken
 from services.redaction.chronology.paragraphs import PART, SHEET_ROW, TEXT
 from services.redaction.chronology.rows import Flag, Reason, Rows, rows_of, take_in
 from services.redaction.chronology.tables import Table, fold_cells, is_example
@@ -29,10 +32,11 @@ def account_for(
 ) -> Rows:
     """The rows of the ``taken`` tables, with every other row, sheet and dated paragraph listed.
 
-    ``taken_in`` are listed lines that a person wants as events; other numbers count for nothing.
+    ``taken_in`` are lines that a person wants as events: untaken ones, or dated titles that have
+    untaken paragraphs under them. Other numbers count for nothing.
     """
     rows, plain = rows_of(taken, lines, paged=paged), strip_lines(lines)
-    used = {at for row in rows.rows for at in (*row.lines, *row.titles, row.band)}
+    used = rows.find_used_lines()
     headings = {fold_cells(plain[one.heading].cells) for one in taken if one.heading >= 0}
     tables = {at: one for one in (*others, *taken) for at in (*one.lines, *one.skipped)}
     own = {at for one in taken for at in (*one.lines, *one.skipped)}
@@ -57,7 +61,12 @@ def account_for(
         for row in rows.rows
     ]
     rows = replace(rows, rows=flagged, listed=list(listed.items()))
-    return take_in(rows, {at: tables.get(at) for at in listed if at in taken_in}, plain)
+    if not taken_in:
+        return rows
+    bodies = find_bodies(rows, plain)
+    offered = find_untaken(rows, lines).keys() | bodies.keys()
+    wanted = {at: tables.get(at) for at in order if at in offered and at in taken_in}
+    return take_in(rows, wanted, plain, bodies)
 
 
 def _find_reason(

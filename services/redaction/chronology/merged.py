@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import lru_cache
-from itertools import count, pairwise, repeat
+from itertools import count, groupby, pairwise, repeat
 from operator import attrgetter
 from typing import NamedTuple
 
@@ -15,10 +15,12 @@ from services.redaction.chronology.columns import Column, is_date
 from services.redaction.chronology.copies import BIRTH, HIDDEN, Copy
 from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.lines import tuples_as
+from services.redaction.chronology.paragraphs import TEXT
 from services.redaction.chronology.rows import FLAGS, GUESSES, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place, strip_headings
 from services.redaction.chronology.titles import says_only_whose
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
+from services.redaction.domain.passages import WITHHELD
 from services.redaction.domain.register import DateStyle
 from shared.system.heap import collector_paused
 from shared.text.folding import fold_case
@@ -66,9 +68,22 @@ class Event(NamedTuple):
     def said(self, role: Column) -> str:
         """The words in the column with this role."""
         if role is Column.EVENT:
-            return self._cell(self.row.event)
+            return self._quote_with_body() if self.row.body else self._cell(self.row.event)
         at = place(self.source.rows.tables[self.row.table][1], role)
         return "" if at == self.row.event else self._cell(at)
+
+    def _quote_with_body(self) -> str:
+        """Return the line that was taken in and the paragraphs under it, each on its own line."""
+        opening = self._cell(self.row.event)
+        # The date has its own column, so neither it nor an email's label "Date" is repeated.
+        is_only_date = self.source.rows.tables[self.row.table][1][self.row.event] is Column.DATE
+        is_label = self.source.copy.lines[self.row.lines[0]].table != TEXT
+        passages = [opening] if opening and not (is_only_date or is_label) else []
+        body = [" ".join(self.source.copy.lines[number].cells).strip() for number in self.row.body]
+        # Passages must not read as neighbours where something between them is withheld.
+        for is_withheld, run in groupby(body, lambda text: text in {"", WITHHELD}):
+            passages += [WITHHELD] if is_withheld else run
+        return "\n".join(passages)
 
     def _cell(self, at: int) -> str:
         lines, own = self.source.copy.lines, self.row.lines
@@ -96,11 +111,12 @@ class Event(NamedTuple):
     def text(self) -> str:
         """All that it says but its dates and times, for searching."""
         roles = self.source.rows.tables[self.row.table][1]
-        if len(self.row.lines) == 1 and self.row.event and not (self.row.titles or self.row.dittos):
+        has_other_lines = self.row.titles or self.row.dittos or self.row.body
+        if len(self.row.lines) == 1 and self.row.event and not has_other_lines:
             cells = zip(self.source.copy.lines[self.row.lines[0]].cells, roles, strict=False)
             return "\n".join([text for text, role in cells if role not in _DATES])  # nearly always
         own = [
-            self._cell(at)
+            self.said(Column.EVENT) if at == self.row.event else self._cell(at)
             for at, role in enumerate(roles)
             if role not in _DATES or at == self.row.event
         ]
@@ -123,7 +139,8 @@ class Event(NamedTuple):
     def kept(self) -> list[str]:
         """The words in it that people decided to leave."""
         row = self.row
-        lines = (*row.lines, *row.titles, *self.source.rows.titles, *(at for _, at in row.dittos))
+        repeated = (at for _, at in row.dittos)
+        lines = (*row.lines, *row.body, *row.titles, *self.source.rows.titles, *repeated)
         return [one for at in lines for one in self.source.copy.kept.get(str(at), ())]
 
     def dates(self, dating: Dating, *, worded: bool = False) -> tuple[str, str]:
@@ -261,10 +278,10 @@ def _events(source: Source) -> Iterator[Event]:
     guarded = {int(one.partition(" ")[0]) for one in source.copy.guarded}
     hidden, births = map(source.copy.find_guarded, (HIDDEN, BIRTH))
     for row in rows:
-        if not lines[row.lines[0]].cells and not any(lines[at].cells for at in row.lines):
+        if not any(lines[at].cells for at in (*row.lines, *row.body)):
             continue
         number += 1
-        if row.band in hidden:
+        if row.band in hidden or (row.body and not lines[row.band].cells):
             yield Event(source, row, number, When(), hidden=True)
         elif row.dated in guarded or not guarded.isdisjoint(row.lines):
             when, birth, covered = _guarded(source, row)

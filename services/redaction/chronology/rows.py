@@ -14,7 +14,7 @@ from collections import defaultdict, deque
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from enum import IntFlag, StrEnum
-from itertools import islice, pairwise, zip_longest
+from itertools import islice, pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
 from services.redaction.chronology.columns import (
@@ -91,6 +91,7 @@ class Reason(StrEnum):
     LOOSE = "loose"
     TITLE = "title"
     OTHER_TABLE = "other-table"
+    OTHER_TEXT = "other-text"
     EMPTY_SHEET = "empty-sheet"
     HANDWRITTEN = "handwritten"
 
@@ -133,7 +134,8 @@ class Row(NamedTuple):
     that tells it: one of the notes, where a form has several and the row fills another.
     ``band`` is the line above that gives it its year, month or day, or -1; its own, where the date
     is from another column. ``titles`` are the lines that head it. ``dittos`` has, for each column
-    that repeats a cell above, the line of that cell.
+    that repeats a cell above, the line of that cell. ``body`` are the paragraphs that came with a
+    line which a person took in.
     """
 
     key: str
@@ -148,14 +150,15 @@ class Row(NamedTuple):
     band: int = -1
     titles: Sequence[int] = ()
     dittos: Sequence[Sequence[int]] = ()
+    body: Sequence[int] = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Rows:
     """A file's rows in the file's order, with the heading line and the columns of each table.
 
-    ``titles`` head all rows. ``listed`` are the lines that no table makes an event, of which a
-    person has made the ``taken_in`` rows.
+    ``titles`` head all rows. ``listed`` are lines that no table makes an event, where a reason is
+    known; ``listing.find_untaken`` has them all. A person has made rows of the ``taken_in`` lines.
     """
 
     tables: Sequence[tuple[int, Sequence[Column]]]
@@ -168,6 +171,12 @@ class Rows:
     def flagged(self) -> int:
         """How many have something to mend."""
         return sum(bool(row.flags & _TO_MEND) for row in self.rows)
+
+    def find_used_lines(self) -> set[int]:
+        """Return the lines that are part of an event, or give it its title or date."""
+        return {
+            number for row in self.rows for number in (*row.lines, *row.body, *row.titles, row.band)
+        }
 
     def to_bytes(self) -> bytes:
         """For sealing; most dates stand in several rows and are written once."""
@@ -184,9 +193,10 @@ class Rows:
         whens = tuples_as(When, raw)
         for row in rows:
             row[3] = whens[row[3]]
+        has_every_field = not rows or len(rows[0]) == len(Row._fields)  # earlier releases had fewer
         return cls(
             [(heading, tuple(map(Column, roles))) for heading, roles in tables],
-            tuples_as(Row, rows) if more else [Row(*row) for row in rows],
+            tuples_as(Row, rows) if has_every_field else [Row(*row) for row in rows],
             titles,
             [(at, Reason(reason)) for at, reason in listed],
             taken_in,
@@ -225,8 +235,16 @@ def rows_of(tables: Sequence[Table], lines: Sequence[Line], *, paged: bool = Fal
     return Rows([(one.heading, one.columns) for one in tables], rows, common)
 
 
-def take_in(rows: Rows, wanted: Mapping[int, Table | None], lines: Sequence[Line]) -> Rows:
-    """The rows and, after them, one for each wanted line; each is given with its table, if any."""
+def take_in(
+    rows: Rows,
+    wanted: Mapping[int, Table | None],
+    lines: Sequence[Line],
+    bodies: Mapping[int, Sequence[int]] | None = None,
+) -> Rows:
+    """The rows and, after them, one for each wanted line; each is given with its table, if any.
+
+    A line brings its paragraphs from ``bodies``, up to the first that is wanted in its own right.
+    """
     tables, made = list(rows.tables), list(rows.rows)
     for at, table in wanted.items():
         cells = lines[at].cells
@@ -237,9 +255,9 @@ def take_in(rows: Rows, wanted: Mapping[int, Table | None], lines: Sequence[Line
         when = find_date(date or "\n".join(cells))._replace(uncertain=True)
         flags = int(Flag.DATE_ELSEWHERE if when.start else Flag.DATE)
         key = secrets.token_hex(8)
-        made.append(
-            Row(key, len(tables), (at,), when, _UNNUMBERED, len(made), flags, at, event, at)
-        )
+        body = tuple(takewhile(lambda number: number not in wanted, (bodies or {}).get(at, ())))
+        row = Row(key, len(tables), (at,), when, _UNNUMBERED, len(made), flags, at, event, at)
+        made.append(row._replace(body=body))
         tables.append((table.heading if table else -1, roles))
     return replace(rows, tables=tables, rows=made, taken_in=list(wanted))
 

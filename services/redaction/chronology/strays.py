@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from services.redaction.chronology.accounting import account_for
 from services.redaction.chronology.lines import Line, read_lines
-from services.redaction.chronology.listing import DOUBTED
+from services.redaction.chronology.listing import DOUBTED, find_untaken
 from services.redaction.chronology.rows import Rows
 from services.redaction.chronology.tables import Table, tables_in
 from services.redaction.domain.reading import Reading
@@ -15,7 +15,7 @@ from services.redaction.domain.reading import Reading
 def find_stray_pages(rows: Rows, lines: Sequence[Line]) -> list[int]:
     """The page of each listed line below the first row that may be an event, or part of one."""
     first = min((lines[row.lines[0]].block for row in rows.rows), default=float("inf"))
-    doubted = (at for at, reason in rows.listed if reason in DOUBTED and at not in rows.taken_in)
+    doubted = (at for at, reason in find_untaken(rows, lines).items() if reason in DOUBTED)
     return [lines[at].page for at in doubted if lines[at].block > first]
 
 

@@ -12,7 +12,8 @@ from shared.ports.records import Record
 class ChronologyFile:
     """The chronology in the item ``id``; ``object`` holds the lines of its tables, with names.
 
-    It is ``confirmed`` once a person has confirmed the columns of every table that is taken.
+    It is ``confirmed`` once a person has confirmed the columns of every table that is taken. One
+    without ``rows`` that is not confirmed has dated messages, which nobody has looked at.
     """
 
     id: str

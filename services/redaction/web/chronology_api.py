@@ -50,7 +50,7 @@ class ChronologyFileSchema(_FilterSchema):  # type: ignore[valid-type, misc]
 
 
 class IncompleteFileSchema(Schema):
-    """A file that ``gave`` "none" or "some" events; of the latter, ``passages`` were left out."""
+    """A file that ``gave`` "none" or "some" events; of the latter, ``passages`` are in none."""
 
     reference = fields.String()
     gave = fields.String()

@@ -82,8 +82,8 @@ class Case:
         assert answer.status_code == 200, answer.text
         return answer.json["rows"]
 
-    def withhold(self, document, words):
-        """The officer withholds some words from all relatives."""
+    def withhold(self, document, words, audience="FAMILY"):
+        """The officer withholds some words from all relatives, or from another audience."""
         [item] = self.site.items(document)
         start = reviews.open_reading(item, self.site.vault, Actor("t", "t")).text.index(words)
         self.site.withhold(
@@ -92,6 +92,6 @@ class Case:
             item=item.id,
             start=start,
             end=start + len(words),
-            audiences=["FAMILY"],
+            audiences=[audience],
             reason="informant",
         )

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
+from services.redaction.chronology.bodies import find_bodies
 from services.redaction.chronology.columns import Column, by_heading, is_date, is_prose
-from services.redaction.chronology.lines import Line, read_lines
-from services.redaction.chronology.listing import DOUBTED, REASONS, find_places
+from services.redaction.chronology.lines import Line, read_lines, strip_lines
+from services.redaction.chronology.listing import DOUBTED, REASONS, find_places, find_untaken
 from services.redaction.chronology.paragraphs import TEXT
-from services.redaction.chronology.rows import FLAGS, Rows
+from services.redaction.chronology.rows import FLAGS, Reason, Rows
 from services.redaction.chronology.strays import find_stray_pages
 from services.redaction.chronology.tables import cell, place
 from services.redaction.chronology.when import in_words
@@ -65,13 +66,20 @@ class ShownTable:
 
 @dataclass(frozen=True, slots=True)
 class ListedLine:
-    """A line that no table makes an event; ``line`` names it for being ``taken_in``."""
+    """A line that no table makes an event; ``line`` names it for being ``taken_in``.
+
+    It then brings the ``body`` paragraphs under it. One that ``came_with_another`` is in that
+    line's event. ``position`` puts the lines in the file's order.
+    """
 
     line: int
     place: str
     reason: str
     begins: str
     taken_in: bool
+    body: int = 0
+    came_with_another: bool = False
+    position: int = 0
 
 
 @dataclass(frozen=True, slots=True)
@@ -111,7 +119,7 @@ def target_of(document: str, uow: UnitOfWork) -> Target:
 
 
 def understood(document: str, who: Subject, workshop: Workshop) -> list[Understood]:
-    """Each file of the document with a table or a dated paragraph; the opening is on the log."""
+    """Each file of the document with a table or any text; the opening is on the log."""
     with workshop.units() as uow:
         review, items = uow.get(Review, document), readable_items(document, uow)
         target = target_of(document, uow)
@@ -128,8 +136,9 @@ def understood(document: str, who: Subject, workshop: Workshop) -> list[Understo
         found = found_in(lines, review, workshop)
         taken_in = open_rows(files[item.id], workshop.vault).taken_in if item.id in files else ()
         rows = read_rows(item, found, lines, taken_in)
-        if found or rows.listed:
-            made.append(_understood(item, found, rows, lines, words=words))
+        file = _understood(item, found, rows, lines, words=words)
+        if file.tables or file.listed:
+            made.append(file)
     return made
 
 
@@ -160,14 +169,27 @@ def _understood(
 
 def _list_lines(rows: Rows, lines: Sequence[Line], *, words: bool) -> list[ListedLine]:
     """Those that were taken in come first, then those that may be events."""
-    places, taken = find_places(lines, dict(rows.listed)), set(rows.taken_in)
-    listed = sorted(rows.listed, key=lambda one: (one[0] not in taken, one[1] not in DOUBTED))
-    return [
+    taken = set(rows.taken_in)
+    # She may untick a line, so she is offered all that the tables alone leave untaken.
+    of_tables = replace(rows, rows=[row for row in rows.rows if row.lines[0] not in taken])
+    bodies = find_bodies(of_tables, strip_lines(lines))
+    reasons = find_untaken(of_tables, lines) | dict.fromkeys(bodies, Reason.DATED)
+    in_bodies = {number for row in rows.rows for number in row.body}
+    places = find_places(lines, reasons)
+    listed = [
         ListedLine(
-            at, places[at].describe(), REASONS[why], _begins(lines[at].cells) * words, at in taken
+            line=number,
+            place=place_in_file.describe(),
+            reason=REASONS[reasons[number]],
+            begins=_begins(lines[number].cells) if words else "",
+            taken_in=number in taken,
+            body=len(bodies.get(number, ())),
+            came_with_another=number in in_bodies,
+            position=position,
         )
-        for at, why in listed
+        for position, (number, place_in_file) in enumerate(places.items())
     ]
+    return sorted(listed, key=lambda line: (not line.taken_in, reasons[line.line] not in DOUBTED))
 
 
 def _table(found: Found, lines: Sequence[Line], *, words: bool) -> ShownTable:

@@ -7,9 +7,10 @@ from dataclasses import dataclass, replace
 
 from services.redaction.chronology import tables
 from services.redaction.chronology.accounting import account_for
+from services.redaction.chronology.bodies import find_bodies
 from services.redaction.chronology.columns import CALLED, Column
 from services.redaction.chronology.copies import Copy
-from services.redaction.chronology.lines import Line, read_lines
+from services.redaction.chronology.lines import Line, read_lines, strip_lines
 from services.redaction.chronology.paragraphs import TEXT
 from services.redaction.chronology.rows import Rows, with_keys_of
 from services.redaction.chronology.tables import Table
@@ -35,6 +36,7 @@ from shared.records.newest import keep_newest
 
 MERGER = Actor("redaction", "merge-chronology")
 _ROWS = "chronology-rows"
+_LEAST_MESSAGES = 2  # Every letter and email has one date of its own.
 ALL_LINES = ".text"
 """Ends the id of sealed lines that include the text outside tables; those of 0.2.0 do not."""
 
@@ -99,7 +101,7 @@ def count_unconfirmed(case: str, uow: UnitOfWork) -> int:
     if not uow.count(ChronologyFile, case=case, confirmed=False):
         return 0
     files = current_files(case, uow)
-    return len({file.document for file in files if file.rows and not file.confirmed})
+    return len({file.document for file in files if not file.confirmed})
 
 
 def readable_items(document: str, uow: UnitOfWork) -> list[Item]:
@@ -190,7 +192,9 @@ def confirm(
         raise Invalid("columns-invalid", "Add only lines that are listed for this file.")
     every = {one.id: (one, its) for one, its in [(item, review), *others]}
     files = [
-        _file(one, its, "", workshop, told, taken_in=taken_in if one.id == item.id else None)
+        _file(one, its, "", workshop, told, taken_in=taken_in, is_answered=True)
+        if one.id == item.id
+        else _file(one, its, "", workshop, told)
         for one, its in every.values()
     ]
     facts: dict[str, str | int] = {"actor": person, "document": review.id, "tables": len(told)}
@@ -218,8 +222,12 @@ def _file(
     told: Mapping[str, Sequence[str]],
     *,
     taken_in: Collection[int] | None = None,
+    is_answered: bool = False,
 ) -> ChronologyFile | None:
-    """The record of a file as it should be now; None for one that never held a chronology."""
+    """The record of a file as it should be now; None for one that never held a chronology.
+
+    A file with several dated messages and no rows waits until a person has answered for it.
+    """
     vault = workshop.vault
     with workshop.units() as uow:
         known = next(iter(uow.find(ChronologyFile, id=item.id)), None)
@@ -227,7 +235,8 @@ def _file(
     lines = read_lines(open_reading(item, vault, MERGER))
     found = found_in(lines, review, workshop, told)
     taken = [one for one in found if one.taken]
-    if not (taken or known or before or taken_in):
+    has_messages = not taken and _count_messages(lines) >= _LEAST_MESSAGES
+    if not (taken or known or before or taken_in or has_messages):
         return None
     own = {tuple(line.cells) for line in lines}
     candidates = (
@@ -242,8 +251,9 @@ def _file(
         again = {at for at, line in enumerate(lines) if tuple(line.cells) in chosen}
         taken_in = was.taken_in if known else again
     keyed = rows = read_rows(item, found, lines, taken_in)
-    if not rows.rows and not known:
+    if not (rows.rows or known or has_messages):
         return None
+    is_answered = is_answered or bool(rows.rows) or bool(known and known.confirmed)
     if earlier:  # while no table is taken, the rows from before are kept for their keys
         keyed = (
             with_keys_of(rows, lines, was, its_lines) if rows.rows else replace(was, taken_in=())
@@ -259,11 +269,16 @@ def _file(
         sealed_rows=vault.seal_value(item.case, _ROWS, keyed.to_bytes()),
         rows=len(rows.rows),
         flagged=rows.flagged,
-        confirmed=all(one.confirmed for one in taken),
+        confirmed=is_answered if has_messages else all(one.confirmed for one in taken),
         revision=known.revision if known else 0,
     )
     vault.seal(file.object, lines_context(file), [Copy(lines).to_bytes()], MERGER)
     return file
+
+
+def _count_messages(lines: Sequence[Line]) -> int:
+    """Return how many dated lines have paragraphs under them."""
+    return len(find_bodies(Rows((), ()), strip_lines(lines)))
 
 
 def _earlier(review: Review, uow: UnitOfWork) -> list[ChronologyFile]:

@@ -100,13 +100,13 @@ class Chronology:
     readable: Sequence[ReadableFile] = ()
 
     def list_shortfalls(self) -> list[tuple[ReadableFile, Shortfall]]:
-        """Return the viewer's files that gave no events, or that may have more than they gave."""
+        """Return the viewer's files that gave no events, or that have text besides them."""
         giving = {event.source.id: event.source for event in self.events}
         found = []
         for file in self.readable:
             if file.item.id not in giving:
                 found.append((file, Shortfall(file.cited, file.sender)))
-            elif passages := count_passages_left(giving[file.item.id], self.viewer.audience):
+            elif passages := count_passages_left(giving[file.item.id]):
                 found.append((file, Shortfall(file.cited, file.sender, passages)))
         return found
 

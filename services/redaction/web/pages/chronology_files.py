@@ -82,7 +82,7 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
     @guarded(Action.CHRONOLOGY_CONFIRM, get_case_target)
     def files(case: str) -> str:
         with workshop.units() as uow:
-            found = [one for one in current_files(case, uow) if one.rows]
+            found = [one for one in current_files(case, uow) if one.rows or not one.confirmed]
             reviews = uow.find(Review, case=case, state=UNDER_REVIEW, order_by="number")
             titles = titles_of([one.id for one in reviews], uow)
         holding = {one.document for one in found}
@@ -132,6 +132,7 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
             form=form,
             errors=errors,
             ticked=ticked,
+            shows_all=request.args.get("lines") == "all",
             meanings={CALLED[role]: _MEANINGS[role] for role in Column},
         )
         return page, 422 if errors else 200

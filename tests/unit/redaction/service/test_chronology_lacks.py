@@ -92,18 +92,20 @@ def test_an_attachment_counts_as_a_document(case):
     assert list_incomplete(case, MANAGER) == {"P-01": "none"}
 
 
-@pytest.mark.parametrize("withheld", [LATER_CALL, "9 March 2016"])
-def test_that_a_document_gave_only_some_rests_on_the_readers_own_copy(case, withheld):
-    """A relative who cannot read a passage's date is not told that it has one."""
+@pytest.mark.parametrize(
+    ("withheld", "told"), [(LATER_CALL, {}), ("9 March 2016", {"doc-p": "some"})]
+)
+def test_that_a_document_gave_only_some_rests_on_the_readers_own_copy(case, withheld, told):
+    """A relative is told of a passage if she can read some of it, with or without its date."""
     send_parts(case, "doc-p", "police", [[HEADINGS, *HEALTH[:2]], LATER_CALL])
     case.confirm("doc-p")
     case.withhold("doc-p", withheld)
     case.share("doc-p")
 
     assert list_incomplete(case, REVIEWER) == {"doc-p": "some"}
-    assert "only part of: doc-p (Police) : 1 other passage" in read_notice(case, REVIEWER)
+    assert "doc-p (Police) : 1 passage is in no event" in read_notice(case, REVIEWER)
     assert case.rows(MOTHER)
-    assert list_incomplete(case, MOTHER) == {}
+    assert list_incomplete(case, MOTHER) == told
 
 
 def test_a_relative_cannot_tell_a_document_with_dated_notes_from_one_without(case):
@@ -199,5 +201,5 @@ def test_a_long_list_is_folded_under_its_counts(case):
     for number in range(9):
         send_parts(case, f"doc-{number}", "police", [f"This is letter {number} of the series."])
     notice = read_notice(case, MANAGER)
-    assert "Of your 10 documents from agencies, 9 gave no events and 0 gave only some" in notice
+    assert "Of your 10 documents from agencies, 9 gave no events and 0 have other text" in notice
     assert notice.count("(Police)") == 9
