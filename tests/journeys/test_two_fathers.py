@@ -100,7 +100,7 @@ def test_four_bundles_differ_by_their_own_and_a_broken_withholding_fails_the_pro
         withhold(site, B, start=text.index(said), end=text.index(said) + len(said))
     with monkeypatch.context() as broken:
         broken.setattr(pipeline, "with_withheld", lambda _text, labels, _withheld: labels)
-        broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes, _chosen: boxes)
+        broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes, *_rest: boxes)
         site.through("doc-1", B)
     (stopped,) = site.editions("doc-1", EditionState.BLOCKED)
     assert (stopped.reason, stopped.places) == ("verifier-found", ("withheld passage page 1",))

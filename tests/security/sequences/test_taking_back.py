@@ -178,9 +178,10 @@ def test_leaving_out_for_the_first_time_closes_no_record_and_says_where_he_reads
 
     officer = Choosing(case, "note").show("on time").go_to("termination").press("leave-out")
     for said in (officer.text, officer.go_to("termination").text):
-        assert "Father can already read" in said
-        assert "H-01" in said
-        assert "H-02" not in said
+        # A stop may name H-02, since the same words were left out there.
+        readable_in = said.partition("Father can already read")[2].partition("The same words")[0]
+        assert "H-01" in readable_in
+        assert "H-02" not in readable_in
     assert "can already read" not in officer.go_to("rent").press("leave-out").text
     officer.submit()
     Checking(case, "note").confirm_all()

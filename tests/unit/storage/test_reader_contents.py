@@ -33,4 +33,5 @@ def test_each_entry_is_a_link_to_its_heading(room):
         address, _, anchor = link.get("href").partition("#")
         page = lxml.html.fromstring(father.browser.get(address).text)
         assert page.xpath(f"//*[@data-page={number}]//h3[@id='{anchor}']/text()") == [link.text]
-    assert page.xpath("//*[@role='region'][@tabindex]/table/@class") == ["govuk-table"]
+    [table] = page.xpath("//*[@role='region'][@tabindex]/table")
+    assert "govuk-table" in table.classes

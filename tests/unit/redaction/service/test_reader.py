@@ -227,7 +227,7 @@ def test_attachments_and_tables_are_read_too(real: Site):
     real.through("doc-1", "PANEL", "PARTNER")
     for view, name in (("names", "Becky"), ("panel", "[Mother]")):
         page = manager.get(f"{READ}?item=doc-1.v1.0.1&as={view}")
-        last = page.rpartition("<tr>")[2].partition("</tr>")[0]
+        last = page.rpartition('<tr role="row"')[2].partition(">")[2].partition("</tr>")[0]
         assert [said(cell) for cell in re.split("</t[dh]>", last)[:-1]] == ["Monday", "", name]
     assert '<th scope="col"' in manager.get(f"{READ}?item=doc-1.v1.0.2&as=partners")
     real.accept("doc-2", b"Another document, long enough to be text.")

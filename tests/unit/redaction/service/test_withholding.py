@@ -56,7 +56,7 @@ def test_every_kind_of_edition_leaves_it_out_and_the_proof_would_find_it(
     withhold(site, audience)
     with monkeypatch.context() as broken:
         broken.setattr(pipeline, "with_withheld", lambda _text, labels, _withheld: labels)
-        broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes, _chosen: boxes)
+        broken.setattr(pipeline, "with_covers", lambda _reading, _withheld, boxes, *_rest: boxes)
         site.through("doc-1", audience)
     (stopped,) = site.editions("doc-1", EditionState.BLOCKED)
     assert {place.split(" page")[0] for place in stopped.places} == {"withheld passage"}
