@@ -105,6 +105,17 @@ def test_the_outline_starts_with_the_child_and_a_final_report_needs_the_required
     assert [one.body for one in review.site.events("report.finished")] == [{"document": paper}]
 
 
+def test_the_first_file_is_the_draft_and_not_one_of_its_pictures(review):
+    """Their ids are made in the same millisecond, so either may sort first."""
+    review.prove()
+    picture, document = "edition-0", review.document.id
+    with review.site.unit() as uow:
+        uow.add(EditionNote(picture, review.case, document, "PARTNER", EditionState.PROVED, START))
+        uow.add(EditionFile(picture, review.case, 1, f"{picture}.picture", "0" * 64, "pdf"))
+    review.ask_to_check()
+    assert review.police.get(f"{review.first}/draft/file").data == REDACTED
+
+
 def test_an_agency_gets_the_partners_edition_only_while_it_is_asked_and_the_draft_stands(review):
     """No other edition will do; a withdrawn one, or a newer draft, ends it."""
     file = f"{review.first}/draft/file"

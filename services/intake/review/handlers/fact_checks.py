@@ -21,6 +21,7 @@ from shared.domain.errors import Invalid
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext
+from shared.sealed.edition_pictures import is_paper_picture
 
 ASKED, COMMENT = "fact-check", "draft-comment"
 CONFIRMED, ANSWER = "draft-confirmed", "comment-answer"
@@ -49,9 +50,10 @@ class Reply:
 
 
 def files_of(document: str, uow: UnitOfWork) -> list[EditionFile]:
-    """The proved editions of a document that agencies may be given."""
+    """The proved editions of a document that agencies may be given, with its pictures last."""
     notes = uow.find(EditionNote, document=document, audience=AUDIENCE, state=EditionState.PROVED)
-    return uow.find(EditionFile, id=[one.id for one in notes], order_by="id")
+    files = uow.find(EditionFile, id=[note.id for note in notes], order_by="id")
+    return sorted(files, key=lambda file: is_paper_picture(file.object))
 
 
 def fact_check(at: Recording) -> FactCheck | None:
