@@ -21,6 +21,8 @@ from shared.settings import PREFIX, Settings, load_settings
 USER = "lockgate"
 SERVERS = ("clamav-daemon", "nginx")
 SIGNATURE_UPDATER = "clamav-freshclam"
+_RIVAL_UPDATERS = ("clamav-freshclam-once.timer", "clamav-freshclam-once.service")
+_PACKAGED_UNITS = Path("/usr/lib/systemd/system")
 _SYSTEMD = Path("/run/systemd/system")
 _LOCK = Path("/run/lockgate-site.lock")
 _NIGHTLY_JOBS = ("lockgate-backup.service", "lockgate-fsck.service")
@@ -156,6 +158,10 @@ def start_servers() -> None:
             run("service", name, "restart")
         return
     run("systemctl", "daemon-reload")
+    # Debian 13 also starts these at boot. They have no proxy, and they take the lock on
+    # freshclam's log, without which the updater that has the proxy exits.
+    if rivals := [unit for unit in _RIVAL_UPDATERS if (_PACKAGED_UNITS / unit).exists()]:
+        run("systemctl", "disable", "--now", *rivals)
     # Debian 13's package leaves clamd disabled, so a reboot would stop every upload.
     units = (_SIGNATURE_WATCH, *SERVERS, SIGNATURE_UPDATER)
     run("systemctl", "enable", *units)

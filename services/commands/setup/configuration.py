@@ -19,6 +19,7 @@ _UNIT_FOLDER = Path("/etc/systemd/system")
 _SIGNATURE_WATCH = "lockgate-antivirus.path"
 _RELEASES = "-releases"
 _HTTP_PORT = 80
+_IPV6_ADDRESSES = Path("/proc/net/if_inet6")
 _FOR_FRESHCLAM = {
     "HTTPS_PROXY": "https_proxy",
     "NO_PROXY": "no_proxy",
@@ -98,16 +99,25 @@ def _render_proxy(variables: Mapping[str, str]) -> str:
     )
     services = {one.upper(): f"127.0.0.1:{variables['LOCKGATE_PORT']}" for one in SERVICES}
     site = Template((_DEPLOY / "proxy/site.conf.template").read_text()).safe_substitute(
-        services, LISTEN=f"{address.port or 443} ssl", TLS="\n    ".join(lines)
+        services, LISTEN=_listen_on(f"{address.port or 443} ssl"), TLS="\n    ".join(lines)
     )
     if address.port == _HTTP_PORT:
         return site
-    # Debian's welcome page listens on IPv6 too, which a browser tries first.
-    listen = "listen 80; listen [::]:80;" if Path("/proc/net/if_inet6").exists() else "listen 80;"
     redirect = Template((_DEPLOY / "systemd/nginx/redirect.conf").read_text())
     return site + redirect.safe_substitute(
-        LISTEN=listen, HOST=address.hostname, ORIGIN=f"https://{address.netloc}"
+        LISTEN=_listen_on(str(_HTTP_PORT)),
+        HOST=address.hostname,
+        ORIGIN=f"https://{address.netloc}",
     )
+
+
+def _listen_on(port: str) -> str:
+    """Return what follows nginx's ``listen``, for a port and its options.
+
+    A browser tries IPv6 first. But nginx does not start if it is told to listen there on a kernel
+    without IPv6, and only such a kernel lacks the file of addresses.
+    """
+    return f"{port}; listen [::]:{port}" if _IPV6_ADDRESSES.exists() else port
 
 
 def _set_lines(file: Path, lines: Sequence[str]) -> str:
