@@ -36,6 +36,7 @@ def check_site(settings: Settings, service: str) -> Iterator[Check]:
     """Yield the checks of a site that systemd runs. A trial on the same machine has none."""
     if machine.has_systemd() and (units := _list_units(settings, service)):
         yield _check_enabled(units, ("systemctl",))
+        yield _check_running(units, ("systemctl",))
     if settings.data_dir == Path("/var/lib", LIVE) and (count := count_pilot_cases()):
         yield Check(
             "pilot",
@@ -63,13 +64,31 @@ def _list_units(settings: Settings, service: str) -> list[str]:
 
 
 def _check_enabled(units: Sequence[str], systemctl: Sequence[str]) -> Check:
-    name, disabled = "units", []
-    for unit in units:
-        asked = [*systemctl, "is-enabled", unit]
-        answer = subprocess.run(asked, capture_output=True, text=True, check=False)  # noqa: S603 - fixed commands
-        if answer.stdout.strip() != "enabled":
-            disabled.append(unit)
+    name = "units"
+    disabled = [unit for unit in units if _ask_state(systemctl, "is-enabled", unit) != "enabled"]
     if not disabled:
-        return Check(name, OK, f"all {len(units)} start again after a reboot")
+        return Check(name, OK, f"all {len(units)} are enabled to start after a reboot")
     found = f"not enabled, so a reboot does not start them: {', '.join(disabled)}"
     return Check(name, BROKEN, found, f"as root: systemctl enable --now {' '.join(disabled)}")
+
+
+def _check_running(units: Sequence[str], systemctl: Sequence[str]) -> Check:
+    """A stopped unit is not called broken: runbooks also ask `doctor` about a stopped site."""
+    name = "running units"
+    states = {unit: _ask_state(systemctl, "is-active", unit) for unit in units}
+    if not any(states.values()):  # on a machine without D-Bus, systemd answers only root
+        advice = f"as root: systemctl is-active {' '.join(units)}"
+        return Check(name, ATTENTION, "systemd does not tell this user which units run", advice)
+    stopped = [unit for unit, state in states.items() if state not in {"active", "reloading"}]
+    if not stopped:
+        return Check(name, OK, f"all {len(units)} are running")
+    found = ", ".join(f"{unit} ({states[unit]})" for unit in stopped)
+    advice = f"as root, see why: systemctl status {' '.join(stopped)}"
+    if machine.SIGNATURE_UPDATER in stopped:
+        advice += "; then docs/runbooks/antivirus-down.md#old-signatures"
+    return Check(name, ATTENTION, f"not running: {found}", advice)
+
+
+def _ask_state(systemctl: Sequence[str], question: str, unit: str) -> str:
+    asked = [*systemctl, question, unit]
+    return subprocess.run(asked, capture_output=True, text=True, check=False).stdout.strip()  # noqa: S603 - fixed commands

@@ -49,3 +49,22 @@ def made_units(tmp_path):
     for name in names:
         (folder / name).write_text("[Service]\nExecStart=true\n[Install]\nWantedBy=a.target\n")
     return names
+
+
+@pytest.mark.parametrize(
+    ("nginx", "updater", "verdict", "finding"),
+    [
+        ("active", "active", "ok", "all 2 are running"),
+        ("reloading", "failed", "attention", "not running: clamav-freshclam (failed)"),
+        ("activating", "active", "attention", "not running: nginx (activating)"),
+        ("", "", "attention", "systemd does not tell this user which units run"),
+    ],
+)
+def test_a_unit_that_does_not_run_is_named(nginx, updater, verdict, finding):
+    """A script gives systemctl's answers, because only a booted systemd has any."""
+    from services.commands.doctor._site import _check_running
+
+    script = f'case "$1 $2" in "is-active nginx") echo {nginx};; is-active*) echo {updater};; esac'
+    check = _check_running(["nginx", "clamav-freshclam"], ("sh", "-c", script, "systemctl"))
+    assert (check.verdict, check.finding) == (verdict, finding)
+    assert ("antivirus-down.md" in check.do) == (updater == "failed")
