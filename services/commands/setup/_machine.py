@@ -13,6 +13,7 @@ from pathlib import Path
 
 import requests
 
+from services.commands.setup.answers import _OF_THE_NETWORK
 from services.commands.setup.configuration import _SIGNATURE_WATCH, CLAMD_PROFILE, UNITS
 from shared.adapters.http_client import open_session
 from shared.domain.errors import Conflict, Unavailable
@@ -130,6 +131,18 @@ def read_proxy_answers() -> dict[str, str]:
         if value := os.environ.get(name) or os.environ.get(name.lower()):
             found[name] = value
     return found
+
+
+def add_site_network(variables: Mapping[str, str]) -> dict[str, str]:
+    """Return root's environment, with the site's network variables where root has set none."""
+    environment = dict(os.environ)
+    for name in _OF_THE_NETWORK:
+        if name not in environment and variables.get(name.upper()):
+            environment.setdefault(name.upper(), variables[name.upper()])
+    if variables.get("HTTPS_PROXY") and variables.get("SSL_CERT_FILE"):
+        # The proxy may inspect TLS, and Debian 12's pip does not read SSL_CERT_FILE.
+        environment.setdefault("PIP_CERT", variables["SSL_CERT_FILE"])
+    return environment
 
 
 # --- units ----------------------------------------------------------------------------------------

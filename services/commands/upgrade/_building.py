@@ -12,9 +12,10 @@ import shutil
 import subprocess
 import tarfile
 import zlib
+from collections.abc import Mapping
 from pathlib import Path
 
-from services.commands.setup._machine import failed, run
+from services.commands.setup._machine import add_site_network, failed, run
 from services.commands.upgrade._progress import say
 from services.commands.upgrade._releases import (
     format_version,
@@ -71,8 +72,13 @@ def _refuse(why: str) -> Invalid:
     return Invalid("upgrade-archive", f"{why} Nothing has been changed.")
 
 
-def build_release(archive: Path, program: Path, home: Path, lock: int) -> None:
-    """Unpack and build it in ``program``, unless that is done. A failure leaves nothing there."""
+def build_release(
+    archive: Path, program: Path, home: Path, lock: int, variables: Mapping[str, str] | None = None
+) -> None:
+    """Unpack and build it in ``program``, unless that is done. A failure leaves nothing there.
+
+    Downloads use the proxy and the authorities that the site's ``variables`` name.
+    """
     if (program / _BUILT).exists():
         return
     if program.exists():
@@ -80,17 +86,18 @@ def build_release(archive: Path, program: Path, home: Path, lock: int) -> None:
     program.parent.mkdir(exist_ok=True)
     check_room(program.parent, measure(home.resolve()))
     say(f"Building the new version in {program}. The site keeps running.")
+    environment = add_site_network(variables or {})
     program.mkdir()
     try:
         run(
             "tar", "--extract", "--no-same-owner", "--no-same-permissions", "--strip-components=1",
             f"--file={archive}", f"--directory={program}",
         )  # fmt: skip
-        _build(lock, "make", "--no-print-directory", "--directory", program, "venv")
+        _build(lock, environment, "make", "--no-print-directory", "--directory", program, "venv")
         if (home / _MODELS).is_dir():
             # Links cost no room. A model is replaced as a whole, so neither copy changes the other.
             shutil.copytree(home / _MODELS, program / _MODELS, copy_function=os.link)
-            _build(lock, program / ".venv/bin/lockgate", "models", "fetch")
+            _build(lock, environment, program / ".venv/bin/lockgate", "models", "fetch")
         os.sync()  # or a power cut could leave the mark on a folder of empty files
         write_whole(program / _BUILT, [])
     except BaseException:
@@ -98,9 +105,9 @@ def build_release(archive: Path, program: Path, home: Path, lock: int) -> None:
         raise
 
 
-def _build(lock: int, *words: str | Path) -> None:
-    """Run it with root's proxy and terminal. It holds the lock too, in case it outlives us."""
-    if subprocess.run(words, pass_fds=[lock], check=False).returncode:  # noqa: S603 - fixed commands
+def _build(lock: int, environment: Mapping[str, str], *words: str | Path) -> None:
+    """Run it on root's terminal. It holds the lock too, in case it outlives us."""
+    if subprocess.run(words, env=environment, pass_fds=[lock], check=False).returncode:  # noqa: S603 - fixed commands
         raise failed("The new version could not be built: see above. The site is as it was.")
 
 

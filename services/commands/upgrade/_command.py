@@ -31,7 +31,7 @@ def upgrade_site(archive: Path) -> None:
     os.umask(0o022)
     with machine.holding_site() as lock, machine.naming_file_errors():
         program = check_archive(archive, home)
-        build_release(archive, program, home, lock)
+        build_release(archive, program, home, lock, variables)
         if program == PROGRAM:
             # Not at the top: it needs this release's packages, which the first half may lack.
             from services.commands.upgrade._replacing import replace_site  # noqa: PLC0415
