@@ -439,6 +439,9 @@ services:
     image: ${CLAMD_IMAGE:-clamav/clamav-debian:1.4.6@sha256:03a2f641117f0a8c908bac65a63c5e1e4695badc52a340c9d30397d7cebb9154}
     user: "1000:1000"
     entrypoint: [/init-unprivileged]  # the usual one writes outside of /tmp
+    environment:  # for freshclam, behind a proxy
+      HTTPS_PROXY:
+      NO_PROXY:
     mem_limit: 4g
     tmpfs: ["/tmp:size=1g,mode=1777", "/var/log/clamav:size=64m,mode=1777"]
     healthcheck:
@@ -557,6 +560,7 @@ volumes:
   proxy-keys: {}
   panel-keys: {}
   root-key: {}
+  openbao-database: {}  # holds the root key, where OpenBao is used
   keyring: {}  # never part of a backup: destroying a case depends on it
   # data
   database-data: {}
@@ -566,6 +570,5 @@ volumes:
   mail-data: {}
   panel-data: {}
   clamd-signatures: {}
-  openbao-database: {}
   prometheus-data: {}
   grafana-data: {}

@@ -5,7 +5,7 @@ Needs Docker with its Compose plugin, and nothing else but Python. Variables of 
 be given in the environment, or in ``.env`` or a file named by ``ENV``, and so may these:
 ``PROFILES`` chooses what is started besides the services ("panel" unless told otherwise), ``SCALE``
 how many there are of a container ("redaction-worker=3"), ``EXTRAS``, ``BASE_IMAGE``, ``MODEL``
-and ``HF_ENDPOINT`` what images are built from.
+and ``HF_ENDPOINT`` what images are built from. The build downloads through ``HTTPS_PROXY``.
 """
 
 from __future__ import annotations
@@ -71,6 +71,7 @@ def _check() -> None:
 # --- commands ---------------------------------------------------------------------------------
 def build() -> int:
     """Build the images that no variable names otherwise."""
+    proxy = _name_build_proxy()
     for target, variable in IMAGES.items():
         if _given(variable):
             continue
@@ -79,14 +80,23 @@ def build() -> int:
         arguments = [f"--build-arg=EXTRAS={extras}"] if target == "lockgate" else []
         passed = ("BASE_IMAGE", "AUTHORITY", *(("MODEL", "HF_ENDPOINT") if arguments else ()))
         arguments += [f"--build-arg={one}={value}" for one in passed if (value := _given(one))]
+        # By name alone, so that no list of processes shows the proxy's password.
+        arguments += [f"--build-arg={name}" for name in proxy]
         if not sys.stdout.isatty():  # a person sees how far the model's download is
             arguments.append("--quiet")
         with _timed(f"image {name}"):
             _run(
                 "docker", "build", "--file", "deploy/container/Dockerfile",
-                "--target", target, "--tag", f"{name}:local", *arguments, ".",
+                "--target", target, "--tag", f"{name}:local", *arguments, ".", **proxy,
             )  # fmt: skip
     return 0
+
+
+def _name_build_proxy() -> dict[str, str]:
+    """Return the proxy under the names that apt and pip read. Docker keeps them in no image."""
+    if not (proxy := _given("HTTPS_PROXY")):
+        return {}
+    return {"http_proxy": proxy, "https_proxy": proxy, "no_proxy": _given("NO_PROXY")}
 
 
 def up() -> int:
@@ -269,8 +279,8 @@ def _fails(*command: str) -> bool:
     return subprocess.run(command, capture_output=True, check=False).returncode != 0  # noqa: S603 - fixed words
 
 
-def _run(*command: str) -> None:
-    done = subprocess.run(command, cwd=PROJECT, env=_environment(), check=False)  # noqa: S603 - fixed words
+def _run(*command: str, **variables: str) -> None:
+    done = subprocess.run(command, cwd=PROJECT, env=_environment() | variables, check=False)  # noqa: S603 - fixed words
     if done.returncode:
         raise SystemExit(done.returncode)
 

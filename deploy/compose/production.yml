@@ -16,7 +16,11 @@ services:
     volumes: ["${SECRETS:?}/intake:/run/secrets:ro"]
   intake-api:
     <<: *intake
-    environment: &own-authority {SSL_CERT_FILE: /run/secrets/ca.pem}  # optional, beside the system's
+    environment: &way-out
+      SSL_CERT_FILE: /run/secrets/ca.pem  # optional, beside the system's
+      # Never HTTP_PROXY: it would divert what these containers send to other containers.
+      HTTPS_PROXY:
+      NO_PROXY:
     networks: [outside-intake]
 
   redaction-api: &redaction
@@ -30,7 +34,7 @@ services:
 
   notification-api: &notification
     volumes: ["${SECRETS:?}/notification:/run/secrets:ro"]
-    environment: *own-authority
+    environment: *way-out
     networks: [outside-notification]
   notification-worker: *notification
 

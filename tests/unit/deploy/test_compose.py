@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 
 from services.commands.prepare.folders import PARTS, SERVERS
 from shared.adapters.db import MOST
@@ -328,6 +329,29 @@ def test_the_key_server_reads_the_storage_that_old_keys_are_converted_to():
     assert path.startswith(mounts("openbao")["openbao-database"]["target"] + "/")
 
 
+def test_the_volumes_to_keep_include_each_that_can_hold_the_root_key():
+    """With OpenBao it is in that server's database, and no backup of Lockgate's has it."""
+    guide = (PROJECT / "docs" / "guides" / "containers.md").read_text(encoding="utf-8")
+    to_keep = guide.partition("## Keys, passwords and backups")[2].partition("**Do not")[0]
+    written = [name for name, mount in mounts("openbao").items() if not mount["read_only"]]
+    for volume in ("root-key", *written):
+        assert f"`lockgate_{volume}`" in to_keep
+
+
+def test_the_proxy_is_given_to_the_containers_that_connect_to_the_outside():
+    """For HTTPS alone, which none of them uses to reach another container."""
+    live = yaml.safe_load((PROJECT / "deploy/compose/production.yml").read_text())["services"]
+    for name, container in CONTAINERS.items():
+        added = live.get(name, {})
+        networks = [*container.get("networks", []), *added.get("networks", [])]
+        environment = container.get("environment", {}) | added.get("environment", {})
+        proxies = {variable for variable in environment if variable.upper().endswith("_PROXY")}
+        connects = name != "proxy" and any(network.startswith("outside") for network in networks)
+        assert proxies == ({"HTTPS_PROXY", "NO_PROXY"} if connects else set()), name
+        if connects:
+            assert not set(re.findall(r"https://([\w-]+)", str(environment))) & CONTAINERS.keys()
+
+
 def test_antivirus_has_looked_at_what_it_calls_clean():
     """The engine takes no larger stream than it looks at, nor than there is room for."""
     text = (PROJECT / "deploy" / "compose" / "antivirus" / "clamd.conf").read_text()
@@ -352,6 +376,9 @@ STANDS_IN = """#!{python}
 import json, os, sys
 with open(os.environ["SAID"], "a") as said:
     said.write(json.dumps([*sys.argv[1:], "PANEL_URL=" + os.environ.get("PANEL_URL", "")]) + "\\n")
+if "--build-arg=https_proxy" in sys.argv:
+    with open(os.environ["SAID"] + ".proxy", "a") as said:
+        print(os.environ["https_proxy"], file=said)
 if "ps" in sys.argv:
     print(json.dumps({{"Service": "operator", "State": "exited", "ExitCode": 1, "Health": "",
                        "Labels": "com.docker.compose.oneoff=True"}}))
@@ -453,6 +480,13 @@ def test_everything_may_stand_in_the_file_of_variables(asked):
     ]  # fmt: skip
     assert {"--scale=redaction-worker=3", "--scale=intake-worker=2"} <= set(up)
     assert up[-1] == "PANEL_URL=", "without the reference gateway nothing is sent there"
+
+
+def test_images_are_built_through_the_proxy(asked, tmp_path: Path):
+    """Its password is on no command line."""
+    proxy = "http://pat:secret@proxy.example:3128"
+    assert "secret" not in str(asked(f"HTTPS_PROXY={proxy}\n"))
+    assert (tmp_path / "said.proxy").read_text().split() == [proxy] * 3
 
 
 def test_the_file_that_compose_reads_by_itself_is_read(asked, tmp_path: Path):
