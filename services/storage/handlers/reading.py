@@ -163,6 +163,13 @@ class ReleaseView:
         return self.titles.get(item.document) or DocumentTitle(item.document, item.case)
 
     @property
+    def state(self) -> str:
+        """The state for programs, which is ``open`` only while the release can be read."""
+        if self.readable or self.release.state is not ReleaseState.OPEN:
+            return self.release.state
+        return "paused" if self.paused else ReleaseState.EXPIRED
+
+    @property
     def status(self) -> str:
         """One word for people; an open release past its time is over."""
         if self.readable:

@@ -36,7 +36,9 @@ class ReleaseSchema(Schema):
     reference = fields.String()
     audience = fields.String(attribute="release.audience")
     person = fields.String(attribute="release.person")
-    state = fields.String(attribute="release.state")
+    state = fields.String(
+        metadata={"description": "open, expired, recalled, or paused after a restore"}
+    )
     readable = fields.Boolean()
     downloads = fields.Boolean()
     opened_at = fields.AwareDateTime(attribute="release.opened_at")

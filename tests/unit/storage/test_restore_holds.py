@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from services.storage.web.schemas import ReleaseSchema
 from shared.records.restore_holds import HoldKind, RestoreHold
 from tests.builders.storage.advocates import Pair
 from tests.builders.storage.room import Room
@@ -23,3 +24,13 @@ def test_a_held_release_is_closed_until_it_is_reopened(room: Room, person: str, 
     room.repeat(room.hear("restore-hold.decided", hold=hold.id, reopened=reopened, **body))
     assert pair.desk.releases_of(person)[0].status == ("Open" if reopened else "Recalled")
     assert bool(pair.ask_for_chronology()) is reopened
+
+
+def test_the_api_does_not_call_a_held_release_open(room: Room):
+    """It is paused, and open again once the hold is lifted."""
+    pair = Pair(room)
+    hold = RestoreHold("hold-1", HoldKind.PERSON, "case-1", "per-father", room.clock.now())
+    pair.desk.write(lambda uow: uow.add(hold))
+    assert ReleaseSchema().dump(pair.desk.releases_of("per-father")[0])["state"] == "paused"
+    pair.desk.write(lambda uow: uow.remove(RestoreHold, hold.id))
+    assert ReleaseSchema().dump(pair.desk.releases_of("per-father")[0])["state"] == "open"
