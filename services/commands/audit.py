@@ -22,9 +22,9 @@ from services.storage.fsck.stores import Blobs, Receivers, folder_blobs, mail_fo
 from services.storage.fsck.tables import UnreadableError, open_tables
 from services.storage.transparency import export as exporting
 from shared.crypto.notes import NoteSigner
-from shared.domain.errors import Invalid
+from shared.domain.errors import Invalid, LockgateError
 from shared.ports.blobs import Blobs as BlobStore
-from shared.runtime.compose import database_url, open_blobs, uses_built_in_receiver
+from shared.runtime.compose import database_url, open_blobs, open_keyring, uses_built_in_receiver
 from shared.settings import Settings, load_settings
 
 _UNREADABLE = 2
@@ -103,6 +103,7 @@ def account_for(*, deep: bool, running: bool, strict: bool, as_json: bool) -> in
             deep=deep,
             running=running,
             strict=strict,
+            key_sets=_list_key_sets(settings),
         )
     except UnreadableError as error:
         click.echo(f"lockgate: cannot account: {error}", err=True)
@@ -123,6 +124,15 @@ def own_log_key(settings: Settings) -> str:
         )
     key = signing_key(settings.under_data("keys"), LOG_KEY)
     return NoteSigner(LOG_ORIGIN, key).verifier.to_text()
+
+
+def _list_key_sets(settings: Settings) -> tuple[str, ...]:
+    """The documents must be accounted for even when the keyring cannot be read."""
+    try:
+        return open_keyring(settings).cases()
+    except LockgateError as error:
+        click.echo(f"lockgate: keys were not checked: {error.message} [{error.code}]", err=True)
+        return ()
 
 
 def _blobs(settings: Settings) -> Blobs:

@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache
 
 from services.storage.fsck import layout
 from services.storage.fsck.books import Books, Class, Finding, read_books
 from services.storage.fsck.documents import check_documents, check_editions
+from services.storage.fsck.keys import check_keys
 from services.storage.fsck.messages import check_messages
 from services.storage.fsck.open_copies import OPEN_COPY, check_open_copies
 from services.storage.fsck.sealed import check_objects, check_unspoken_blobs, check_unspoken_log
@@ -96,12 +97,13 @@ def confirmed_account(
     deep: bool = False,
     running: bool = False,
     strict: bool = False,
+    key_sets: Collection[str] = (),
 ) -> Account:
     """As ``account``; while work is going on, only what is wrong in two readings is called so.
 
     Blobs and receivers cannot be seen at the databases' moment: a part is discarded, a mail sent
     in between. So ``look`` is asked again, and what is wrong only the second time is waiting.
-    No blob is hashed twice.
+    No blob is hashed twice. ``key_sets`` are the names of those that the keyring holds.
     """
     blobs, receivers = look()
     digest = cache(blobs.digest)
@@ -116,6 +118,7 @@ def confirmed_account(
             else one
             for one in books.findings
         ]
+    check_keys(books, key_sets)
     return _account_of(books, strict)
 
 
