@@ -9,44 +9,21 @@ import os
 import time
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from datetime import UTC, datetime
 from pathlib import Path, PurePosixPath
 from typing import Any
-from urllib.parse import urlsplit
 
 import click
-import requests
 
 from services.commands.demo.client import NotNow, Player, StoryError
 from services.commands.demo.sending import send_to_folder
+from services.commands.manager_session import ManagerSession, parse_origin
+from services.intake.domain.case_records import WrongFields, check_values
 from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME
+from services.intake.domain.earlier_steps import check_steps
 from services.intake.handlers.folders import FileState
 from services.intake.people.records import AgencyKind
-from shared.domain.loopback import is_loopback
-from shared.web.paths import REFRESH
-
-
-class _Manager(Player):
-    """Signs in once with the code that she typed, and then renews that session."""
-
-    def code(self) -> str:
-        return self.totp
-
-    def look_up_case(self, reference: str) -> requests.Response:
-        """Ask the pages for a case; they redirect to it if there is one."""
-        query = {"reference": reference}
-        return self._send(self.browser(), "GET", "/cases/find", params=query, allow_redirects=False)
-
-    def _sign_in(self) -> None:
-        if self._cookie in self._web.cookies:
-            self._page("GET", REFRESH)
-            return
-        try:
-            super()._sign_in()
-        except NotNow as error:
-            # Her code would not outlast a wait. The error has words if the site was not reached,
-            # and none if it answered every step and gave no session.
-            refused = "Not signed in. Check the address, the password and the code."
-            raise StoryError(str(error) or refused) from error
+from services.intake.review.handlers.existing_cases import EXISTING_FIELDS
 
 
 def bring_in(
@@ -62,17 +39,19 @@ def bring_in(
     ``chosen`` has, by subfolder, the agency of everything under it, or ``OWN_RECORDS``.
     Prints the account, and answers whether all was taken.
     """
-    site = urlsplit(url)
-    if site.scheme != "https" and not is_loopback(site.hostname or ""):
-        raise click.UsageError("The address must begin with https://.")
+    # A code works once, so whatever can be checked without the site is checked before signing in.
+    origin = parse_origin(url)
     entries = list(_list_entries(folder))
     if all(one.endswith("/") for one in entries):
         raise click.UsageError("That folder holds no files.")
-    password = click.prompt("Password", hide_input=True)
-    manager = _Manager(url.rstrip("/"), email, password, click.prompt("Six-digit code"))
+    _check_choices(entries, chosen)
+    if not case:
+        _check_dates(values)
+    manager = ManagerSession(origin, email, click.prompt("Password", hide_input=True), totp="")
     try:
+        known = _find_case(manager, case) if case else None  # before any agency is added
         agencies = _choose_agencies(manager, entries, chosen)
-        found = _find_case(manager, case, values, folder)
+        found = known or _open_case(manager, values, folder)
         click.echo(
             f"Case {found['reference']}. If this is interrupted, run the same command again."
         )
@@ -89,6 +68,31 @@ def bring_in(
         return _print_account(manager, place, unread)
     except (StoryError, NotNow) as error:
         raise click.ClickException(str(error) or "Lockgate does not answer.") from error
+
+
+def _check_dates(values: Mapping[str, str]) -> None:
+    """Raise UsageError for whatever the site would refuse in the file of dates."""
+    if unknown := values.keys() - {field.name for field in EXISTING_FIELDS}:
+        raise click.UsageError(f"The file of dates cannot have: {', '.join(sorted(unknown))}.")
+    try:
+        check_steps(check_values(EXISTING_FIELDS, values, datetime.now(UTC)))
+    except WrongFields as error:
+        lines = [f"{name}: {advice}" for name, advice in error.errors.items()]
+        raise click.UsageError("\n".join(["Correct the file of dates.", *lines])) from error
+
+
+def _check_choices(entries: Sequence[str], chosen: Mapping[str, str]) -> None:
+    """Raise UsageError for an unknown kind of agency, and warn of a subfolder that is not there."""
+    folders = {parent for path in entries for parent in PurePosixPath(path).parents}
+    folders |= {PurePosixPath(path) for path in entries if path.endswith("/")}
+    for folder, choice in chosen.items():
+        kind = choice.partition(":")[2]
+        if kind and kind not in set(AgencyKind):
+            raise click.UsageError(
+                f'"{kind}" is not a kind of agency. The kinds: {", ".join(AgencyKind)}.'
+            )
+        if PurePosixPath(folder) not in folders:
+            click.echo(f'There is no subfolder "{folder}", so its option does nothing.', err=True)
 
 
 def _list_entries(folder: Path, inside: str = "") -> Iterator[str]:
@@ -166,12 +170,14 @@ def _explain_unassigned(names: Mapping[str, str]) -> str:
     return "\n".join(lines)
 
 
-def _find_case(manager: _Manager, reference: str, values: Mapping[str, str], folder: Path) -> Any:
-    if reference:
-        found = manager.look_up_case(reference)
-        if not found.is_redirect:
-            raise click.UsageError("No case has that reference.")
-        return {"id": found.headers["Location"].rpartition("/")[2], "reference": reference}
+def _find_case(manager: ManagerSession, reference: str) -> dict[str, str]:
+    found = manager.look_up_case(reference)
+    if not found.is_redirect:
+        raise click.UsageError("No case has that reference.")
+    return {"id": found.headers["Location"].rpartition("/")[2], "reference": reference}
+
+
+def _open_case(manager: Player, values: Mapping[str, str], folder: Path) -> Any:
     about = json.dumps([str(folder.resolve()), values], sort_keys=True)
     key = {"Idempotency-Key": hashlib.sha256(about.encode()).hexdigest()}
     return manager.api("POST", "/api/v1/existing-cases", json=values, headers=key)

@@ -161,12 +161,14 @@ class Player:
     def _page(
         self, method: str, path: str, last: str = "", sent: dict[str, Any] | None = None
     ) -> str:
+        return str(self._request_page(method, path, last, sent).text)
+
+    def _request_page(
+        self, method: str, path: str, last: str = "", sent: dict[str, Any] | None = None
+    ) -> requests.Response:
         found = _TOKEN.search(last)
         data = {**(sent or {}), **({"csrf_token": found.group(1)} if found else {})}
-        answer = self._send(
-            self._web, method, path, data=data or None, headers={"Origin": self.base}
-        )
-        return str(answer.text)
+        return self._send(self._web, method, path, data=data or None, headers={"Origin": self.base})
 
     def _send(
         self, session: requests.Session, method: str, path: str, **given: Any
