@@ -95,8 +95,8 @@ class Grounds:
         # Without tesseract, the models would cost a ruled page ten times all the rest.
         use_models = bool(with_pictures) and may_use_models(reading)
         if use_models:
-            self.pixels.read(sorted(with_pictures), models=True)
-        self.pixels.read(self._inked, models=False)
+            self.pixels.read(sorted(with_pictures), models=True, are_grounds=True)
+        self.pixels.read(self._inked, models=False, are_grounds=True)
 
     def __contains__(self, number: object) -> bool:
         return number in self._words

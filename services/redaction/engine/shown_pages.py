@@ -105,7 +105,14 @@ class ShownPages:
                 self.add(show_page(one, scanned[one.number], reading))
         self.read(list(scanned), models=may_use_models(reading), reading=reading)
 
-    def read(self, numbers: list[int], *, models: bool, reading: Reading | None = None) -> None:
+    def read(
+        self,
+        numbers: list[int],
+        *,
+        models: bool,
+        reading: Reading | None = None,
+        are_grounds: bool = False,
+    ) -> None:
         """Have the verifier read those of these pages that are held and that it has not read."""
         with self.lock:
             due = [at for at in numbers if at in self and not self._pages[at].reading]
@@ -116,7 +123,13 @@ class ShownPages:
                         one | {"words": _list_typed(reading, one["number"], one["dpi"])}
                         for one in pages
                     ]
-                given = {"fd": 0, "pages": pages, "models": models, "sample_key": self.sample_key}
+                given = {
+                    "fd": 0,
+                    "pages": pages,
+                    "models": models,
+                    "sample_key": self.sample_key,
+                    "are_grounds": are_grounds,
+                }
                 answer = ask_verifier({"read": given}, [self.handle()], pages=True)
                 for number, read in answer["readings"].items():
                     self._pages[int(number)] = replace(self._pages[int(number)], reading=read)

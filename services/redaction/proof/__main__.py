@@ -178,6 +178,7 @@ def _evidence(given: Any) -> Evidence:
         held = mmap.mmap(stream.fileno(), size, access=mmap.ACCESS_READ) if size else b""
     evidence = read_evidence(given.get("pages"), held, given.get("changes"))
     evidence.models = given.get("models") is not False
+    evidence.are_grounds = given.get("are_grounds") is True
     evidence.sample_key = str(given.get("sample_key", ""))
     evidence.pictures = read_pictures(given["pictures"]) if "pictures" in given else None
     if isinstance(grounds := given.get("grounds"), dict):

@@ -94,12 +94,19 @@ def run_control(
 def require_read_in_place(words: Sequence[Word]) -> None:
     """Raise Corrupt unless the words of ``page_to_read`` have the name in each of its places."""
     needles, size = _make_needles(), planting.PLACES[-1][2:]
+    # No mask reaches a word that was placed off the page, so it would count in every place.
+    words = [word for word in words if _has_middle_within(word, size)]
     silent = set()
     for at, place in enumerate(planting.PLACES):
         mask = paint_mask(size, ([(0, 0, *size)], True), ([place], False))
         if not _places(StayingWords(words, mask, doubtful=False).list_views(1), needles):
             silent.add(at)
     _require("ocr-source", frozenset(silent))
+
+
+def _has_middle_within(word: Word, size: tuple[int, int]) -> bool:
+    left, top, right, bottom = word.box
+    return 0 <= (left + right) / 2 < size[0] and 0 <= (top + bottom) / 2 < size[1]
 
 
 def run_pixel_control() -> None:

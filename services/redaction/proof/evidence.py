@@ -88,6 +88,7 @@ class Evidence:
     """The pages of one source by number; ``held`` are their pixels, each page packed by itself.
 
     Without ``models``, text recognition is switched off, and only tesseract may read its pages.
+    ``are_grounds`` says that the pages to be read are typed pages, drawn without their words.
     For a typeset edition, ``held`` are the proved editions of its ``pictures``: of each its place,
     its length, and the width and height to which it was reduced.
     """
@@ -101,6 +102,7 @@ class Evidence:
     sample_key: str = ""
     grounds: Evidence | None = None
     typed: Mapping[int, TypedClaim] = field(default_factory=dict)
+    are_grounds: bool = False
 
     @property
     def is_of_pages(self) -> bool:

@@ -264,17 +264,24 @@ def text_views(reads: Sequence[Read], number: int, place: str = "file/ocr") -> I
 
 
 def read_all(
-    pictures: Iterator[Image.Image], engine: str, dpi: int, *, whole: bool = False
+    pictures: Iterator[Image.Image],
+    engine: str,
+    dpi: int,
+    *,
+    whole: bool = False,
+    by_bands: bool = False,
 ) -> Iterator[list[Read] | None]:
     """Reads in order, as many processes at once as there are processors, little in memory.
 
     Each picture is read as it stands; a ``whole`` page that may lie askew in every position.
+    With ``by_bands``, its bands of ink are read in its place. Writing that is turned or pale is
+    still sought on the page itself.
     """
     lanes = 1 if engine == MODELS else count_cores()
     with ThreadPoolExecutor(lanes) as pool:
         waiting: deque[Future[list[list[Read] | None]]] = deque()
         while batch := list(islice(pictures, _TOGETHER)):
-            waiting.append(pool.submit(_read, batch, engine, dpi, whole=whole))
+            waiting.append(pool.submit(_read, batch, engine, dpi, whole=whole, by_bands=by_bands))
             if len(waiting) > lanes:
                 yield from waiting.popleft().result()
         while waiting:
@@ -390,9 +397,41 @@ def read_lines(cuts: Sequence[Image.Image], engine: str) -> list[Read] | None:
 
 
 def _read(
-    pictures: Sequence[Image.Image], engine: str, dpi: int, *, whole: bool
+    pictures: Sequence[Image.Image], engine: str, dpi: int, *, whole: bool, by_bands: bool
 ) -> list[list[Read] | None]:
     """What each picture says; None for all of them when the engine fails on one."""
+    found = (_read_bands if by_bands else _read_print)(pictures, engine, dpi, whole=whole)
+    for at, reads in enumerate(found):
+        if whole and reads is not None:  # also where nothing is dark enough to count as ink
+            astray = read_astray(_find_unblanked(pictures[at]), engine, dpi)
+            found[at] = None if astray is None else [*reads, *astray]
+    return found
+
+
+def _read_bands(
+    pages: Sequence[Image.Image], engine: str, dpi: int, *, whole: bool
+) -> list[list[Read] | None]:
+    """What the bands of each page say. A band that recurs, such as a logo's, is read once."""
+    from services.redaction.proof.bands import cut_bands  # noqa: PLC0415 - loads OpenCV
+
+    banded = [[(_portable(band.picture), band) for band in cut_bands(page)] for page in pages]
+    distinct = {pixels: band.picture for bands in banded for pixels, band in bands}
+    answers = _read_print(list(distinct.values()), engine, dpi, whole=whole)
+    said: dict[bytes, list[Read]] = {}
+    for pixels, reads in zip(distinct, answers, strict=True):
+        if reads is None:
+            return [None for _ in pages]
+        said[pixels] = reads
+    return [
+        [read.move_words(band.locate) for pixels, band in bands for read in said[pixels]]
+        for bands in banded
+    ]
+
+
+def _read_print(
+    pictures: Sequence[Image.Image], engine: str, dpi: int, *, whole: bool
+) -> list[list[Read] | None]:
+    """What the engine finds by itself on each picture; on a ``whole`` one, in every position."""
     inked = [at for at, picture in enumerate(pictures) if _has_ink(picture)]
     found: list[list[Read] | None] = [[Read()] for _ in pictures]
     answer = _ask([pictures[at] for at in inked], engine, dpi) if inked else []
@@ -402,10 +441,6 @@ def _read(
         more = [[] for _ in inked]
     for at, index in enumerate(inked):
         found[index] = None if answer is None or more is None else [answer[at], *more[at]]
-    for at, reads in enumerate(found):
-        if whole and reads is not None:  # also where nothing is dark enough to count as ink
-            astray = read_astray(_find_unblanked(pictures[at]), engine, dpi)
-            found[at] = None if astray is None else [*reads, *astray]
     return found
 
 

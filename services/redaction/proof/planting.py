@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from PIL import Image
 
-from services.redaction.proof.placed_words import Word
+from services.redaction.proof.placed_words import Cut, Word
 
 NAME = "Quorvelline Zebathorp"
 REGISTER = {"entries": [{"label": "Control", "kind": "person", "names": [NAME]}]}
@@ -99,6 +99,15 @@ def page_to_read() -> Image.Image:
     ImageDraw.Draw(page).text((20, 20), lines, 0, ImageFont.load_default(24), spacing=20)
     page.paste(page_astray(), (0, 120))
     return page
+
+
+def ground_to_read() -> Cut:
+    """``page_to_read`` on a larger page, far below a ruled line, so that it must be cut out."""
+    left, top = 96, 480  # further down than it is high: a misplaced band misses all ``PLACES``
+    ground = Image.new("L", (640, 880), 255)
+    ground.paste(0, (40, 40, 600, 42))
+    ground.paste(page_to_read(), (left, top))
+    return Cut(ground, -complex(left, top))
 
 
 def strip_with_name() -> tuple[Image.Image, Word]:

@@ -3,7 +3,8 @@
 Pages are read as a whole file's are (``ocr``), writing that is turned or pale included. A page with
 a planted name is read with them, and each part of it must be found at its place. Lines that
 come with a page as typed are only sampled. If the sample differs, the page is read whole; if it
-plainly says something else, every page is.
+plainly says something else, every page is. The grounds of typed pages are read by their
+``bands`` of ink, and then so is the page with the planted name.
 """
 
 from __future__ import annotations
@@ -24,7 +25,7 @@ from services.redaction.proof._typed_lines import TypedLines, place_typed
 from services.redaction.proof.control import require_read_in_place
 from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.morphology import spans
-from services.redaction.proof.placed_words import LEVEL, PageReading, Word
+from services.redaction.proof.placed_words import LEVEL, Cut, PageReading, Word
 from services.redaction.proof.sharing import _ALIKE, _OTHER
 
 _LEAST_CONTRAST = 24  # levels
@@ -45,9 +46,10 @@ def read_source(evidence: Evidence) -> dict[int, PageReading]:
     if engine is None:
         return {}
     asked: list[tuple[int, TypedLines]] = []
+    planted = planting.ground_to_read() if evidence.are_grounds else Cut(planting.page_to_read())
 
     def list_pictures() -> Iterator[Image.Image]:
-        yield planting.page_to_read()
+        yield planted.picture
         for number in evidence.pages:
             if (picture := evidence.picture(number)) is not None:
                 key = ascii((evidence.sample_key, evidence.hash_page(number))).encode()
@@ -57,9 +59,12 @@ def read_source(evidence: Evidence) -> dict[int, PageReading]:
 
     name, readings = ocr.name_engine(engine), {}
     try:
-        found = ocr.read_all(list_pictures(), engine, ocr.DPI, whole=True)
+        found = ocr.read_all(
+            list_pictures(), engine, ocr.DPI, whole=True, by_bands=evidence.are_grounds
+        )
         control = next(found)
-        require_read_in_place(_list_words(control or [], planting.page_to_read())[0])
+        planted_words, _ = _list_words(control or [], planted.picture)
+        require_read_in_place([planted.locate(word) for word in planted_words])
         alike = {}
         for at, reads in enumerate(found):
             number, typed = asked[at]
