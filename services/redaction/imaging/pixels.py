@@ -40,9 +40,16 @@ def find_dark_grounds(
     image: Image.Image, boxes: Iterable[tuple[int, int, int, int]], scale: float
 ) -> Iterator[bool]:
     """For each word whether ``ground_of`` it is dark; quicker for all the words of a page."""
-    dark = below(image.convert("L"), DARK_GROUND)
+    return find_rings_below(image, boxes, _GROUND * scale, DARK_GROUND)
+
+
+def find_rings_below(
+    image: Image.Image, boxes: Iterable[tuple[float, float, float, float]], reach: float, level: int
+) -> Iterator[bool]:
+    """For each box whether the median of ``shades_around`` it is darker than a level."""
+    dark = below(image.convert("L"), level)
     for box in boxes:
-        outer, inner = (_cut_around(dark, box, off).tobytes() for off in (_GROUND * scale, 0.0))
+        outer, inner = (_cut_around(dark, box, off).tobytes() for off in (reach, 0.0))
         yield outer.count(255) - inner.count(255) > (len(outer) - len(inner)) // 2
 
 

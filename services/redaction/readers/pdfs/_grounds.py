@@ -401,7 +401,10 @@ class _PageParts:
 
 def _make_counter(mask: NDArray[np.bool_]) -> Callable[..., NDArray[np.int32]]:
     """Return a function that counts a mask's pixels in many boxes at once, given their edges."""
-    sums = np.pad(mask.cumsum(1, np.int32).cumsum(0, np.int32), ((1, 0), (1, 0)))
+    sums = np.zeros((mask.shape[0] + 1, mask.shape[1] + 1), np.int32)
+    mask.cumsum(1, np.int32, out=sums[1:, 1:])
+    for row in range(len(mask)):  # numpy's own sum down the columns is much slower
+        sums[row + 1] += sums[row]
     return lambda x0, y0, x1, y1: sums[y1, x1] - sums[y0, x1] - sums[y1, x0] + sums[y0, x0]
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 from functools import reduce
-from itertools import islice
+from itertools import compress, islice
 from operator import sub
 from typing import cast
 
@@ -19,6 +19,7 @@ from services.redaction.imaging.pixels import (
     above,
     below,
     closed,
+    find_rings_below,
     grown,
     opened,
     shades_around,
@@ -266,10 +267,13 @@ def _rules(page: Image.Image) -> Image.Image:
 def _unshaded(page: Image.Image, words: Sequence[RawWord], paper: int) -> Image.Image:
     """Paper in place of the flat shades behind words: of those very shades, at their height."""
     rows: dict[int, Image.Image] = {}
-    for word in words:
-        shades = shades_around(page, (word.x0, word.y0, word.x1, word.y1), _OFF)
-        shade = ImageStat.Stat(shades).median[0] if any(shades) else paper
-        if _is_flat(shades, shade) and shade < paper - _TINTED:
+    boxes = [(word.x0, word.y0, word.x1, word.y1) for word in words]
+    # Most words are on plain paper, and this spares each of them two histograms.
+    are_tinted = find_rings_below(page, boxes, _OFF, paper - _TINTED)
+    for word, box in compress(zip(words, boxes, strict=True), are_tinted):
+        shades = shades_around(page, box, _OFF)
+        shade = ImageStat.Stat(shades).median[0]
+        if _is_flat(shades, shade):
             shade = next((known for known in rows if abs(known - shade) <= _SAME // 2), shade)
             row = (0, int(word.y0) - _ROW, page.width, int(word.y1) + _ROW)
             rows.setdefault(shade, Image.new("L", page.size)).paste(255, row)
