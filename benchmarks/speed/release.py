@@ -9,8 +9,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-COMMIT = "d81e7267"
-NAME = "0.5.0"
+COMMIT = "bdc57a61"
+NAME = "0.6.0"
 """The last release: every benchmark that compares with a release takes this one."""
 _MODEL = "services/redaction/ner"
 _PROJECT = Path(__file__).resolve().parents[2]
