@@ -68,6 +68,7 @@ from services.redaction.readers.pdfs.scanned_pages import (
 from services.redaction.readers.pdfs.sheets_of_writing import find_sheets
 from services.redaction.readers.pdfs.struck_lines import with_strikes
 from services.redaction.readers.pdfs.tick_boxes import read_ticks
+from services.redaction.readers.pdfs.typed_codes import are_writing, list_blocks, may_show_code
 from services.redaction.readers.pdfs.underlines import Underline, find_underlines, select_answers
 from services.redaction.readers.recognition import ocr as recognition
 from services.redaction.readers.recognition import unread_regions
@@ -95,7 +96,7 @@ _LEAST_READ = 0.35
 _FEW_WORDS = 4  # with one letter: fewer may all be misread
 _BULLET, _TALLEST_LETTER = 9.0, 48.0  # points
 _LEAST_LETTERS = 6
-_BARS, _BARS_WIDE, _NEAR = 10, 60.0, 12.0  # so many edges within so many points may be a code
+_NEAR = 12.0  # points
 _PAGE_EDITION = frozenset(
     (
         "covered-text", "extractors-disagree", "form-fields", "hidden-layers", "hidden-text-layer",
@@ -363,12 +364,18 @@ class _PageReader:
     def _read_marks(self, text: PageText) -> list[RawWord]:
         """Put ticks and marks among the words of a typed page; answers the words and ticks."""
         drawn, shapes = self._drawn, self._drawn.shapes
-        if _may_show_code(drawn):
+        blocks = list_blocks(text.words)
+        if may_show_code(drawn, blocks):
             image, dpi = self._drawn_to_read()
-            codes = find_codes(image.picture(), dpi, ocr=self._shared.ocr)
-            free = (box for box in codes if not mark.find_words_under(box, text.words))
+            typed = [mark.get_box(word) for word in blocks]
+            codes = find_codes(image.picture(), dpi, ocr=self._shared.ocr, blocks=typed)
+            free = (box for box in codes if not are_writing(mark.find_words_under(box, text.words)))
             self._codes = [box for box in free if not mark.is_within(box, drawn.curves, _NEAR)]
         if self._codes:
+            in_codes = {
+                id(word) for box in self._codes for word in mark.find_words_under(box, blocks)
+            }
+            text.words = [word for word in text.words if id(word) not in in_codes]
             drawn.outlines = [box for box in drawn.outlines if not mark.is_within(box, self._codes)]
         known = self._find_notes(ICON, mark.REDACTION) + self._codes
         if known:  # what these annotations draw is no tick, letter or line through words
@@ -598,19 +605,6 @@ class _PageReader:
     def _drawn_to_read(self, dpi: float = recognition.DPI) -> tuple[GreyImage, float]:
         dpi = usable_dpi(self._view.width, self._view.height, dpi)
         return draw_grey(self._page, dpi), dpi
-
-
-def _may_show_code(drawn: Drawn) -> bool:
-    """Whether a typed page is worth drawing finely to look for codes."""
-    if drawn.images or drawn.outlines:
-        return True
-    boxes = [*drawn.boxes, *drawn.walls, *drawn.shapes.borders]
-    return any(
-        last - first < _BARS_WIDE
-        for way in (0, 1)
-        for edges in [sorted({round(box[way]) for box in boxes})]
-        for first, last in zip(edges, edges[_BARS:], strict=False)
-    )
 
 
 def _is_shown(answer: Answer, text: PageText) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from PIL import Image, ImageChops, ImageStat
 
@@ -21,8 +21,13 @@ _SOLID, _SQUARE, _DARK = 0.85, 1.2, (0.3, 0.75)
 Pixels = tuple[int, int, int, int]
 
 
-def find_codes(page: Image.Image, dpi: float, *, ocr: bool = True) -> list[Box]:
-    """The boxes of the codes on a grey page, in points, with their quiet zones."""
+def find_codes(
+    page: Image.Image, dpi: float, *, ocr: bool = True, blocks: Sequence[Box] = ()
+) -> list[Box]:
+    """The boxes of the codes on a grey page, in points, with their quiet zones.
+
+    ``blocks`` are the boxes of typed signs of which a square code may be made.
+    """
     scale = dpi / 72
     ink = below(page, ImageStat.Stat(page).median[0] - _INK)
     sideways = _find_bars(ink.transpose(Image.Transpose.TRANSPOSE), scale)
@@ -31,7 +36,7 @@ def find_codes(page: Image.Image, dpi: float, *, ocr: bool = True) -> list[Box]:
         found = [box for box in found if not _is_print(page.crop(pad_box(box, scale)), dpi)]
     return [
         (x0 / scale - _QUIET, y0 / scale - _QUIET, x1 / scale + _QUIET, y1 / scale + _QUIET)
-        for x0, y0, x1, y1 in (*found, *_find_squares(ink, scale))
+        for x0, y0, x1, y1 in (*found, *_find_squares(ink, scale, blocks))
     ]
 
 
@@ -85,10 +90,12 @@ def _follow_bars(ink: Image.Image, row: Image.Image, box: Pixels, reach: int) ->
     return left, above, right, under
 
 
-def _find_squares(ink: Image.Image, scale: float) -> Iterator[Pixels]:
+def _find_squares(ink: Image.Image, scale: float, typed: Sequence[Box]) -> Iterator[Pixels]:
     """Squares that are chequered all over."""
     step = max(round(scale), 1)
     small = ink.reduce(step).point(lambda share: 255 * (share > 0))
+    for box in typed:  # a drawn code with wide gaps is still a picture, but a typed one is nothing
+        small.paste(255, pad_box([edge * scale / step for edge in box], _GAP // 2))
     blocks = opened(closed(small, (_GAP // 2,) * 2), (_LEAST // 2,) * 2)
     for block in find_components(blocks) if blocks.getbbox() else ():
         around = pad_box([edge * step for edge in block.box], _GAP * step)  # for its ragged edge
