@@ -282,7 +282,7 @@ def _consumers(
         "exact-dates.chosen": partial(registers.on_exact_dates_chosen, vault=vault),
         "agencies.listed": partial(on_agencies_listed, vault=vault),
         "case.details-entered": partial(
-            registers.on_details_entered, vault=vault, clock=workshop.clock
+            registers.on_details_entered, vault=vault, clock=workshop.clock, units=units
         ),
         **dict.fromkeys(
             ("document.accepted", "reading.requested"),

@@ -290,12 +290,17 @@ class Desk:
             _, before = self.register(case)
             new = [e.label for e in load_register(text).entries if not before.entry(e.label)]
             refuse_secret_labels(case, new, "register-label-names", self.units, self.vault)
+        person = identity().actor
+        ahead = registers.read_ahead(
+            case, text, base_version=base_version, person=person, units=self.units, vault=self.vault
+        )
         with self._change() as uow:
             return registers.save_register(
                 case,
                 text,
                 base_version=base_version,
-                person=identity().actor,
+                person=person,
+                ahead=ahead,
                 uow=uow,
                 vault=self.vault,
                 clock=self.clock,

@@ -153,6 +153,7 @@ class Exchange:
         self.lost = self.sought = ""
         self.hashes_sought: list[str] = []
         self.units = units
+        self.database_file = folder / f"{bootstrap.NAME}.sqlite3"
 
     def _prove(self, name: str, *arguments: Any) -> Any:
         _pause()
@@ -181,6 +182,10 @@ class Exchange:
         while said := [one for name in self._services for one in self._empty_outbox(name)]:
             for event in said:
                 self._route(event)
+
+    def deliver_again(self, event: Event) -> None:
+        """Deliver an event that has not taken effect, as the broker does after a worker's death."""
+        self._route(event)
 
     def finish(self, job: Job) -> None:
         """Let a job end, and deliver what it says."""

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import hashlib
 import secrets
-from collections.abc import Callable, Mapping
-from dataclasses import replace
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import dataclass, replace
 from datetime import datetime
 
 from services.redaction.domain.decisions import fingerprint
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.linked import LinkedRegister, copies
 from services.redaction.domain.person_labels import make_way
-from services.redaction.domain.records import CaseRegister
+from services.redaction.domain.records import CaseRegister, Edition
 from services.redaction.domain.register import (
     EntryKind,
     Register,
@@ -21,6 +21,7 @@ from services.redaction.domain.register import (
     dump_register,
     load_register,
 )
+from services.redaction.domain.register_additions import only_adds_people
 from services.redaction.domain.register_merge import merge_registers
 from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.stored_register import (
@@ -35,6 +36,7 @@ from services.redaction.handlers.documents.stored_register import (
     own_part,
 )
 from services.redaction.handlers.documents.withdrawals import (
+    LIVE,
     _relabel_boxes,
 )
 from services.redaction.handlers.reading._report_names import (
@@ -43,10 +45,14 @@ from services.redaction.handlers.reading._report_names import (
 )
 from services.redaction.handlers.reading.counted_days import check_counting, has_pack_copies
 from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
-from services.redaction.handlers.rules._copy_records import record_older_copies
+from services.redaction.handlers.rules._copies_today import OpenedCase
+from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
+from services.redaction.handlers.rules._live_copies import DueCopy, ReadAhead, read_copies_ahead
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
+from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
+from shared.observe.changes import expecting_no_change
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
@@ -57,6 +63,20 @@ MOST_LISTED = 300
 """As many labels as fit into an event."""
 _LINKER = Actor("redaction", "link-registers")
 _LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
+_MOST_READINGS = 4
+"""How often a case is looked at ahead of a change. Each time only what has changed is read."""
+
+
+@dataclass(frozen=True, slots=True)
+class _NewVersion:
+    """The next version of a case's register, of which nothing is stored yet."""
+
+    record: CaseRegister
+    """As it is to be stored, with any labels that have made way."""
+    before: CaseSecrets
+    register: Register
+    may_take_away: bool
+    """Whether it may outdate a copy otherwise than by a search for new people."""
 
 
 def register_object(case: str, version: int, salt: bytes, text: str) -> str:
@@ -103,24 +123,45 @@ def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
     )
 
 
-def on_details_entered(event: Event, uow: UnitOfWork, *, vault: Vault, clock: Clock) -> None:
-    """Add the people and the day that a manager chose from the referral or the notification."""
-    sealed, person = event.body["object"], event.body["by"]
+def on_details_entered(
+    event: Event,
+    uow: UnitOfWork,
+    *,
+    vault: Vault,
+    clock: Clock,
+    units: UnitOfWorkFactory | None = None,
+) -> None:
+    """Add the people and the day that a manager chose from the referral or the notification.
+
+    With ``units``, the case's copies are read before ``uow`` takes the write lock.
+    """
+    case, sealed, person = event.case, event.body["object"], event.body["by"]
     actor = Actor(person, "register-change")
     with ignore_destroyed_key():
-        details = vault.read(sealed, ObjectContext(event.case, sealed, 1, "register"), actor)
-        record = _started(event.case, event.occurred_at, uow, vault)
-        before = own_part(record, open_register(record, vault, actor).register)
-        after = merge_registers(before, load_register(details))
-        if after != before:
+        details = vault.read(sealed, ObjectContext(case, sealed, 1, "register"), actor)
+
+        def add_details(record: CaseRegister) -> str | None:
+            before = own_part(record, open_register(record, vault, actor).register)
+            after = merge_registers(before, load_register(details))
+            return None if after == before else dump_register(after)
+
+        def plan(reader: UnitOfWork) -> Iterator[_NewVersion]:
+            record = reader.get(CaseRegister, case)
+            if text := add_details(record):
+                yield from _plan_change(case, text, record.version, actor, reader, vault)
+
+        ahead = _read_ahead(case, plan, units, vault) if units else None
+        record = _started(case, event.occurred_at, uow, vault)
+        if text := add_details(record):
             save_register(
-                event.case,
-                dump_register(after),
+                case,
+                text,
                 base_version=record.version,
                 person=person,
                 uow=uow,
                 vault=vault,
                 clock=clock,
+                ahead=ahead,
             )
 
 
@@ -137,26 +178,44 @@ def _copy_into(
     at: datetime,
     uow: UnitOfWork,
     vault: Vault,
+    ahead: ReadAhead | None = None,
 ) -> None:
     """A new version of a national review's register, with these cases' entries as they are now."""
+    links, version = _plan_copying(replace(record, changed_at=at), before, changed, uow, vault)
+    for link in links:
+        uow.save(link)
+    if version:
+        _put_in_force(version, _LINKER, uow, vault, ahead)
+
+
+def _plan_copying(
+    record: CaseRegister,
+    before: CaseSecrets,
+    changed: Mapping[str, Register],
+    uow: UnitOfWork,
+    vault: Vault,
+) -> tuple[list[LinkedRegister], _NewVersion | None]:
+    """Return the links to these cases as they are to be, and the review's next version, if any."""
     old = before.register.entries
     entries, start = old[: record.entries], record.entries
     taken = {one.label.casefold() for one in entries}
+    links = []
     for link in uow.find(LinkedRegister, review=record.id, order_by="number"):
         theirs = old[start : start + link.entries]
         start += link.entries
         if link.case in changed:
             theirs = copies(changed[link.case].entries, link.number, taken)
-            uow.save(replace(link, entries=len(theirs)))
+            links.append(replace(link, entries=len(theirs)))
         entries += theirs
     if record.version and record.sealed_linked_incidents is None:
         # An earlier release made the links, and the other cases' days have not been copied yet.
         changed = {**_open_linked(record.id, uow, vault), **changed}
     dated = _with_linked_incidents(record, changed, vault)
     has_other_days = _open_linked_incidents(dated, vault) != _open_linked_incidents(record, vault)
-    if entries != old or has_other_days or not record.version:
-        register = load_register(dump_register(replace(before.register, entries=entries)))
-        _put_in_force(replace(dated, changed_at=at), before, register, _LINKER, uow, vault)
+    if entries == old and not has_other_days and record.version:
+        return links, None
+    register = replace(before.register, entries=entries)
+    return links, _plan_version(dated, before, register, uow, vault)
 
 
 def _copy_older_incidents(units: UnitOfWorkFactory, vault: Vault) -> None:
@@ -232,6 +291,7 @@ def save_register(
     uow: UnitOfWork,
     vault: Vault,
     clock: Clock,
+    ahead: ReadAhead | None = None,
 ) -> int:
     """Put a new version of the register in force and return its number.
 
@@ -240,27 +300,155 @@ def save_register(
     for a register that does not fit, Conflict ``register-stale`` when somebody else changed it
     since ``base_version``. National reviews that link the case change in the same transaction.
 
-    A change of report names alone makes no new version, and has nothing read again.
+    A change that only adds people leaves the copies to the worker that searches for those people.
+    Any other opens every document with a copy, unless ``read_ahead`` has done so: give its result
+    as ``ahead``. A change of report names alone makes no new version, and has nothing read again.
     """
     record = uow.get(CaseRegister, case)
     actor = Actor(person, "register-change")
     before = open_register(record, vault, actor)
-    register = checked_register(untrusted_text, record, before.register, base_version)
-    check_report_names(register, before.register, uow, vault)
-    check_counting(record, before.register, register, uow)
+    register = _check_change(untrusted_text, record, before.register, base_version, uow, vault)
+    changed = replace(record, changed_by=person, changed_at=clock.now())
     if differs_only_in_report_names(before.register, register):
-        renamed = replace(record, changed_by=person, changed_at=clock.now())
-        _save_report_names(renamed, before.salt, register, actor, uow, vault)
+        _save_report_names(changed, before.salt, register, actor, uow, vault)
         return record.version
     end_labels(case, list_labels_passed_on(case, before.register, register, uow), uow)
-    own = len(register.entries) - len(before.register.entries[record.entries :])
-    changed = replace(record, entries=own, changed_by=person, changed_at=clock.now())
-    _put_in_force(changed, before, register, actor, uow, vault)
+    version = _plan_own_version(changed, before, register, uow, vault)
+    _put_in_force(version, actor, uow, vault, ahead)
+    for review, theirs in _open_linking_reviews(case, uow, vault):
+        _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault, ahead)
+    return record.version + 1
+
+
+def read_ahead(
+    case: str,
+    untrusted_text: str | bytes,
+    *,
+    base_version: int,
+    person: str,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> ReadAhead:
+    """Do the long reading for ``save_register`` without the write lock. It raises as that does.
+
+    Nothing is changed. Saving checks each copy's stamps in its own transaction, and reads again
+    whatever was approved or changed in between.
+    """
+    actor = Actor(person, "register-change")
+
+    def plan(reader: UnitOfWork) -> Iterator[_NewVersion]:
+        return _plan_change(case, untrusted_text, base_version, actor, reader, vault)
+
+    return _read_ahead(case, plan, units, vault)
+
+
+def _read_ahead(
+    case: str,
+    plan: Callable[[UnitOfWork], Iterator[_NewVersion]],
+    units: UnitOfWorkFactory,
+    vault: Vault,
+) -> ReadAhead:
+    """Read the copies that the planned versions may outdate, until none has changed meanwhile."""
+    known: ReadAhead = {}
+    for _ in range(_MOST_READINGS):
+        read: dict[str, DueCopy] = {}
+        with expecting_no_change("redaction"), units() as reader:
+            reviews = [link.review for link in reader.find(LinkedRegister, case=case)]
+            if not reader.count(Edition, case=[case, *reviews], state=LIVE):
+                return {}
+            for version in plan(reader):
+                read |= _read_copies(version, known, reader, vault)
+        if all(copy is known.get(edition) for edition, copy in read.items()):
+            return read
+        known = read
+    return known
+
+
+def _read_copies(
+    version: _NewVersion, known: ReadAhead, uow: UnitOfWork, vault: Vault
+) -> ReadAhead:
+    record = version.record
+    if not version.may_take_away:
+        return {}
+    if list_unrecorded(record.id, uow):
+        return {}  # An earlier release's copies must be recorded first, which only saving can do.
+    labeller = labels.open_labels(record, vault)
+    opened = OpenedCase(vault, version.register, record.version, version.before.salt, labeller)
+    return read_copies_ahead(record, opened, known, uow)
+
+
+def _plan_change(
+    case: str,
+    untrusted_text: str | bytes,
+    base_version: int,
+    actor: Actor,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> Iterator[_NewVersion]:
+    """Yield the versions that saving would make: the case's, and those of national reviews."""
+    record = uow.get(CaseRegister, case)
+    before = open_register(record, vault, actor)
+    register = _check_change(untrusted_text, record, before.register, base_version, uow, vault)
+    if differs_only_in_report_names(before.register, register):
+        return
+    list_labels_passed_on(case, before.register, register, uow)  # It may refuse the change.
+    yield _plan_own_version(record, before, register, uow, vault)
+    for review, theirs in _open_linking_reviews(case, uow, vault):
+        _links, version = _plan_copying(review, theirs, {case: register}, uow, vault)
+        if version:
+            yield version
+
+
+def _check_change(
+    untrusted_text: str | bytes,
+    record: CaseRegister,
+    before: Register,
+    base_version: int,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> Register:
+    register = checked_register(untrusted_text, record, before, base_version)
+    check_report_names(register, before, uow, vault)
+    check_counting(record, before, register, uow)
+    return register
+
+
+def _open_linking_reviews(
+    case: str, uow: UnitOfWork, vault: Vault
+) -> Iterator[tuple[CaseRegister, CaseSecrets]]:
+    """Yield the national reviews that link a case, but for destroyed ones."""
     for link in uow.find(LinkedRegister, case=case):
         review = uow.get(CaseRegister, link.review)
-        if theirs := _unless_destroyed(review, vault, _LINKER):
-            _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault)
-    return record.version + 1
+        if opened := _unless_destroyed(review, vault, _LINKER):
+            yield review, opened
+
+
+def _plan_own_version(
+    record: CaseRegister, before: CaseSecrets, register: Register, uow: UnitOfWork, vault: Vault
+) -> _NewVersion:
+    own = len(register.entries) - len(before.register.entries[record.entries :])
+    return _plan_version(replace(record, entries=own), before, register, uow, vault)
+
+
+def _plan_version(
+    record: CaseRegister, before: CaseSecrets, register: Register, uow: UnitOfWork, vault: Vault
+) -> _NewVersion:
+    """Return the version that follows ``record``. Its register is as opening it will give it."""
+    case, version, text = record.id, record.version + 1, dump_register(register)
+    incidents = sorted(set(_open_linked_incidents(record, vault).values()))
+    register = replace(load_register(text), linked_incidents=tuple(incidents))
+    saved = replace(
+        record,
+        version=version,
+        object=register_object(case, version, before.salt, text),
+        listed=True,
+        relatives=own_part(record, register).relatives,
+    )
+    audiences = uow.tally(Edition, ("audience",), case=case, state=LIVE)
+    readers = [Audience.parse(audience) for (audience,) in audiences]
+    labeller = labels.open_labels(record, vault)
+    may_take_away = not only_adds_people(before.register, register, labeller, readers)
+    return _NewVersion(_making_way(saved, register, vault), before, register, may_take_away)
 
 
 def _save_report_names(
@@ -287,39 +475,33 @@ def _save_report_names(
 
 
 def _put_in_force(
-    record: CaseRegister,
-    before: CaseSecrets,
-    register: Register,
-    actor: Actor,
-    uow: UnitOfWork,
-    vault: Vault,
+    version: _NewVersion, actor: Actor, uow: UnitOfWork, vault: Vault, ahead: ReadAhead | None
 ) -> None:
+    record, before, register = version.record, version.before.register, version.register
     case, person = record.id, actor.id
     record_older_copies(case, uow, vault)
-    version, text = record.version + 1, dump_register(register)
-    sealed = vault.seal(
-        register_object(case, version, before.salt, text),
-        context(case, version),
-        [text.encode()],
-        actor,
-    )
-    saved = replace(record, version=version, object=sealed.object, listed=True)
-    saved = replace(saved, relatives=own_part(saved, register).relatives)
-    uow.save(_making_way(saved, register, vault))
-    _list_people(saved, register, uow)
-    uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
-    for box in _relabel_boxes(case, before.register, register, uow):
+    text = dump_register(register)
+    vault.seal(record.object, context(case, record.version), [text.encode()], actor)
+    uow.save(record)
+    _list_people(record, register, uow)
+    uow.emit("register.changed", case=case, aggregate=case, body={"version": record.version})
+    for box in _relabel_boxes(case, before, register, uow):
         uow.save(box)
-    reconcile_case(case, (), uow, vault, record.changed_at)
+
+    at_stake: list[str] = []
+    if version.may_take_away:
+        with_copies = uow.tally(Edition, ("document",), case=case, state=LIVE)
+        at_stake = [document for (document,) in with_copies]
+    reconcile_case(case, (), uow, vault, record.changed_at, held_to_register=at_stake, ahead=ahead)
     vault.log(
         LogEntry(
-            f"{sealed.object}.changed.{hashlib.sha256(person.encode()).hexdigest()[:8]}",
+            f"{record.object}.changed.{hashlib.sha256(person.encode()).hexdigest()[:8]}",
             "register-changed",
             case,
-            {"by": person, "version": version},
+            {"by": person, "version": record.version},
         )
     )
-    _log_names(saved, before.register, register, vault)
+    _log_names(record, before, register, vault)
 
 
 def checked_register(

@@ -13,7 +13,7 @@ from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.decision_hashes import is_as_approved, is_requesters_copy
 from services.redaction.handlers.documents.kept_values import shows_unexplained_value
 from services.redaction.handlers.documents.labels import open_labels, with_labels
-from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.stored_register import open_register, open_stored
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._copies_today import CopyToday, DocumentToday, OpenedCase
 from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
@@ -133,6 +133,13 @@ def describe_older_copy(
     for_requester = earlier.for_requester if earlier else is_requesters_copy(edition, uow)
     # What people decided after the approval is not in the copy.
     before = None if is_as_approved(edition, uow) else edition.approved_at
+    if case and earlier and earlier.register_version != case_record.version:
+        # People were added, and the worker has not come to this copy. It does not hide them yet.
+        case_record = replace(
+            case_record, version=earlier.register_version, object=earlier.register_object
+        )
+        register = open_stored(case_record, case.vault, SEARCHER).register
+        case = replace(case, register=register, register_version=case_record.version)
     if case:
         case = replace(case, labeller=Labeller(case.labeller.assigned))
     document = DocumentToday(review, case, uow, before, is_older=earlier is None)

@@ -34,6 +34,12 @@ def stamp_case(record: CaseRegister) -> str:
     return f"{record.version}.{record.labels_version or 0}"
 
 
+def has_same_labels(case_stamp: str, record: CaseRegister) -> bool:
+    """Return whether no label has changed since a case had this stamp, whatever its register."""
+    _register, _, labels = case_stamp.partition(".")
+    return labels == stamp_case(record).partition(".")[2]
+
+
 def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> dict[str, str]:
     """Return a stamp of each document's own state, and of the case's rules that meet it."""
     ids = sorted(documents)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -36,7 +36,11 @@ from services.redaction.handlers.documents.stored_register import open_stored
 from services.redaction.handlers.documents.withdrawals import LIVE, SHOWS_LESS, announce_submitted
 from services.redaction.handlers.rules._copies_today import CopyToday, DocumentToday, OpenedCase
 from services.redaction.handlers.rules._copy_records import describe_older_copy, open_case
-from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
+from services.redaction.handlers.rules._copy_stamps import (
+    has_same_labels,
+    stamp_case,
+    stamp_documents,
+)
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
@@ -53,45 +57,68 @@ class DueCopy:
     record: ApprovedCopy | None
     """Its record as it is to be stored if it stays open. None if it cannot be compared in full."""
     had_open_questions: bool
+    stored: ApprovedCopy | None = None
+    """Its record as it was found."""
+
+
+ReadAhead = Mapping[str, DueCopy]
+"""Copies that were loaded beside a register before that was saved, by the id of their edition."""
 
 
 def list_due_copies(
-    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault | None
+    case: str,
+    documents: Collection[str],
+    uow: UnitOfWork,
+    vault: Vault | None,
+    *,
+    held_to_register: Collection[str] = (),
+    ahead: ReadAhead | None = None,
 ) -> list[DueCopy]:
     """Return the live copies that must be compared with today's rules.
 
     They are those of these documents whose state has changed since the last comparison, and every
-    copy of the case if its register or a label has.
+    copy of the case if a label has. A new register alone makes only the copies of the documents
+    ``held_to_register`` due, so that no other change pays for it.
+
+    A document is not opened if all its due copies were read ``ahead``, and nothing changed since.
     """
     if not uow.count(Edition, case=case, state=LIVE):
         return []
     case_record = uow.get(CaseRegister, case)
+    documents = {*documents, *held_to_register}
     if vault:
-        documents = {*documents, *_list_behind_case(case_record, uow)}
+        documents |= _list_behind_labels(case_record, uow)
     live = uow.tally(Edition, ("id", "document"), document=sorted(documents), state=LIVE)
     if not live:
         return []
 
     stamps = stamp_documents(case, {document for _, document in live}, uow)
     # An answer changes no stamp, so a copy with an open question is always compared.
-    up_to_date = _find_up_to_date(case_record, stamps, uow)
+    up_to_date = _find_up_to_date(case_record, stamps, set(held_to_register), uow)
     settled = {edition for edition, open_questions in up_to_date.items() if not open_questions}
     due_ids = [edition for edition, _ in live if edition not in settled]
-    by_document = defaultdict(list)
-    for edition in uow.find(Edition, id=due_ids, order_by="approved_at"):
-        by_document[edition.document].append(edition)
-
-    loader = _Loader(case_record, uow, vault)
-    due: list[DueCopy] = []
-    for document, editions in by_document.items():
-        due += loader.load(uow.get(Review, document), editions, stamps[document])
-    return due
+    editions = uow.find(Edition, id=due_ids, order_by="approved_at")
+    return _Loader(case_record, uow, vault).load_all(editions, stamps, ahead or {})
 
 
-def _list_behind_case(case_record: CaseRegister, uow: UnitOfWork) -> set[str]:
-    """Return the documents with a copy that was compared with an older register or older labels."""
+def read_copies_ahead(
+    case_record: CaseRegister, case: OpenedCase, known: ReadAhead, uow: UnitOfWork
+) -> ReadAhead:
+    """Return every live copy of a case beside a register that is not saved yet. Nothing is written.
+
+    ``case_record`` and ``case`` are as they will be then. What is ``known`` is not read again,
+    unless it has changed.
+    """
+    editions = uow.find(Edition, case=case_record.id, state=LIVE, order_by="approved_at")
+    stamps = stamp_documents(case_record.id, {edition.document for edition in editions}, uow)
+    copies = _Loader(case_record, uow, case.vault, case).load_all(editions, stamps, known)
+    return {due.edition.id: due for due in copies}
+
+
+def _list_behind_labels(case_record: CaseRegister, uow: UnitOfWork) -> set[str]:
+    """Return the documents with a copy that was compared with older labels."""
     stamps = uow.tally(ApprovedCopy, ("case_stamp",), case=case_record.id, release=__version__)
-    older = [stamp for (stamp,) in stamps if stamp != stamp_case(case_record)]
+    older = [stamp for (stamp,) in stamps if not has_same_labels(stamp, case_record)]
     if not older:
         return set()
     behind = uow.tally(ApprovedCopy, ("document",), case=case_record.id, case_stamp=older)
@@ -99,45 +126,98 @@ def _list_behind_case(case_record: CaseRegister, uow: UnitOfWork) -> set[str]:
 
 
 def _find_up_to_date(
-    case_record: CaseRegister, stamps: dict[str, str], uow: UnitOfWork
+    case_record: CaseRegister,
+    stamps: dict[str, str],
+    held_to_register: Collection[str],
+    uow: UnitOfWork,
 ) -> dict[str, tuple[str, ...]]:
     """Return the ids of the editions for which nothing has changed, with their open questions."""
-    columns = ("id", "document", "document_stamp", "open_questions")
-    compared = uow.tally(
-        ApprovedCopy, columns, document=sorted(stamps), case_stamp=stamp_case(case_record)
-    )
-    return {
-        edition: open_questions
-        for edition, document, stamp, open_questions in compared
-        if stamp == stamps[document]
-    }
+    columns = ("id", "document", "case_stamp", "document_stamp", "open_questions")
+    compared = uow.tally(ApprovedCopy, columns, document=sorted(stamps))
+    up_to_date = {}
+    for edition, document, case_stamp, document_stamp, open_questions in compared:
+        if document_stamp != stamps[document] or not has_same_labels(case_stamp, case_record):
+            continue
+        if document in held_to_register and case_stamp != stamp_case(case_record):
+            continue
+        up_to_date[edition] = open_questions
+    return up_to_date
 
 
 def list_changed_documents(case: str, among: Collection[str] | None, uow: UnitOfWork) -> set[str]:
-    """Return the documents with a live copy for which something changed since it was compared."""
+    """Return the documents with a live copy for which something changed since it was compared.
+
+    That may be only the register.
+    """
     if among is None:
         live = uow.tally(Edition, ("id", "document"), case=case, state=LIVE)
     else:
         live = uow.tally(Edition, ("id", "document"), document=sorted(among), state=LIVE)
     if not live:
         return set()
-    stamps = stamp_documents(case, {document for _, document in live}, uow)
-    up_to_date = _find_up_to_date(uow.get(CaseRegister, case), stamps, uow)
+    documents = {document for _, document in live}
+    stamps = stamp_documents(case, documents, uow)
+    up_to_date = _find_up_to_date(uow.get(CaseRegister, case), stamps, documents, uow)
     return {document for edition, document in live if edition not in up_to_date}
 
 
 class _Loader:
     """Opens a case's register once for all its copies, and only if one is due."""
 
-    def __init__(self, case_record: CaseRegister, uow: UnitOfWork, vault: Vault | None) -> None:
+    def __init__(
+        self,
+        case_record: CaseRegister,
+        uow: UnitOfWork,
+        vault: Vault | None,
+        unsaved_case: OpenedCase | None = None,
+    ) -> None:
         self._case_record = case_record
         self._uow = uow
         self._vault = vault
+        self._unsaved_case = unsaved_case
         self._earlier_registers: dict[int, Register] = {}
 
     @cached_property
     def _case(self) -> OpenedCase | None:
-        return open_case(self._case_record, self._vault)
+        return self._unsaved_case or open_case(self._case_record, self._vault)
+
+    def load_all(
+        self, editions: Sequence[Edition], stamps: Mapping[str, str], ahead: ReadAhead
+    ) -> list[DueCopy]:
+        """Return these editions, document by document. What was read ahead is used if it holds."""
+        by_document = defaultdict(list)
+        for edition in editions:
+            by_document[edition.document].append(edition)
+        read_ids = [edition.id for edition in editions if edition.id in ahead]
+        stored = {record.id: record for record in self._uow.find(ApprovedCopy, id=read_ids)}
+
+        due: list[DueCopy] = []
+        for document, own_editions in by_document.items():
+            stamp = stamps[document]
+            is_unchanged = all(
+                self._still_holds(ahead.get(edition.id), edition, stored.get(edition.id), stamp)
+                for edition in own_editions
+            )
+            if is_unchanged:
+                due += [ahead[edition.id] for edition in own_editions]
+            else:
+                due += self.load(self._uow.get(Review, document), own_editions, stamp)
+        return due
+
+    def _still_holds(
+        self, read: DueCopy | None, edition: Edition, stored: ApprovedCopy | None, stamp: str
+    ) -> bool:
+        """Return whether a copy that was read ahead is what loading it now would give."""
+        if read is None or read.record is None:
+            return False  # It was approved since.
+        if read.edition != edition or read.stored != stored:
+            return False  # It was built since, or compared for another change.
+        return (
+            # The name of a register's object has its version, and a hash of its content.
+            read.record.register_object == self._case_record.object
+            and read.record.case_stamp == stamp_case(self._case_record)
+            and read.record.document_stamp == stamp
+        )
 
     def load(self, review: Review, editions: Sequence[Edition], stamp: str) -> Iterator[DueCopy]:
         """Yield these editions of one document."""
@@ -180,7 +260,7 @@ class _Loader:
                     is_given_answer=self._is_given_answer(edition, record),
                 )
                 renewed = self._renew(record, review, copy, today, stamp)
-                yield DueCopy(edition, copy, renewed, bool(record.open_questions))
+                yield DueCopy(edition, copy, renewed, bool(record.open_questions), record)
 
     def _load_record(self, edition: Edition) -> ApprovedCopy:
         for record in self._uow.find(ApprovedCopy, id=edition.id):

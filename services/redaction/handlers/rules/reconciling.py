@@ -51,6 +51,7 @@ from services.redaction.handlers.documents.withdrawals import (
 )
 from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules._live_copies import (
+    ReadAhead,
     leave_open,
     list_changed_documents,
     list_due_copies,
@@ -99,6 +100,8 @@ def reconcile_case(
     at: datetime | None = None,
     *,
     announce: bool = True,
+    held_to_register: Collection[str] = (),
+    ahead: ReadAhead | None = None,
 ) -> list[Proposal]:
     """Finish a change to these documents, or to all (None), in the change's own transaction.
 
@@ -106,9 +109,13 @@ def reconcile_case(
     decisions, and the marks that changed are returned. If one is missing, a worker does that later.
 
     Live copies are compared with today's rules in any case, and withdrawn if they may not stay
-    open. If the register or a label has changed, that is every copy of the case, whichever
-    documents are named. Without the vault only new decisions can be compared, and a worker compares
-    the rest. ``announce`` asks for that worker even if no mark has changed.
+    open. If a label has changed, that is every copy of the case, whichever documents are named.
+    Without the vault only new decisions can be compared, and a worker compares the rest.
+    ``announce`` asks for that worker even if no mark has changed.
+
+    A copy for which only the register has changed is compared if its document is among those
+    ``held_to_register``. Otherwise it waits for the worker, which searches each document and then
+    ends in ``catch_up``. ``ahead`` spares opening the documents that were read beforehand.
     """
     touched = set(list_documents(case, uow) if documents is None else documents)
     # An upgrade from 0.4.0 or earlier sets ``rules_checked`` once it is through with the case.
@@ -139,7 +146,7 @@ def reconcile_case(
     reopened = reopen_twins(case, uow, touched)
 
     # 4. The live copies of all those documents are compared with today's rules.
-    _close_outdated_copies(case, touched | reopened, uow, vault)
+    _close_outdated_copies(case, touched | reopened, uow, vault, held_to_register, ahead)
 
     # 5. Others hear of it.
     if closings and (closed := closings.list_ids()):
@@ -152,15 +159,19 @@ def reconcile_case(
 
 
 def _close_outdated_copies(
-    case: str, documents: Collection[str], uow: UnitOfWork, vault: Vault | None
+    case: str,
+    documents: Collection[str],
+    uow: UnitOfWork,
+    vault: Vault | None,
+    held_to_register: Collection[str],
+    ahead: ReadAhead | None,
 ) -> None:
-    """Withdraw each live copy for which ``find_reason_to_close`` has a reason.
-
-    Only copies that are due are compared: those of these documents for which something has changed
-    since the last time and, with the vault, all of the case's if its register or a label has.
-    """
+    """Withdraw each copy that is due, and for which ``find_reason_to_close`` has a reason."""
+    due_copies = list_due_copies(
+        case, documents, uow, vault, held_to_register=held_to_register, ahead=ahead
+    )
     lost_a_copy: set[str] = set()
-    for due in list_due_copies(case, documents, uow, vault):
+    for due in due_copies:
         reason = find_reason_to_close(due.copy)
         if reason is None:
             leave_open(due, uow)
@@ -384,7 +395,7 @@ def _catch_up_copies(
 
 def _compare_copies(case: str, document: str, units: UnitOfWorkFactory, vault: Vault) -> None:
     with units() as uow:
-        reconcile_case(case, [document], uow, vault, announce=False)
+        reconcile_case(case, [document], uow, vault, announce=False, held_to_register=[document])
         uow.commit()
 
 
