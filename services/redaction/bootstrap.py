@@ -52,7 +52,7 @@ from services.redaction.handlers.reading.verifier_readings import VerifierReadin
 from services.redaction.handlers.rules import likenesses, secret_origins
 from services.redaction.handlers.rules.case_secrets import get_version
 from services.redaction.handlers.rules.name_changes import follow_names
-from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages, open_rules
+from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
 from services.redaction.web import (
@@ -244,8 +244,8 @@ def _consumers(
                 commit_with_retry(partial(_stored_passages.forget_wordings, case, uow, vault), uow)
             catch_up(case, units, vault, workshop.clock.now())
             if destroyed and event.type != "names.changed":
-                rules, read_text = open_rules(case, units, vault), partial(read, ocr=False)
-                destroyed_files.close_surviving_copies(destroyed, rules, read_text, units, vault)
+                read_text = partial(read, ocr=False)
+                destroyed_files.search_surviving_copies(case, destroyed, read_text, units, vault)
             likenesses.compare_files(case, units, vault, sandbox)
 
     def read_again(event: Event) -> None:

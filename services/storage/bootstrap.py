@@ -14,6 +14,7 @@ from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.domain.role_records import RECORDS as ROLE_RECORDS
 from services.storage.handlers import advocates, facts, guest_contacts, released, viewings
+from services.storage.handlers.copy_searches import on_copies_searched, on_copies_unsearched
 from services.storage.handlers.deletion import on_deletion_agreed
 from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
 from services.storage.handlers.label_key import on_roles_changed
@@ -212,6 +213,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "document.withdrawn": facts.on_document_withdrawn,
         "edition.withdrawn": facts.on_edition_withdrawn,
         "pack.readable": on_pack_readable,
+        "copies.searched": on_copies_searched,
         "family-hold.changed": on_family_hold_changed,
         "health-hold.changed": on_health_hold_changed,
     }
@@ -223,6 +225,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "request-hold.changed": partial(on_request_hold_changed, log=log),
         "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,
+        "copies.unsearched": on_copies_unsearched,
         "file.access-changed": facts.on_file_access_changed,
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),

@@ -564,6 +564,10 @@ _event("roles.changed", "redaction", ("redaction.work", "storage.facts"), versio
 _event("roles.listed", "redaction", ("storage.facts",), version=_count(), object=_id())
 # The case identity register has a new version; documents are read again.
 _event("register.changed", "redaction", ("redaction.work",), version=_count())
+# These proved copies must not be sent or published until they are searched for this register.
+_event("copies.unsearched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
+# The documents of these copies were searched for this version of the register, and they stay open.
+_event("copies.searched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
 # An officer asks these authors of a paper to change the words in a sealed list.
 _event(
     "author-list.sent", "redaction", ("intake.facts",), document=_id(), object=_id(), people=_ids()

@@ -38,6 +38,10 @@ NOTICE_REASONS = {
     "notice-too-large": "The files are too large for an email.",
     "edition-gone": "One of its documents was corrected or withdrawn before it was sent.",
     "edition-not-yet": "One of its documents is still being checked.",
+    "copy-unsearched": (
+        "The register has changed, and one of its documents has not been searched for it yet. "
+        "It goes by itself after that. Redaction and sharing shows how far the search has got."
+    ),
 }
 """Why a notice has not gone, by code."""
 

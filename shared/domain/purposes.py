@@ -6,6 +6,7 @@ from types import MappingProxyType
 
 WITH_NAMES = "read-with-names"
 REDACTED_COPY = "read-redacted-copy"
+PUBLIC_READ = "public-read"
 
 _WORDS = MappingProxyType(
     {
@@ -29,6 +30,8 @@ _WORDS = MappingProxyType(
         "accept": "accept it",
         "assemble-pack": "put the pack together",
         "preview-publication": "see what the public will get",
+        "publish": "publish it",
+        "answer-request": "answer a request for information",
         "see-recipient": "see whom an email is for",
         "whole-record": "put it in the whole record for an inspector",
     }

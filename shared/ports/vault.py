@@ -75,6 +75,8 @@ WRONG_CHILD = "wrong-child"
 """The reason of a withdrawal after which no person opens the document's source or reading."""
 COPY_WITHDRAWN = "copy-withdrawn"
 """The code with which opening a withdrawn or replaced edition, or its certificate, is Refused."""
+COPY_UNSEARCHED = "copy-unsearched"
+"""The code of the Conflict for sending a copy before it is searched for a new register."""
 RELEASE_READ = "release-read"
 """The purpose with which the recipient of a release opens what was released."""
 

@@ -27,6 +27,14 @@ groups:
         annotations:
           summary: "Every partner has signed a pack, and it has not gone to the Panel."
           runbook: docs/runbooks/pack-late.md
+      - alert: LockgateSearchLate
+        expr: >-
+          max(lockgate_searches_late) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "A case has not been searched for its new register, so its copies wait."
+          runbook: docs/runbooks/search-late.md
       - alert: LockgateDeliveryParked
         expr: >-
           max by (kind) (lockgate_deliveries{state="parked"}) > 0

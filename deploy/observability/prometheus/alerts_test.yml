@@ -87,3 +87,16 @@ tests:
               summary: "Every partner has signed a pack, and it has not gone to the Panel."
               runbook: docs/runbooks/pack-late.md
       - {eval_time: 12m, alertname: LockgateSignedPackLate, exp_alerts: []}
+  - interval: 1m
+    input_series:
+      - {series: 'lockgate_searches_late{instance="web"}', values: "0x2 1x8 0x3"}
+    alert_rule_test:
+      - {eval_time: 6m, alertname: LockgateSearchLate, exp_alerts: []}
+      - eval_time: 9m
+        alertname: LockgateSearchLate
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations:
+              summary: "A case has not been searched for its new register, so its copies wait."
+              runbook: docs/runbooks/search-late.md
+      - {eval_time: 13m, alertname: LockgateSearchLate, exp_alerts: []}

@@ -6,7 +6,16 @@ from collections.abc import Iterator
 from functools import partial
 from pathlib import Path
 
-from services.commands.doctor import bus, database, key_server, machine, outside, store, time
+from services.commands.doctor import (
+    bus,
+    database,
+    key_server,
+    machine,
+    outside,
+    searches,
+    store,
+    time,
+)
 from services.commands.doctor._site import check_signatures, check_site
 from services.commands.doctor.check import OK, Check, tried
 from services.commands.doctor.readiness import check_readiness
@@ -70,7 +79,10 @@ def _reading(settings: Settings, service: str) -> Iterator[Check]:
 def _standing(settings: Settings, service: str) -> Iterator[Check]:
     for name in (service,) if service else SERVICES:
         look = partial(database.answers, settings, name)
-        yield tried(f"database of {name}", look, database.MEND)
+        tables = tried(f"database of {name}", look, database.MEND)
+        yield tables
+        if name == "redaction" and tables.verdict == OK:
+            yield tried(searches.NAME, partial(searches.check_searches, settings), searches.MEND)
     queues = queues_of(service) if service else QUEUES
     yield tried("bus", partial(bus.answers, settings, queues), bus.MEND)
 

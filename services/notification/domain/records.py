@@ -133,6 +133,8 @@ class Delivery:
     def needs_a_person(self) -> bool:
         """Whether it is parked, waits for the mail account, or is a failing pack or notice."""
         awaited = self.kind in {DeliveryKind.PANEL_PACK, DeliveryKind.NOTICE}
+        # A pack can wait for a search before it is even put together.
+        awaited = awaited or self.reason == "copy-unsearched"
         failing = self.reason in ACCOUNT_FAULTS or (awaited and self.attempts >= ALERT_AFTER)
         return self.state is DeliveryState.PARKED or (
             failing and self.state is DeliveryState.WAITING

@@ -841,6 +841,13 @@ _TEMPLATES: dict[str, Words] = {
         "open the pack on the case, download it, send it another way and record that you did.",
         "/deliveries/",
     ),
+    "delivery-awaits-search": Words(
+        "A pack or notice is waiting to be sent",
+        "The case's register has changed, so Lockgate must search a document again before it "
+        "sends it. The pack or notice will then go by itself. If it is due soon, open Redaction "
+        "and sharing on the case. If the search is not moving, tell whoever runs Lockgate.",
+        "/deliveries/",
+    ),
     "notice-stuck": Words(
         "A notice has not been sent",
         "Lockgate could not send a notice to a national body. Open the case, then Correspondence. "

@@ -17,6 +17,7 @@ from functools import partial
 from services.notification.domain.backoff import is_due, next_attempt
 from services.notification.domain.panel_mail import REHEARSAL
 from services.notification.domain.records import (
+    ALERT_AFTER,
     KEPT_EDITIONS,
     UNLOGGED,
     CaseFact,
@@ -35,7 +36,7 @@ from shared.ports.clock import Clock
 from shared.ports.mail import Mail, MailSender
 from shared.ports.retry import retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
+from shared.ports.vault import COPY_UNSEARCHED, Actor, LogEntry, ObjectContext, Vault
 from shared.records.lease import Lease
 from shared.records.restore_holds import HoldKind, RestoreHold
 
@@ -51,6 +52,7 @@ LONGEST_RUN = timedelta(minutes=1)
 _PERMANENT_FAMILIES = frozenset({"invalid", "refused", "corrupt"})
 _PARKED, _DELAYED = "delivery-parked", "pack-delayed"
 _STUCK = "notice-stuck"
+_AWAITS_SEARCH = "delivery-awaits-search"
 _NO_EMAIL = "guest-without-email"
 _OF_THE_WAY = ("mail-", "panel-")
 """Reasons that lie with the next hop: each such attempt on a pack is evidence for its clock."""
@@ -196,8 +198,9 @@ def _report_request_email(delivery: Delivery, uow: UnitOfWork, *, sent: bool) ->
 def call_off(delivery: Delivery, uow: UnitOfWork) -> None:
     """Nobody need look at a delivery any more, nor hear only now that its pack has not left."""
     say_settled(delivery, uow)
-    if delivery.kind in {DeliveryKind.PANEL_PACK, DeliveryKind.NOTICE}:
-        unsent, alerts = (DeliveryState.WAITING, DeliveryState.PARKED), (_DELAYED, _STUCK)
+    if delivery.kind is not DeliveryKind.EMAIL:
+        unsent = (DeliveryState.WAITING, DeliveryState.PARKED)
+        alerts = (_DELAYED, _STUCK, _AWAITS_SEARCH)
         for alert in uow.find(Delivery, subject=delivery.id, template=alerts, state=unsent):
             say_settled(alert, uow)
             uow.save(replace(alert, state=DeliveryState.STOPPED, reason="out-of-date"))
@@ -245,6 +248,9 @@ def _record_failure(
     smtp_status: str = "",
 ) -> None:
     attempts = delivery.attempts + 1
+    if reason == COPY_UNSEARCHED:
+        # It must leave soon after the search ends, so its pauses stay short and it is never parked.
+        attempts = min(attempts, ALERT_AFTER)
     again = None if permanent else next_attempt(attempts, post.clock.now())
     with post.units() as uow:
         current = uow.get(Delivery, delivery.id)
@@ -297,6 +303,9 @@ def _announce(delivery: Delivery, uow: UnitOfWork, post: Post) -> None:
     if delivery.kind is DeliveryKind.NOTICE:
         report_notice(delivery, "stuck", uow, post.clock, reason=reason)
         template = _STUCK
+    if reason == COPY_UNSEARCHED:
+        # The other emails say to send it another way, which must wait for the search too.
+        template = _AWAITS_SEARCH
     tell_all(
         uow,
         (Role.MANAGER,),

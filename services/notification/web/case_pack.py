@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -21,6 +21,7 @@ from services.notification.domain.records import (
     Draft,
     Pack,
     PackLink,
+    PanelEdition,
 )
 from services.notification.handlers import holding, links, packing, practice_packs
 from services.notification.handlers.references import open_reference
@@ -30,6 +31,7 @@ from services.notification.pack.pack_parts import (
     OpenObject,
     Signed,
     edition_chunks,
+    edition_context,
     list_enclosures,
     open_signed,
 )
@@ -135,6 +137,7 @@ class PackDesk:
             return File(pdf_name(found.reference, draft=draft), iter([pdf]), len(pdf))
         for one in enclosed[number - 1 : number]:
             if one.edition:
+                self._require_may_leave([one.edition])
                 return File(one.name, edition_chunks(one.edition, self._open()))
         raise Invalid("file-missing", "There is no such file in the pack.")
 
@@ -145,6 +148,7 @@ class PackDesk:
         """
         found, person = self._given(case), identity().actor
         pack, draft = found.pack, found.draft or found.awaited > 0
+        self._require_may_leave([annex.edition for annex in found.annexes])
         facts: dict[str, str | int] = {"actor": person, "pack": pack.id, "draft": int(draft)}
         logged = self.desk.vault.log(LogEntry(new_id("copy"), "pack-downloaded", case, facts))
         parts = PackParts(
@@ -225,6 +229,11 @@ class PackDesk:
         if found.obstacle:
             raise _held()
         return found
+
+    def _require_may_leave(self, editions: Sequence[PanelEdition]) -> None:
+        """Ask the vault before the answer begins. A refusal later would only break the download."""
+        for edition in editions:
+            self.desk.vault.open(edition.object, edition_context(edition), _COVER_WRITER)
 
     def _opened(self, found: CasePack) -> tuple[Signed, list[Enclosure]]:
         signed = open_signed(found.pack, self._open())

@@ -264,6 +264,24 @@ class EditionFact:
 
 
 @dataclass(frozen=True, slots=True)
+class CopySearch:
+    """The versions of the register that a copy needs to be, and has been, searched for.
+
+    ``id`` is the edition's. A copy that was proved after the register's last change has no row.
+    """
+
+    id: str
+    case: str
+    needed: int
+    done: int
+
+    @property
+    def is_awaited(self) -> bool:
+        """Whether the copy may still show a name that is new on the register."""
+        return self.done < self.needed
+
+
+@dataclass(frozen=True, slots=True)
 class Release:
     """What one person may read of one case, as one audience, until when.
 
@@ -418,6 +436,7 @@ RECORDS: tuple[Record, ...] = (
     Record(DocumentFact, "document_fact"),
     Record(TwinFact, "twin_fact", indexed=(("document",),)),
     Record(EditionFact, "edition_fact", indexed=(("case", "audience"), ("document",))),
+    Record(CopySearch, "copy_search"),
     Record(
         Release,
         "release",

@@ -208,6 +208,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "reading.chosen": ("redaction.facts",),
     "names.changed": ("redaction.work",),
     "register.compared": ("notification.work",),
+    "copies.searched": ("storage.facts",),
+    "copies.unsearched": ("storage.facts",),
     "register.changed": ("redaction.work",),
     "register.people-listed": ("intake.facts",),
     "secrets.changed": ("redaction.work", "intake.facts"),

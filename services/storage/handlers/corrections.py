@@ -37,7 +37,12 @@ def begin(event: Event, uow: UnitOfWork, clock: Clock) -> None:
 
 def end(event: Event, uow: UnitOfWork, clock: Clock) -> None:
     """``edition.proved``, after releases are settled: tell those who have the document again."""
-    for item in uow.find(ReleaseItem, edition=event.body["edition"], state=ItemState.ACTIVE):
+    end_for_edition(event.body["edition"], uow, clock)
+
+
+def end_for_edition(edition: str, uow: UnitOfWork, clock: Clock) -> None:
+    """Tell those who waited for a corrected document, and whose release now holds this edition."""
+    for item in uow.find(ReleaseItem, edition=edition, state=ItemState.ACTIVE):
         for waiting in uow.find(Correction, id=f"{item.release}.{item.document}"):
             uow.remove(Correction, waiting.id)
             _tell(item.release, "release-corrected", uow, clock)

@@ -38,6 +38,7 @@ from services.storage.domain.releases import (
 from services.storage.handlers import advocates, search_index
 from services.storage.handlers.health_holds import leave_out_health_records
 from services.storage.sealing import case_keys
+from services.storage.sealing.leaving import find_unsearched
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
 from shared.domain.audience import AudienceKind
@@ -99,15 +100,22 @@ def _unless_held(
     now: datetime,
     document: str = "",
 ) -> list[EditionFact]:
-    """What no hold keeps from a relative. Under a hold on the family, they keep what they have."""
-    if not is_family(audience):
+    """What no hold or search keeps from a recipient.
+
+    During a search, and under a hold on the family, they keep what they have and get no more.
+    """
+    unsearched = find_unsearched([edition.id for edition in wanted], uow)
+    if not unsearched and not is_family(audience):
         return wanted
     every = _find_items(release, document, uow) if release else []
     items = [one for one in every if one.state is ItemState.ACTIVE]
+    had = {item.edition for item in items}
+    wanted = [edition for edition in wanted if edition.id in had or edition.id not in unsearched]
+    if not is_family(audience):
+        return wanted
     wanted = leave_out_health_records(case, audience, wanted, items, uow, now)
     if not uow.count(FamilyHold, id=case, held=True):
         return wanted
-    had = {item.edition for item in items}
     return [one for one in wanted if one.id in had]
 
 

@@ -6,8 +6,11 @@ get a copy's bytes from the vault, which asks here at each opening.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from services.storage.domain.key_sets import SOURCE_KINDS
 from services.storage.domain.records import (
+    CopySearch,
     DocumentFact,
     EditionFact,
     EditionState,
@@ -15,21 +18,28 @@ from services.storage.domain.records import (
     TwinFact,
 )
 from shared.domain._wrong_child import FileAccess
-from shared.domain.errors import Refused
+from shared.domain.errors import Conflict, Refused
+from shared.domain.purposes import PUBLIC_READ, REDACTED_COPY, WITH_NAMES
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import COPY_WITHDRAWN, WRONG_CHILD, Actor
+from shared.ports.vault import COPY_UNSEARCHED, COPY_WITHDRAWN, RELEASE_READ, WRONG_CHILD, Actor
 
 _COPIES = frozenset({"edition", "certificate"})
 _NOT_LEAVING = frozenset({"build-edition", "merge-chronology", "index", "export"})
 """The purposes for which no recipient gets the bytes. An export is the partnership's own record."""
+_READING_ON = frozenset({RELEASE_READ, PUBLIC_READ, REDACTED_COPY, WITH_NAMES})
+"""The purposes for which people read, in Lockgate, what they could read before a search began."""
+_SERVICES_THAT_SEND_NOTHING = frozenset({"redaction", "storage"})
 
 
-def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused | None:
+def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused | Conflict | None:
     """Refused ``copy-withdrawn`` for a withdrawn copy, or one of a withdrawn or older version.
 
     An edition's certificate and chronology have ids that begin with the edition's, and go with it.
     The source of a wrong child's file or of its twin is Refused ``document-withdrawn`` to every
     person. Redaction itself still compares it with other files.
+
+    Conflict ``copy-unsearched`` for sending or publishing a copy whose document is yet to be
+    searched for a new register.
     """
     if stored.kind in SOURCE_KINDS and actor.id != "redaction":
         document = stored.document.partition(".")[0]
@@ -47,9 +57,28 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
         or (one.state is EditionState.WITHDRAWN and _belongs_to(stored, one))
         for one in editions
     )
-    if not gone:
+    if gone:
+        return Refused(COPY_WITHDRAWN, "This copy has been withdrawn.", document=stored.document)
+    return _find_wait(stored, editions, actor, uow)
+
+
+def _find_wait(
+    stored: StoredObject, editions: Sequence[EditionFact], actor: Actor, uow: UnitOfWork
+) -> Conflict | None:
+    if actor.purpose in _READING_ON or actor.id in _SERVICES_THAT_SEND_NOTHING:
         return None
-    return Refused(COPY_WITHDRAWN, "This copy has been withdrawn.", document=stored.document)
+    # The object's own id names its edition even while the proof of that is on its way here.
+    own = [edition.id for edition in editions if _belongs_to(stored, edition)]
+    if find_unsearched([stored.id.partition(".")[0], *own], uow):
+        # The Panel and the agencies read this too, so it does not say what has changed.
+        said = "Lockgate is checking this document for names again. Try again in a few minutes."
+        return Conflict(COPY_UNSEARCHED, said, document=stored.document)
+    return None
+
+
+def find_unsearched(editions: Sequence[str], uow: UnitOfWork) -> set[str]:
+    """Return those of these editions whose document is yet to be searched for a new register."""
+    return {search.id for search in uow.find(CopySearch, id=editions) if search.is_awaited}
 
 
 def _is_closed_twin(stored: StoredObject, uow: UnitOfWork) -> bool:

@@ -27,7 +27,7 @@ from services.storage.transparency.group_commit import Together
 from services.storage.transparency.log import Log
 from shared.crypto import sealed as crypto
 from shared.crypto.framing import object_corrupt
-from shared.domain.errors import Conflict, Corrupt, Refused
+from shared.domain.errors import Conflict, Corrupt, LockgateError, Refused
 from shared.domain.ids import new_id
 from shared.observe.log import logger
 from shared.ports.blobs import Blobs, purge
@@ -169,11 +169,13 @@ class StorageVault(Custody):
     def _opened(
         self, object_id: str, context: ObjectContext, actor: Actor
     ) -> tuple[StoredObject, OpenedObject]:
-        def look(uow: UnitOfWork) -> tuple[StoredObject, CaseKey | Refused, Refused | None]:
+        def look(
+            uow: UnitOfWork,
+        ) -> tuple[StoredObject, CaseKey | Refused, LockgateError | None]:
             found, keys = _with_keys(uow, object_id)
             return found, keys, leaving.find_refusal(found, actor, uow)
 
-        record, keys, withdrawn = self.turns.read(look)
+        record, keys, refusal = self.turns.read(look)
 
         def refuse(reason: str) -> None:
             self._together.append(objects.refusal(record, actor, reason))
@@ -190,9 +192,9 @@ class StorageVault(Custody):
             self.ring.forget(record.case)
             refuse("key-destroyed")
             raise
-        if withdrawn:
-            refuse(withdrawn.code)
-            raise withdrawn
+        if refusal:
+            refuse(refusal.code)
+            raise refusal
         return record, OpenedObject(
             self.blobs,
             record.blob,

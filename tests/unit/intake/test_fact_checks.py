@@ -22,7 +22,10 @@ from tests.builders.intake.room import START
 from tests.builders.intake.site import Site
 from tests.builders.intake.taking_part import commission
 from tests.builders.intake.writers import standing
+from tests.builders.storage.searches import begin_search, end_search, storage
 from tests.plain_words import jargon_in, said
+
+__all__ = ["storage"]
 
 REDACTED = b"%PDF Child A"
 
@@ -248,3 +251,18 @@ def test_an_agency_whose_files_were_all_moved_away_checks_the_draft_no_more(revi
     moved = bring_in(review.manager, review.case, "GP/notes.txt", b"Seen.", second)
     assert review.police.get(draft).status_code == 404
     assert review.school.get(f"/requests/{moved['request']}").status_code == 404
+
+
+def test_an_agency_gets_the_draft_only_once_it_is_searched_for_a_new_register(storage, review):
+    """It is told to try again, and is not told that the register has changed."""
+    edition = review.prove()
+    review.ask_to_check()
+    draft = f"{review.first}/draft/file"
+    begin_search(storage, review.case, edition)
+    refused = review.police.get(draft)
+    assert refused.status_code == 409
+    assert "Try again in a few minutes" in refused.text
+    assert "register" not in said(refused.text)
+
+    end_search(storage, review.case, edition)
+    assert review.police.get(draft).data == REDACTED

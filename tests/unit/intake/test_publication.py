@@ -121,7 +121,8 @@ def test_the_public_gets_the_file_and_nothing_of_the_case(at):
         assert "Set-Cookie" not in answer.headers
         assert not [one for one in own if one in f"{answer.headers}{answer.text}"]
     assert at.public.get(review["download"]).data == FIRST
-    assert [one for one, _ in at.vault.openings].count(edition) == 1
+    purposes = [actor.purpose for opened, actor in at.vault.openings if opened == edition]
+    assert purposes == ["publish", "public-read"]
     for other in (*own, "%00", "2027-2", f"../../cases/{at.case}", "2027-1/certificate"):
         for end in ("", "/download"):
             assert at.public.get(f"/public/reviews/{other}{end}").status_code == 404

@@ -120,7 +120,8 @@ def test_strangers_cause_one_run_and_one_opening_a_minute(at, pdf):
 
     assert {one.status_code for one in answers} == {200}
     assert at.runs == 1
-    assert [one for one, _ in at.vault.openings].count(edition) == 2
+    purposes = [actor.purpose for opened, actor in at.vault.openings if opened == edition]
+    assert purposes.count("public-read") == 2
     assert b"word259" not in at.database()
 
 

@@ -28,8 +28,11 @@ from tests.builders.intake.room import LA, MANAGER
 from tests.builders.notification.mailbox import attachments, parsed, smtp
 from tests.builders.notification.notices import EVERY, Posting, notices_in, subjects_for_manager
 from tests.builders.notification.room import THREE, send
+from tests.builders.storage.searches import begin_search, end_search, storage
 from tests.plain_words import jargon_in, said
 from tests.simulators.smtp import relay, write_certificate
+
+__all__ = ["storage"]
 
 REPORT = b"%PDF the report\r\n\x00\xff" * 500
 
@@ -275,3 +278,22 @@ def test_a_crash_after_sending_sends_the_same_message_again(posting, server, mon
     first, second = notices_in(server.received)
     assert first["Message-ID"] == second["Message-ID"]
     assert len(facts(at.review)) == 1
+
+
+def test_a_notice_waits_until_its_copy_is_searched_and_then_goes(storage, posting, server):
+    """The manager is told why, and is not told to send it another way."""
+    services = posting()
+    review = services.review
+    edition = services.prove(document_of(review), REPORT)
+    begin_search(storage, review.case, edition)
+    send(review, edition, reviewer="Ada Quill", planned_on="2027-03-02", outcome="report")
+    services.passes(1, 5, 30, 1)
+    assert notices_in(server.received) == []
+    assert "has not been searched for it yet" in said(services.read_correspondence())
+    subjects = subjects_for_manager(server.received)
+    assert subjects
+    assert all("A pack or notice is waiting to be sent" in subject for subject in subjects)
+
+    end_search(storage, review.case, edition)
+    services.passes(120, 1)
+    assert len(notices_in(server.received)) == 3

@@ -1,9 +1,12 @@
 """The vault gives out no copy that is withdrawn or replaced, whichever service asks."""
 
+from dataclasses import replace
+from itertools import permutations
+
 import pytest
 
-from shared.domain.errors import Refused
-from shared.ports.vault import Actor
+from shared.domain.errors import Conflict, Refused
+from shared.ports.vault import RELEASE_READ, Actor
 from tests.builders.storage.releases import active, all_releases, logged
 from tests.builders.storage.room import Room, context
 
@@ -51,3 +54,47 @@ def test_another_edition_of_the_document_still_leaves(room: Room):
     body = room.edition("ed-10")
     room.hear("edition.withdrawn", document="doc-1", **NEWS["edition.withdrawn"])
     assert room.vault.read(body["object"], PLACE, Actor("per-1", "read")) == b"redacted"
+
+
+@pytest.mark.parametrize("purpose", ["send-notice", "fact-check", "a-new-way-out"])
+def test_a_copy_that_waits_for_a_search_is_given_to_nobody_who_would_send_it(room: Room, purpose):
+    """Its readers read on, and another document's copy leaves."""
+    waiting, other = room.edition("ed-1"), room.edition("ed-2", document="doc-2")
+    room.hear("copies.unsearched", version=2, editions=["ed-1"])
+    sender = Actor("per-1", purpose)
+    with pytest.raises(Conflict, match="copy-unsearched"):
+        room.vault.open(waiting["object"], PLACE, sender)
+    assert room.vault.read(waiting["object"], PLACE, Actor("per-1", RELEASE_READ)) == b"redacted"
+    assert room.vault.read(other["object"], replace(PLACE, document="doc-2"), sender) == b"redacted"
+
+
+@pytest.mark.parametrize("order", list(permutations(range(3))))
+def test_a_copy_waits_for_the_newest_register_in_whatever_order_the_news_comes(room: Room, order):
+    """A search for an earlier register does not free it."""
+    body, sender = room.edition("ed-1"), Actor("notification", "send-notice")
+    news = [("copies.unsearched", 2), ("copies.searched", 2), ("copies.unsearched", 3)]
+    for event_type, version in (news[index] for index in order):
+        room.hear(event_type, version=version, editions=["ed-1"])
+    with pytest.raises(Conflict, match="copy-unsearched"):
+        room.vault.open(body["object"], PLACE, sender)
+    room.hear("copies.searched", version=3, editions=["ed-1"])
+    assert room.vault.read(body["object"], PLACE, sender) == b"redacted"
+
+
+def test_a_reader_hears_of_a_corrected_copy_that_had_to_wait_for_a_search(room: Room):
+    """Otherwise her list would say for ever that a document is being corrected."""
+    room.grant("mem-1", "per-1")
+    room.hear("edition.proved", **room.edition("ed-1"))
+    withdrawal = NEWS["edition.withdrawn"] | {"reason": "register-changed"}
+    room.hear("edition.withdrawn", document="doc-1", **withdrawal)
+    room.hear("copies.unsearched", version=2, editions=["ed-2"])
+    room.hear("edition.proved", **room.edition("ed-2"))
+    [release] = all_releases(room)
+    assert active(room, release.id) == []
+
+    room.hear("copies.searched", version=2, editions=["ed-2"])
+    assert active(room, release.id) == ["ed-2"]
+    notices = [
+        body["notice"] for event_type, body in room.sent() if event_type == "release.changed"
+    ]
+    assert notices == ["release-correcting", "release-corrected"]

@@ -18,11 +18,13 @@ from services.intake.domain.publication import Publication
 from services.intake.review.handlers.holds import find_hold, require_no_hold
 from shared.domain.audience import AudienceKind
 from shared.domain.errors import Corrupt
+from shared.domain.purposes import PUBLIC_READ
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, ObjectContext, Vault
 
 PUBLIC = AudienceKind.PUBLIC.value
-_ANYBODY = Actor("intake", "public-read")
+_ANYBODY = Actor("intake", PUBLIC_READ)
+_ANSWERER = Actor("intake", "answer-request")
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +69,7 @@ def find_published(uow: UnitOfWork, **equals: Any) -> list[PublicReview]:
 def read_unless_held(edition: PublicEdition, uow: UnitOfWork, vault: Vault) -> bytes:
     """The bytes; raises Conflict ``copy-held``, and as ``content`` does."""
     require_no_hold(edition.file.case, PUBLIC, uow, [edition.file.id])
-    return content(edition, vault)
+    return content(edition, vault, _ANSWERER)
 
 
 def content(edition: PublicEdition, vault: Vault, reader: Actor = _ANYBODY) -> bytes:
@@ -75,9 +77,17 @@ def content(edition: PublicEdition, vault: Vault, reader: Actor = _ANYBODY) -> b
 
     Raises Corrupt ``edition-mismatch`` unless they are those that were proved.
     """
-    file = edition.file
-    context = ObjectContext(file.case, edition.document, file.version, "edition", PUBLIC)
-    found = vault.read(file.object, context, reader)
-    if hashlib.sha256(found).hexdigest() != file.sha256:
+    found = vault.read(edition.file.object, _context_of(edition), reader)
+    if hashlib.sha256(found).hexdigest() != edition.file.sha256:
         raise Corrupt("edition-mismatch", "This is not the file that was published.")
     return found
+
+
+def require_may_leave(edition: PublicEdition, vault: Vault, actor: Actor) -> None:
+    """Raise the vault's refusal if it would not give this actor the edition. Nothing is read."""
+    vault.open(edition.file.object, _context_of(edition), actor)
+
+
+def _context_of(edition: PublicEdition) -> ObjectContext:
+    file = edition.file
+    return ObjectContext(file.case, edition.document, file.version, "edition", PUBLIC)

@@ -35,11 +35,17 @@ from services.intake.review.handlers.dispatch import (
 from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_hold
 from services.intake.review.handlers.learning import themes
 from services.intake.review.handlers.own_documents import last_good, sent_of
-from services.intake.review.handlers.public_reviews import PUBLIC, find_published, standing
+from services.intake.review.handlers.public_reviews import (
+    PUBLIC,
+    find_published,
+    require_may_leave,
+    standing,
+)
 from services.intake.review.handlers.reviewers import appointed
 from shared.domain.calendar import in_words, local_date
 from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Actor
 from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 from shared.sealed.edition_pictures import is_paper_picture
 
@@ -191,8 +197,14 @@ def draft_publication(edition: str, at: Recording) -> Publication:
 
 
 def publish(edition: str, evidence: str, at: Recording) -> None:
-    """Put the planned edition online and send the NSPCC the same bytes."""
+    """Put the planned edition online and send the NSPCC the same bytes.
+
+    Raises Conflict ``copy-unsearched`` while its document waits to be searched for a new register.
+    """
     uow, today = at.uow, at.desk.today()
+    for public_edition in standing(uow, id=edition):
+        # Once it is online the vault lets anybody read on, so it is asked now.
+        require_may_leave(public_edition, at.desk.vault, Actor(at.by, "publish"))
     uow.save(uow.get(Case, at.case))  # a hold or a second publication at this moment must conflict
     before, now = published(at.case, uow), draft_publication(edition, at)
     if before:

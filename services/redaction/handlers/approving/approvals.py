@@ -222,7 +222,8 @@ def approve(
     if register.version != review.register_version:
         raise Conflict(
             "register-newer",
-            "The register changed after this document was read. It is being read again.",
+            "The register has changed, and Lockgate has not searched this document for it yet. "
+            "Try again in a few minutes.",
         )
     require_still_checked(review, uow)
     approve_selections(review, audiences, clearance.selections, person, uow)

@@ -38,6 +38,7 @@ from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.labels import open_labels, with_labels
 from services.redaction.handlers.documents.reviews import edition_context
+from services.redaction.handlers.documents.searching import announce_searched
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading._stored_passages import delete_passages
@@ -47,7 +48,7 @@ from services.redaction.handlers.rules._left_out import forget_left_out
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import load_terms
 from services.redaction.handlers.rules.closing import Closings, announce_closed
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import open_rules, reconcile_case
 from services.redaction.handlers.rules.taken_words import open_index_key, store_hidden_words
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import Event
@@ -159,6 +160,19 @@ def _forget_names(case: str, uow: UnitOfWork, vault: Vault) -> None:
         if label not in borne and not key.startswith(("#|", "!|", ">|", EARLIER)):
             labeller.keep(f"#|{label}", labeller.assigned.pop(key))
     uow.save(with_labels(loaded.record, labeller, vault))
+
+
+def search_surviving_copies(
+    case: str, items: Sequence[Item], read: ReadFile, units: UnitOfWorkFactory, vault: Vault
+) -> None:
+    """Search the copies of destroyed files in their documents' place, and let the rest leave."""
+    with units() as uow:
+        # The rules are opened afterwards, so their register is at least as new as this.
+        version = uow.get(CaseRegister, case).version
+    close_surviving_copies(items, open_rules(case, units, vault), read, units, vault)
+    documents = sorted({item.document for item in items})
+    uow = units()
+    commit_with_retry(partial(announce_searched, case, documents, version, uow), uow)
 
 
 def close_surviving_copies(

@@ -24,6 +24,7 @@ from services.redaction.domain.register import (
 from services.redaction.domain.register_additions import only_adds_people
 from services.redaction.domain.register_merge import merge_registers
 from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.searching import announce_unsearched
 from services.redaction.handlers.documents.stored_register import (
     SALT,
     CaseSecrets,
@@ -485,6 +486,7 @@ def _put_in_force(
     uow.save(record)
     _list_people(record, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": record.version})
+    announce_unsearched(case, record.version, uow)
     for box in _relabel_boxes(case, before, register, uow):
         uow.save(box)
 

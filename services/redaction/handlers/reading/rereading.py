@@ -47,6 +47,7 @@ from services.redaction.handlers.documents.reviews import (
     current_proposals,
     open_reading,
 )
+from services.redaction.handlers.documents.searching import announce_searched
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
 from services.redaction.handlers.documents.wrong_child import list_twin_items
@@ -65,11 +66,14 @@ from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.taken_words import open_index_key
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
 from shared.contracts.envelope import Event
-from shared.domain.errors import Corrupt, Invalid, Unavailable
+from shared.domain.audience import Audience, AudienceKind
+from shared.domain.errors import Corrupt, Invalid, LockgateError, Unavailable
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
 _PASSING = "plug-in-failed"  # a model's own error: it may have been out of memory, or away
+_URGENCY = {AudienceKind.FAMILY: 0, AudienceKind.PUBLIC: 0, AudienceKind.PANEL: 1}
+_LEAST_URGENT = 2
 
 
 @dataclass(frozen=True, slots=True)
@@ -96,9 +100,9 @@ def read_again(
     """Read every document of the case against the newest register again.
 
     Each is read first and then changed in a transaction of its own, so that nobody waits meanwhile;
-    an attempt that is made again goes on with those that are left. Where a plug-in or the model
-    failed, the file is held back and the document is among them: Unavailable ``plug-in-failed``
-    after all others.
+    an attempt that is made again goes on with those that are left. A document that fails keeps no
+    other waiting: its error is raised after all the others. Where a plug-in or the model failed,
+    the file is held back, and the error is Unavailable ``plug-in-failed``.
     With ``verifier``, its own reading of scanned pages is searched too. ``publisher`` is the
     partnership's name, which is not proposed in its own papers.
     """
@@ -109,13 +113,14 @@ def read_again(
             for review in early.find(Review, case=event.case, state=UNDER_REVIEW)
             if review.register_version < record.version
         ]
+        stale = _order_by_urgency(stale, event.case, early)
         items = {r.id: early.find(Item, document=r.id, version=r.version) for r in stale}
         twin_items = list_twin_items(event.case, early)
     secrets = open_register(record, vault, READER)
     index_key = open_index_key(event.case, units, vault) if stale else b""
-    failed = False
     stale = [one for one in stale if index_key or not any(map(is_source, items[one.id]))]
-    for review in stale:
+
+    def search(review: Review) -> None:
         # A twin of a wrong child's file is searched when the manager releases it.
         open_items = [item for item in items[review.id] if item.id not in twin_items]
         find = choose_detection(detect, review, units, vault)
@@ -135,14 +140,39 @@ def read_again(
             documents, is_last = {review.id}.union(*twins), review is stale[-1]
             reconcile_case(event.case, documents, uow, vault, event.occurred_at, announce=is_last)
             _carry_editions(review.id, as_decided, uow)
+            searched_for = uow.get(Review, review.id).register_version
+            announce_searched(event.case, [review.id], searched_for, uow)
             uow.commit()
-        failed = failed or left
-    if failed:
-        raise Unavailable(
-            _PASSING,
-            "One of Lockgate's checks for personal details failed. The files that it did not "
-            "look at are held back.",
-        )
+        if left:
+            raise Unavailable(
+                _PASSING,
+                "One of Lockgate's checks for personal details failed. The files that it did not "
+                "look at are held back.",
+            )
+
+    failures: list[LockgateError] = []
+    for review in stale:
+        try:
+            search(review)
+        except LockgateError as failure:
+            failures.append(failure)
+    if failures:
+        # Damaged data must raise its alarm, even if an earlier document failed for a while.
+        raise next((failure for failure in failures if isinstance(failure, Corrupt)), failures[0])
+
+
+def _order_by_urgency(reviews: Sequence[Review], case: str, uow: UnitOfWork) -> list[Review]:
+    """Put first the documents of which relatives or the public have copies, then the Panel's.
+
+    An open copy may show the new name until its document is searched, and does most harm with
+    those readers. The Panel's pack has a deadline, and waits for its annexes.
+    """
+    ranks: dict[str, int] = {}
+    copies = uow.tally(Edition, ("document", "audience"), case=case, state=EditionState.PROVED)
+    for document, audience in copies:
+        rank = _URGENCY.get(Audience.parse(audience).kind, _LEAST_URGENT)
+        ranks[document] = min(rank, ranks.get(document, _LEAST_URGENT))
+    return sorted(reviews, key=lambda review: ranks.get(review.id, _LEAST_URGENT))
 
 
 def _has_other_twins(review: Review, twins_before: set[str], uow: UnitOfWork) -> bool:

@@ -242,6 +242,7 @@ def _describe_redaction(
     manages = may(Action.CASE_MANAGE, Target(case=case))
     return {
         "case": summary,
+        "is_search_late": summary.search and summary.search.is_late(desk.clock.now()),
         "role": role,
         "table_waits": bool(role) and has_rows_waiting(desk, case),
         "following": _link_next(desk, work, role),

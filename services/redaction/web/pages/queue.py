@@ -28,6 +28,7 @@ from services.redaction.handlers.documents.deadlines import (
 )
 from services.redaction.handlers.documents.recipients import CaseRecipients
 from services.redaction.handlers.documents.reviews import document_authors
+from services.redaction.handlers.documents.searching import Search, find_search
 from services.redaction.web.desk import Desk
 from shared.domain.calendar import local_date
 from shared.domain.policy import Action, Role, Target
@@ -67,6 +68,7 @@ class CaseSummary:
     stages: Counter[Stage]
     mine: int
     given: int
+    search: Search | None = None
 
     @property
     def documents(self) -> int:
@@ -113,6 +115,7 @@ def summarise_case(desk: Desk, case: str, work: Sequence[Work]) -> CaseSummary:
     with desk.units() as uow:
         record, due = uow.get(CaseRegister, case), next_deadline(case, uow)
         has_requests = is_running(case, uow, SUBJECT_ACCESS, FOI)
+        search = find_search(record, uow)
     me, role = identity().actor, find_role(case)
     mine = [one for one in work if one.waits_for(me, role)]
     return CaseSummary(
@@ -123,6 +126,7 @@ def summarise_case(desk: Desk, case: str, work: Sequence[Work]) -> CaseSummary:
         Counter(one.stage for one in work),
         len(mine),
         sum(one.given_to == me for one in mine),
+        search,
     )
 
 
