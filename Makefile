@@ -104,6 +104,7 @@ bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside p
 	@$(BIN)/python -m benchmarks.case $(if $(QUICK),--quick)
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case.growth)
 	@$(BIN)/python -m benchmarks.case_table $(if $(QUICK),--quick)
+	@$(BIN)/python -m benchmarks.register_changes $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.typed_pdfs
 	@$(BIN)/python -m benchmarks.scans
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.scans --changed)
