@@ -15,6 +15,7 @@ MODULES = {
     ("services.redaction.detectors.structured", "shared.text"): "checksums>identifiers",
     ("services.redaction.domain", "shared.text"): "date_ranges>date_lists",
     ("services.redaction.handlers.reading", "services.redaction"): "caches>_cache",
+    ("services.redaction.handlers.documents", "services.redaction"): "outdated>_released",
     ("services", "services.commands"): (
         "backup demo doctor packages prepare dead_letters scrub witness "
         "first_person>add_administrator keys_cli>keys key_work>key_operations record>audit"
@@ -367,7 +368,9 @@ _UNUSED = {
     "redaction.handlers.deciding.case_decisions": "remember_words selected_words remember",
     "redaction.handlers.deciding.file_titles": "choose_title",
     "redaction.handlers.deciding.term_decisions": "withdraw_unasked",
-    "redaction.handlers.documents.withdrawals": "withdraw_outdated withdraw_for_approval",
+    "redaction.handlers.documents.withdrawals": (
+        "withdraw_outdated withdraw_for_approval showing_more"
+    ),
     "redaction.handlers.rules.closing": "close_copies",
     "redaction.handlers.deciding.proposals": "decide_value decide_label",
     "redaction.proof.rotated_and_faint": "cuts_astray",
@@ -402,6 +405,17 @@ _IMPORTED_NAMES = {
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
     ),
     "services.redaction.handlers.documents.withdrawals": (
+        "functools:cache",
+        "functools:partial",
+        "services.redaction.domain.policy:no_longer_kept",
+        "services.redaction.domain.policy:outdates_dates",
+        "services.redaction.domain.records:Item",
+        "services.redaction.domain.records:Proposal",
+        "services.redaction.domain.records:ProposalState",
+        "services.redaction.domain.spans:Category",
+        "services.redaction.handlers.documents._record_dates:apply_to_file",
+        "shared.domain.audience:Audience",
+        "shared.domain.audience:AudienceKind",
         "services.redaction.domain.policy:date_style",
         "services.redaction.domain.register:DateStyle",
     ),
@@ -414,8 +428,8 @@ _IMPORTED_NAMES = {
         "shared.domain.audience:Audience",
     ),
     "services.redaction.handlers.reading.registers": (
-        "services.redaction.handlers.documents.outdated:labelled_otherwise",
-        "services.redaction.handlers.documents.outdated:shared_files",
+        "services.redaction._released:labelled_otherwise",
+        "services.redaction._released:shared_files",
         "services.redaction.handlers.documents.withdrawals:withdraw_for_approval",
         "services.redaction.handlers.documents.withdrawals:withdraw_outdated",
     ),

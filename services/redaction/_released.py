@@ -4,25 +4,46 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import Decimal
+from functools import cache, partial
 from itertools import pairwise
+from typing import Any
 
 from PIL import Image
 
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.ner._guess_ends import end_at_gaps
-from services.redaction.domain.decisions import _WITHIN, by_hand, places_of, reaches
+from services.redaction.domain.boxes import get_label
+from services.redaction.domain.decisions import _WITHIN, accepted_spans, by_hand, places_of, reaches
 from services.redaction.domain.labels import EARLIER, Labeller
+from services.redaction.domain.passages import (
+    Passage,
+    concerns,
+    is_everything,
+    with_withheld,
+    withheld_in,
+)
+from services.redaction.domain.policy import (
+    PACK_READERS,
+    TABLE,
+    Treatment,
+    no_longer_kept,
+    outdates_dates,
+    reads_as_written,
+    replacements,
+)
 from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
+    EditionState,
     Item,
     Proposal,
     ProposalState,
+    Region,
     Review,
     ReviewState,
 )
@@ -48,14 +69,15 @@ from services.redaction.handlers.deciding.proposals import (
     open_review,
     select_reached,
 )
+from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.recipients import list_written_for
+from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.withdrawals import (
     LIVE,
     SHOWS_LESS,
     _relabel_boxes,
     announce_submitted,
-    showing_more,
     withdraw_edition,
 )
 from services.redaction.handlers.rules._passage_questions import PassageReader, ask_about_passages
@@ -78,7 +100,8 @@ from services.redaction.web.desk import Desk
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.ports.vault import Vault
+from shared.ports.vault import Actor, Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.sentences import Layout, split_sentences
 from shared.web.titles import titles_of
 
@@ -288,6 +311,139 @@ def split_block(text: str, start: int, end: int) -> Iterator[Range]:
 def join_wrapped_lines(text: str) -> str:
     """The same with a space for each line break after a small letter or a comma."""
     return re.sub(r"(?<=[a-z,])\n", " ", text)
+
+
+@dataclass(frozen=True, slots=True)
+class SharedFile:
+    """A file with the editions of it that were made or are being made, and what shaped them."""
+
+    item: Item
+    editions: Sequence[Edition]
+    proposals: Sequence[Proposal]
+    passages: Sequence[Passage]
+    boxes: Sequence[Region] = ()
+
+    def written_otherwise(
+        self,
+        text: str,
+        register: Register,
+        labels: Labeller,
+        *,
+        spans: Sequence[Span] | None = None,
+        new_labels: Labeller | None = None,
+    ) -> Iterator[Edition]:
+        """The editions whose text is another with these ``spans`` out, or with ``new_labels``."""
+        taken = accepted_spans(self.proposals)
+        if spans == taken and new_labels is None:
+            return
+        relabelled = any(
+            get_label(box, labels) != get_label(box, new_labels or labels) for box in self.boxes
+        )
+        for edition in self.editions:
+            audience = Audience.parse(edition.audience)
+            theirs = [
+                one
+                for one in self.passages
+                if (one.whole or one.item == self.item.id) and concerns(one, audience)
+            ]
+            withheld = withheld_in(self.item.id, theirs, audience, {self.item.id: text})
+            if is_everything(withheld):
+                continue
+            labeller = Labeller(labels.assigned)
+            before = replacements(text, taken, audience, register, labeller)
+            if new_labels:
+                labeller = Labeller(new_labels.assigned)
+            after = replacements(
+                text, taken if spans is None else spans, audience, register, labeller
+            )
+            was, now = (with_withheld(text, made, withheld) for made in (before, after))
+            if relabelled or was != now:
+                yield edition
+
+
+def shared_files(uow: UnitOfWork, **where: Any) -> list[SharedFile]:
+    """The files of a ``case`` or of a ``document`` that have editions."""
+    by_item: dict[str, list[Edition]] = {}
+    for edition in uow.find(Edition, state=LIVE, order_by="approved_at", **where):
+        by_item.setdefault(edition.item, []).append(edition)
+    return [
+        SharedFile(
+            item,
+            by_item[item.id],
+            uow.find(Proposal, item=item.id),
+            uow.find(Passage, document=item.document, version=item.version),
+            uow.find(Region, item=item.id),
+        )
+        for item in (uow.get(Item, key) for key in by_item)
+    ]
+
+
+def labelled_otherwise(
+    files: Iterable[SharedFile],
+    register: Register,
+    before: Labeller,
+    after: Labeller,
+    vault: Vault,
+    actor: Actor,
+) -> list[Edition]:
+    """The editions that would write another label for somebody; each file's opening is logged."""
+    if before.assigned == after.assigned:
+        return []
+    found: list[Edition] = []
+    for file in files:
+        with ignore_destroyed_key():
+            text = open_reading(file.item, vault, actor).text
+            found += file.written_otherwise(text, register, before, new_labels=after)
+    return found
+
+
+def showing_more(
+    case: str, before: Register, after: Register, uow: UnitOfWork, *, gone_too: bool = True
+) -> list[Edition]:
+    """The proved editions that show by one register what the other hides from their audience.
+
+    That is what is no longer kept for it (``gone_too``: also of entries that are no more), and
+    dates that are written coarser or counted from another day. With ``gone_too`` it is also a box
+    whose label is no longer that person's.
+    """
+
+    @cache
+    def hidden(audience: str) -> list[str]:
+        lost = no_longer_kept(before, after, Audience.parse(audience))
+        return sorted(label for label in lost if gone_too or after.entry(label))
+
+    found = []
+    relabelled = {box.item for box in _relabel_boxes(case, before, after, uow) if gone_too}
+    for edition in uow.find(Edition, case=case, state=EditionState.PROVED):
+        labels = hidden(edition.audience)
+        too_exact = _list_too_exact(edition, before, after, uow)
+        out = (ProposalState.ACCEPTED, ProposalState.OPEN)
+        taken = partial(uow.count, Proposal, item=edition.item, state=out)
+        if (
+            edition.item in relabelled
+            or (labels and taken(entry=labels))
+            or (labels and uow.count(Region, item=edition.item, entry=labels))
+            or (too_exact and taken(category=too_exact))
+        ):
+            found.append(edition)
+    return found
+
+
+def _list_too_exact(
+    edition: Edition, before: Register, after: Register, uow: UnitOfWork
+) -> list[str]:
+    """Return the categories, of dates and ages, that an edition must not write as it did before."""
+    reader = Audience.parse(edition.audience)
+    if reader.kind in {AudienceKind.FAMILY, *PACK_READERS}:
+        item = uow.get(Item, edition.item)
+        before = apply_to_file(before, item, uow)
+        after = apply_to_file(after, item, uow)
+    if not outdates_dates(before, after, reader):
+        return []
+    if reads_as_written(reader, before) and TABLE[Category.AGE, reader.kind] is not Treatment.KEEP:
+        # Their ages become bands together with their dates.
+        return [str(Category.DATE), str(Category.AGE)]
+    return [str(Category.DATE)]
 
 
 def withdraw_outdated(case: str, before: Register, after: Register, uow: UnitOfWork) -> None:

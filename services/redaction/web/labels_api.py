@@ -49,7 +49,7 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.arguments(RegisterSchema)
     @api.response(200, WithdrawsSchema)
     def forecast_register(body: dict[str, Any], case: str) -> dict[str, Any]:
-        """What saving this register would withdraw. Nothing is saved."""
+        """What saving this register would withdraw; a worker may find more. Nothing is saved."""
         found = forecast.would_withdraw(
             case,
             json.dumps(body["register"], ensure_ascii=False),

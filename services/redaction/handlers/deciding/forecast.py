@@ -1,46 +1,54 @@
 """What a change of the register would withdraw, worked out before it is saved.
 
-Only the register's own values are sought, which is quick enough for a page. Reading the documents
-again with every detector, after saving, has the last word.
+The change is made in a dry run, so ``find_reason_to_close`` judges each copy as it will in earnest.
+After a real change a worker reads the documents again with every detector. Here only the register's
+own values are sought, which is quick enough for a page. So the worker may close further copies.
 """
 
 from __future__ import annotations
 
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 
 from services.redaction.detectors.base import detect
+from services.redaction.detectors.registered.index import initials_of
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
-from services.redaction.domain._copy_comparison import MAY_HAVE_LEFT
-from services.redaction.domain.decisions import Covered, accepted_spans, is_unsure
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.person_labels import make_way, owned
-from services.redaction.domain.records import CaseRegister, Edition, EditionState
+from services.redaction.detectors.registered.variants import forms_of
+from services.redaction.domain.decisions import Covered
+from services.redaction.domain.found_names import FileFindings
+from services.redaction.domain.groups import NAMED
+from services.redaction.domain.linked import LinkedRegister
+from services.redaction.domain.records import (
+    CaseRegister,
+    Edition,
+    EditionState,
+    Item,
+    Proposal,
+    Review,
+)
 from services.redaction.domain.register import Entry, Register
-from services.redaction.domain.spans import Span
+from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.engine.verifier_matches import with_disputed
-from services.redaction.handlers.documents.case_files import open_text
-from services.redaction.handlers.documents.labels import open_labels
-from services.redaction.handlers.documents.outdated import (
-    SharedFile,
-    labelled_otherwise,
-    shared_files,
-)
-from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.documents.withdrawals import LIVE, showing_more
-from services.redaction.handlers.reading._report_names import (
-    check_report_names,
-    differs_only_in_report_names,
-)
-from services.redaction.handlers.reading.counted_days import check_counting
-from services.redaction.handlers.reading.registers import checked_register
-from services.redaction.handlers.reading.relatives_labels import list_labels_passed_on
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents.by_document import find_proposals
+from services.redaction.handlers.documents.case_files import find_files
+from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
+from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.reading.readings import READER, ReadItem, propose
+from services.redaction.handlers.reading.registers import save_register
+from services.redaction.handlers.reading.rereading import _Found, _propose_again
+from services.redaction.handlers.rules.name_search import pass_over
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.taken_words import find_index_key
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
 _REGISTERED = with_disputed(partial(detect, detectors=(REGISTERED,)))
+_ANY_NAME = Span(0, 0, Category.PERSON, "", Reason.DIRECT_ID, NAME, 1.0)
 
 
 def would_withdraw(
@@ -52,69 +60,125 @@ def would_withdraw(
     vault: Vault,
     actor: Actor,
 ) -> list[Edition]:
-    """The editions that saving this register would withdraw or stop. Raises as saving does."""
-    with units() as uow:
-        record = uow.get(CaseRegister, case)
-    before = open_register(record, vault, actor).register
-    after = checked_register(untrusted_text, record, before, base_version)
-    with units() as uow:
-        check_report_names(after, before, uow, vault)
-        check_counting(record, before, after, uow)
-        if differs_only_in_report_names(before, after):
-            return []
-        files = shared_files(uow, case=case)
-        found = showing_more(case, before, after, uow)
-        passed_on = list_labels_passed_on(case, before, after, uow)
-        found += uow.find(Edition, case=case, audience=passed_on, state=LIVE)
-    found += [one for file in files for one in file.editions if one.state is EditionState.APPROVED]
-    labels = open_labels(record, vault)
-    moved = Labeller(labels.assigned)
-    make_way(moved, after)
-    found += labelled_otherwise(files, after, labels, moved, vault, actor)
-    if _sought(before) != _sought(after):
-        for file in files:
-            if text := open_text(file.item, vault, actor):
-                found += _list_showing_new_matches(file, text, before, after, moved)
-    return list({one.id: one for one in found}.values())
+    """Return the editions that saving this register would withdraw. Raises as saving does."""
+    with units() as uow, start_dry_run(case, uow, vault, actor) as dry:
+        # A national review follows this register, but its documents are not this person's to open.
+        for link in dry.uow.find(LinkedRegister, case=case):
+            dry.uow.remove(LinkedRegister, link.id)
+
+        before = _open_register(dry)
+        version = save_register(
+            case,
+            untrusted_text,
+            base_version=base_version,
+            person=actor.id,
+            uow=dry.uow,
+            vault=dry.vault,
+            clock=dry.clock,
+        )
+        if version == before.version:
+            return dry.list_closed()
+        _read_again(before, _open_register(dry), dry)
+        # No comparison closes these: an edition is only built under the register of its approval.
+        not_built = dry.uow.find(Edition, case=case, state=EditionState.APPROVED)
+        return [*dry.list_closed(), *not_built]
 
 
-def _list_showing_new_matches(
-    file: SharedFile, text: str, before: Register, after: Register, labels: Labeller
-) -> list[Edition]:
-    """Return the editions of a file that the new register's matches would close."""
-    spans = _spans_after(file, text, before, after)
-    # A doubtful match closes no copy for the Panel or the public.
-    decided = set(accepted_spans(file.proposals))
-    certain = [
-        span
-        for span in spans
-        if span in decided or span.detector != NAME or not is_unsure(NAME, span.confidence)
-    ]
-    by_certain = set(file.written_otherwise(text, after, labels, spans=certain))
-    return [
-        edition
-        for edition in file.written_otherwise(text, after, labels, spans=spans)
-        if edition in by_certain or Audience.parse(edition.audience).kind not in MAY_HAVE_LEFT
-    ]
+def _open_register(dry: DryRun) -> CaseSecrets:
+    return open_register(dry.uow.get(CaseRegister, dry.case), dry.vault, READER)
 
 
-def _sought(register: Register) -> set[Entry]:
+def _read_again(before: CaseSecrets, after: CaseSecrets, dry: DryRun) -> None:
+    """Stand in for the worker, in the documents that still have a copy to lose."""
+    documents = _list_documents_at_stake(before.register, after.register, dry)
+    seeks_other_values = _list_sought(before.register) != _list_sought(after.register)
+    for document, files in find_files(sorted(documents), dry.uow).items():
+        review = dry.uow.get(Review, document)
+        if seeks_other_values:
+            _search_document(review, [item for _, item in files], before, after, dry)
+        # Questions about a document count only once it has been read with the register in force.
+        dry.uow.save(replace(dry.uow.get(Review, document), register_version=after.version))
+    if documents:
+        reconcile_case(dry.case, documents, dry.uow, dry.vault, dry.clock.now())
+
+
+def _list_sought(register: Register) -> set[Entry]:
     return {replace(entry, keep_for=(), name_for=(), report_name="") for entry in register.entries}
 
 
-def _spans_after(file: SharedFile, text: str, before: Register, after: Register) -> list[Span]:
-    """What is out of a file, with the matches of the new register in place of the old one's."""
-    old, new = (
-        {span for span in _REGISTERED(text, register) if span.detector == NAME}
-        for register in (before, after)
-    )
-    same = {(*span[:4], span.entry) for span in old} & {(*span[:4], span.entry) for span in new}
-    gained = sorted(span for span in new if (*span[:4], span.entry) not in same)
-    lost = Covered(span[:2] for span in old if (*span[:4], span.entry) not in same)
-    taken = [
-        span._replace(entry="", detector="", label=span.category.title())
-        if span.detector == NAME and lost.touches(span.start, span.end)
-        else span
-        for span in accepted_spans(file.proposals)
+def _list_documents_at_stake(before: Register, after: Register, dry: DryRun) -> set[str]:
+    """Return the documents with a live copy, without those that new names cannot concern."""
+    live = dry.uow.tally(Edition, ("document",), case=dry.case, state=LIVE)
+    documents = {document for (document,) in live}
+
+    added = [entry for entry in after.entries if entry not in before.entries]
+    kept = tuple(entry for entry in after.entries if entry in before.entries)
+    only_adds = replace(after, case=before.case, entries=kept) == before
+    # A date or a number can be written in too many ways to be looked up in an index.
+    if not only_adds or not all(map(_has_only_names, added)):
+        return documents
+    return _look_up_names(added, documents, dry)
+
+
+def _has_only_names(entry: Entry) -> bool:
+    (sought,) = _list_sought(Register(entries=(entry,)))
+    return sought == Entry(entry.label, entry.kind, entry.role, entry.names)
+
+
+def _look_up_names(entries: Sequence[Entry], documents: Collection[str], dry: DryRun) -> set[str]:
+    """Return the documents that may hold these entries' names, without opening one.
+
+    The files' indexes do not find a misspelling. That is left to the worker.
+    """
+    forms = {form.text for entry in entries for form in forms_of(entry, 0)}
+    forms.update(initials_of(entries))
+    # Only words that bind are found under a mark too, whose label a new name may change.
+    sought = [Taken(0, form, _ANY_NAME, frozenset(), binds_since=dry.clock.now()) for form in forms]
+    names = TakenWords(sought, find_index_key(dry.case, dry.uow, dry.vault, make=False))
+
+    indexes = dict(dry.uow.tally(FileFindings, ("id", "word_index"), document=documents).keys())
+    found = set()
+    for document, files in find_files(sorted(documents), dry.uow).items():
+        for _review, item in files:
+            if names.select_for(indexes.get(item.id) or b"", under_marks=True):
+                found.add(document)
+    return found
+
+
+def _search_document(
+    review: Review, items: Sequence[Item], before: CaseSecrets, after: CaseSecrets, dry: DryRun
+) -> None:
+    """Give a document the new register's matches, in place of the old one's."""
+    marks: list[Proposal] = []
+    texts = {}
+    has_other_matches = False
+    for item in items:
+        stored = find_proposals(item, dry.uow)
+        gained: list[Proposal] = []
+        lost: list[Proposal] = []
+        with pass_over(item):
+            reading = open_reading(item, dry.vault, READER)
+            texts[item.id] = reading.text
+            old = propose(ReadItem(item, reading), before, _REGISTERED)
+            new = propose(ReadItem(item, reading), after, _REGISTERED)
+            gained = sorted(set(new) - set(old), key=lambda mark: mark.id)
+            lost = sorted(set(old) - set(new), key=lambda mark: mark.id)
+        if gained or lost:
+            has_other_matches = True
+        # Everywhere else, the detectors are taken to find what they found before.
+        changed = Covered((mark.start, mark.end) for mark in [*gained, *lost])
+        marks += [mark for mark in stored if not changed.touches(mark.start, mark.end)]
+        marks += [*gained, *_list_unregistered(lost, gained)]
+    if has_other_matches:
+        found = _Found(list(items), texts, marks, after.register, spots=[], findings=[])
+        _propose_again(review, (), found, after.version, dry.uow, dry.vault)
+
+
+def _list_unregistered(lost: Sequence[Proposal], gained: Sequence[Proposal]) -> list[Proposal]:
+    """Return the names that have left the register, as the other detectors would find them."""
+    still_matched = Covered((mark.start, mark.end) for mark in gained)
+    return [
+        replace(mark, entry="", detector="", label=mark.category.title(), candidates=())
+        for mark in lost
+        if mark.category in NAMED and not still_matched.touches(mark.start, mark.end)
     ]
-    return sorted([*gained, *owned(taken, gained)])

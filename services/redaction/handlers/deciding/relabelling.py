@@ -16,7 +16,6 @@ from services.redaction.domain.records import (
     Edition,
     Proposal,
     ProposalState,
-    Region,
     Review,
     ReviewState,
 )
@@ -25,8 +24,8 @@ from services.redaction.domain.strangers import Stranger
 from services.redaction.handlers.deciding.proposals import in_open_reviews
 from services.redaction.handlers.deciding.strangers import stranger_of
 from services.redaction.handlers.deciding.term_decisions import Deciding
+from services.redaction.handlers.documents.dry_run import start_dry_run
 from services.redaction.handlers.documents.labels import open_labels, with_labels
-from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.case_terms import load_terms
@@ -97,15 +96,10 @@ def _parting(one: Stranger, names: Sequence[str]) -> Relabelling:
 def would_withdraw(
     case: str, change: Relabelling, *, person: str, uow: UnitOfWork, vault: Vault
 ) -> list[Edition]:
-    """The editions that the change would withdraw."""
-    record = uow.get(CaseRegister, case)
-    actor = Actor(person, "register-change")
-    register = open_register(record, vault, actor).register
-    before = open_labels(record, vault)
-    after = _apply_change(change, before, register)
-    boxed = uow.tally(Region, ("document",), case=case)  # a box may have anybody's label
-    files = shared_files(uow, document=(*change.of.documents, *(key for (key,) in boxed)))
-    return labelled_otherwise(files, register, before, after, vault, actor)
+    """Return the editions that the change would withdraw, by making it in a dry run."""
+    with start_dry_run(case, uow, vault, Actor(person, "register-change")) as dry:
+        relabel(case, change, person=person, uow=dry.uow, vault=dry.vault, clock=dry.clock)
+        return dry.list_closed()
 
 
 def relabel(

@@ -15,6 +15,7 @@ from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.records import (
     CaseRegister,
+    Edition,
     Item,
     Proposal,
     Region,
@@ -25,12 +26,13 @@ from services.redaction.domain.register import Register
 from services.redaction.handlers.deciding.relabelling import log_relabelling, save_labels
 from services.redaction.handlers.deciding.undo_log import Image
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels
-from services.redaction.handlers.documents.outdated import labelled_otherwise, shared_files
 from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading.open_files import OpenFile
+from services.redaction.handlers.rules.closing import Closings
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import Actor, Vault
+from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 UNDO_KIND = "Labels"
@@ -112,21 +114,21 @@ class Renaming:
         changes = [(k, before.assigned.get(k, ""), after.assigned.get(k, "")) for k in keys]
         if not changes:
             return []
-        files = shared_files(uow, case=case)
-        submitted = uow.find(Review, case=case, state=ReviewState.SUBMITTED)
-        items = {one.item for one in files}.union(*(current_items(one, uow) for one in submitted))
+        shared = uow.tally(Edition, ("item",), case=case, state=LIVE)
+        items = set(uow.find(Item, id=[item for (item,) in shared]))
+        for review in uow.find(Review, case=case, state=ReviewState.SUBMITTED):
+            items.update(current_items(review, uow))
         documents = set(self._find_affected(items, before, after))
-        outdated = labelled_otherwise(
-            (one for one in files if one.item.document in documents),
-            self.register, before, after, vault, Actor(self.person, "register-change"),
-        )  # fmt: skip
+        closings = Closings(case, uow)
+        save_labels(self.record, after, tuple(documents), (), uow, vault)
+        outdated = closings.list_ids()
         if outdated and ask:
+            # This undoes the whole transaction. Nothing is on the log yet.
             copies = f"{len(outdated)} approved {'copy' if len(outdated) == 1 else 'copies'}"
             raise Conflict(
                 "label-withdraws",
                 f"Changing this label withdraws {copies} until the second reader approves again.",
             )
-        save_labels(self.record, after, tuple(documents), outdated, uow, vault)
         log_relabelling(
             self.record, "label-changed", {"by": self.person, "withdrawn": len(outdated)}, vault
         )

@@ -3,31 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import cache, partial
 
 from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.boxes import follow_entry
-from services.redaction.domain.policy import (
-    PACK_READERS,
-    TABLE,
-    Treatment,
-    no_longer_kept,
-    outdates_dates,
-    reads_as_written,
-)
 from services.redaction.domain.records import (
     Edition,
     EditionState,
-    Item,
-    Proposal,
-    ProposalState,
     Region,
     Review,
 )
 from services.redaction.domain.register import Register
-from services.redaction.domain.spans import Category
-from services.redaction.handlers.documents._record_dates import apply_to_file
-from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 
 LIVE = (EditionState.APPROVED, EditionState.PROVED)
@@ -84,55 +69,6 @@ def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> 
             "reason": reason,
         },
     )
-
-
-def showing_more(
-    case: str, before: Register, after: Register, uow: UnitOfWork, *, gone_too: bool = True
-) -> list[Edition]:
-    """The proved editions that show by one register what the other hides from their audience.
-
-    That is what is no longer kept for it (``gone_too``: also of entries that are no more), and
-    dates that are written coarser or counted from another day. With ``gone_too`` it is also a box
-    whose label is no longer that person's.
-    """
-
-    @cache
-    def hidden(audience: str) -> list[str]:
-        lost = no_longer_kept(before, after, Audience.parse(audience))
-        return sorted(label for label in lost if gone_too or after.entry(label))
-
-    found = []
-    relabelled = {box.item for box in _relabel_boxes(case, before, after, uow) if gone_too}
-    for edition in uow.find(Edition, case=case, state=EditionState.PROVED):
-        labels = hidden(edition.audience)
-        too_exact = _list_too_exact(edition, before, after, uow)
-        out = (ProposalState.ACCEPTED, ProposalState.OPEN)
-        taken = partial(uow.count, Proposal, item=edition.item, state=out)
-        if (
-            edition.item in relabelled
-            or (labels and taken(entry=labels))
-            or (labels and uow.count(Region, item=edition.item, entry=labels))
-            or (too_exact and taken(category=too_exact))
-        ):
-            found.append(edition)
-    return found
-
-
-def _list_too_exact(
-    edition: Edition, before: Register, after: Register, uow: UnitOfWork
-) -> list[str]:
-    """Return the categories, of dates and ages, that an edition must not write as it did before."""
-    reader = Audience.parse(edition.audience)
-    if reader.kind in {AudienceKind.FAMILY, *PACK_READERS}:
-        item = uow.get(Item, edition.item)
-        before = apply_to_file(before, item, uow)
-        after = apply_to_file(after, item, uow)
-    if not outdates_dates(before, after, reader):
-        return []
-    if reads_as_written(reader, before) and TABLE[Category.AGE, reader.kind] is not Treatment.KEEP:
-        # Their ages become bands together with their dates.
-        return [str(Category.DATE), str(Category.AGE)]
-    return [str(Category.DATE)]
 
 
 def _relabel_boxes(case: str, before: Register, after: Register, uow: UnitOfWork) -> list[Region]:
