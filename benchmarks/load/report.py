@@ -90,7 +90,10 @@ _SCENARIOS = {
             "rises from minute to minute by clearly more than it varies (three standard errors). "
             "So short a test would miss a slow leak, and cannot tell a leak from a cache that is "
             "still filling. If a process is listed as growing, watch its memory on your own site, "
-            "and restart it if the growth goes on."
+            "and restart it if the growth goes on. The redaction worker keeps facts about each "
+            "document of the cases that were used in the last two minutes, so it grows while "
+            "files keep arriving in the same cases. Beyond 20,000 facts, which is about 3,000 "
+            "documents, it lets go of the case that was used longest ago."
         ),
     ),
 }

@@ -54,6 +54,18 @@ class Cache(Generic[T]):
             self._put(key, (expires, self._size(value), value))
             return value
 
+    @property
+    def size(self) -> int:
+        """The sizes of all the values that are kept, together."""
+        return self._taken
+
+    def weigh_again(self, key: Hashable) -> None:
+        """Note that a kept value has changed its size. Others may have to make room for it."""
+        with self._lock:
+            if found := self._find(key):
+                expires, _size, value = found
+                self._keep(key, (expires, self._size(value), value))
+
     def forget(self, key: Hashable) -> None:
         """Keep this value no longer."""
         with self._lock:
@@ -80,12 +92,15 @@ class Cache(Generic[T]):
 
     def _put(self, key: Hashable, entry: tuple[float, int, T]) -> None:
         with self._lock:
-            self._drop(key)
-            self._kept[key] = entry
-            self._taken += entry[1]
-            while self._taken > self._room and len(self._kept) > 1:
-                self._drop(next(iter(self._kept)))
+            self._keep(key, entry)
         _SWEEPER.watch(self)
+
+    def _keep(self, key: Hashable, entry: tuple[float, int, T]) -> None:
+        self._drop(key)
+        self._kept[key] = entry
+        self._taken += entry[1]
+        while self._taken > self._room and len(self._kept) > 1:
+            self._drop(next(iter(self._kept)))
 
     def _drop(self, key: Hashable) -> None:
         if gone := self._kept.pop(key, None):

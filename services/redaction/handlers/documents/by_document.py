@@ -3,13 +3,18 @@
 The unit of work gives a document a new random ``ChangeToken`` whenever it writes the document's
 review, files, prints, findings or proposals. No handler does, so none can forget to. Tokens are
 read in the caller's transaction, so a result is never older than what that transaction sees.
+
+A fact has a part for each document, so the room for facts is counted in parts. When it is full,
+the case that was used longest ago goes whole. The case at hand always stays, however large it is:
+every request needs all its facts.
 """
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, TypeVar, cast
+from typing import Any, NamedTuple, TypeVar, cast
 
 from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
@@ -20,7 +25,9 @@ from shared.ports.unit_of_work import UnitOfWork
 P = TypeVar("P")
 W = TypeVar("W")
 _LIFETIME = 2 * MINUTE
-_MOST_FACTS = 64  # of all cases together; a case at work has about ten
+# Of all cases together. A case of 2,000 pages has about 300 documents, and ten facts about each.
+_MOST_PARTS = 20_000
+_MOST_CASES = 64
 _MOST_PROPOSALS = 30_000
 
 
@@ -33,6 +40,32 @@ class _Derived:
     whole: Any = None
 
 
+class _Part(NamedTuple):
+    """What one document gave as of this token."""
+
+    token: str
+    value: Any
+
+
+@dataclass(slots=True)
+class _Fact:
+    """A fact as it was last joined, and the parts that were loaded by themselves since then."""
+
+    derived: _Derived = field(default_factory=_Derived)
+    loose: dict[str, _Part] = field(default_factory=dict)
+
+    def find_parts(self, tokens: Mapping[str, str]) -> dict[str, Any]:
+        """Return the parts that are known as of these tokens, by document."""
+        derived, loose = self.derived, self.loose  # Another thread may replace them.
+        parts = {}
+        for document, token in tokens.items():
+            if document in derived.parts and (derived.tokens or {}).get(document) == token:
+                parts[document] = derived.parts[document]
+            elif document in loose and loose[document].token == token:
+                parts[document] = loose[document].value
+        return parts
+
+
 @dataclass(frozen=True, slots=True)
 class _Tokens:
     """The tokens of a case, as one text and by document."""
@@ -41,12 +74,42 @@ class _Tokens:
     by_document: Mapping[str, str] = field(default_factory=dict)
 
 
-_TOKENS: Cache[list[_Tokens]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
-_DERIVED: Cache[list[_Derived]] = Cache(None, _LIFETIME, _MOST_FACTS, sliding=True)
+def _count_parts(kept: object) -> int:
+    if isinstance(kept, _Fact):
+        return len(kept.derived.tokens or ()) + len(kept.loose)
+    return 0  # It follows from the facts, and goes with them.
+
+
+class _Case:
+    """All that is kept of one case."""
+
+    def __init__(self) -> None:
+        self.tokens = _Tokens()
+        # Each expires by itself, so that words under a destroyed key do not last with the case.
+        self.facts: Cache[Any] = Cache(None, _LIFETIME, sys.maxsize, _count_parts, sliding=True)
+
+    def weigh(self) -> int:
+        return max(self.facts.size, _MOST_PARTS // _MOST_CASES)
+
+
+_CASES: Cache[_Case] = Cache(None, _LIFETIME, _MOST_PARTS, _Case.weigh, sliding=True)
 _PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
     None, _LIFETIME, _MOST_PROPOSALS, lambda found: 10 + len(found)
 )
-_PARTS: Cache[dict[str, tuple[str, object]]] = Cache(None, 2 * MINUTE, 16, sliding=True)
+
+
+def keep_with_case(case: str, key: Hashable, make: Callable[[], W]) -> W:
+    """Return the value that is kept with a case's facts under ``key``, or a new one.
+
+    Whatever holds on to a fact's parts belongs here, or they would outlast the case's room.
+    """
+    return cast(W, _CASES.get(case, _Case).facts.get(key, make))
+
+
+def _make_room(case: str, key: Hashable) -> None:
+    """Weigh a fact that has changed, and let go of other cases if the room is full."""
+    _CASES.get(case, _Case).facts.weigh_again(key)
+    _CASES.weigh_again(case)
 
 
 def derive_from_documents(
@@ -63,15 +126,19 @@ def derive_from_documents(
     results are shared and must not be changed.
     """
     tokens = _load_tokens(case, uow)
-    latest = _DERIVED.get((case, key), lambda: [_Derived()])
-    known = latest[0]
+    fact = keep_with_case(case, key, _Fact)
+    known = fact.derived
     if known.tokens is not tokens and known.tokens != tokens:
         same = {document for document, _ in tokens.items() & (known.tokens or {}).items()}
         parts = {document: part for document, part in known.parts.items() if document in same}
-        parts |= load(tuple(sorted(tokens.keys() - same)))
+        changed = {document: tokens[document] for document in tokens.keys() - same}
+        parts |= fact.find_parts(changed)
+        parts |= load(tuple(sorted(changed.keys() - parts.keys())))
         unchanged = known.tokens is not None and parts == known.parts
         whole = known.whole if unchanged else join(dict(sorted(parts.items())))
-        known = latest[0] = _Derived(tokens, parts, whole)
+        known = fact.derived = _Derived(tokens, parts, whole)
+        fact.loose = {}
+        _make_room(case, key)
     return cast(W, known.whole)
 
 
@@ -82,8 +149,8 @@ def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
     documents in the same state.
     """
     joined = _concatenate(uow, ChangeToken, "token", by=(), case=case).get((), "")
-    latest = _TOKENS.get(case, lambda: [_Tokens()])
-    known = latest[0]
+    kept = _CASES.get(case, _Case)
+    known = kept.tokens
     if joined and joined == known.joined:
         return known.by_document
 
@@ -91,7 +158,7 @@ def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
     by_document = {document: "" for (document,) in uow.tally(Review, ("id",), case=case)}
     by_document.update(uow.tally(ChangeToken, ("id", "token"), case=case).keys())
     by_document.pop(case, None)  # that of its decisions
-    latest[0] = _Tokens(joined, by_document)
+    kept.tokens = _Tokens(joined, by_document)
     return by_document
 
 
@@ -111,13 +178,16 @@ def derive_from_some(
     key: Hashable,
     load: Callable[[tuple[str, ...]], Mapping[str, P]],
 ) -> dict[str, P]:
-    """``load(documents)`` in order of id, on the same terms, without a look at any other."""
+    """``load(documents)`` in order of id, on the same terms, without a look at any other.
+
+    It shares its parts with ``derive_from_documents`` for the same ``key``.
+    """
     tokens = dict(uow.tally(ChangeToken, ("id", "token"), id=tuple(documents)).keys())
-    shared = _PARTS.get((case, key), dict)
-    known = {one: its for one in tokens if (its := shared.get(one)) and its[0] == tokens[one]}
-    stale = tuple(sorted(set(documents) - known.keys()))
-    known |= (
-        {one: (tokens.get(one, ""), part) for one, part in load(stale).items()} if stale else {}
-    )
-    shared.update(known)
-    return {one: cast(P, known[one][1]) for one in sorted(known)}
+    fact = keep_with_case(case, key, _Fact)
+    parts = fact.find_parts(tokens)
+    if stale := tuple(sorted(set(documents) - parts.keys())):
+        for document, part in load(stale).items():
+            parts[document] = part
+            fact.loose[document] = _Part(tokens.get(document, ""), part)
+        _make_room(case, key)
+    return dict(sorted(parts.items()))

@@ -16,7 +16,10 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.handlers.documents.by_document import derive_from_documents
+from services.redaction.handlers.documents.by_document import (
+    derive_from_documents,
+    derive_from_some,
+)
 from services.redaction.handlers.documents.reviews import reading_context
 from shared.domain.document_names import name_key_set
 from shared.ports.unit_of_work import UnitOfWork
@@ -52,6 +55,16 @@ def find_files(documents: Sequence[str], uow: UnitOfWork) -> dict[str, list[tupl
         if item.version == reviews[item.document].version:
             files[item.document].append((reviews[item.document], item))
     return files
+
+
+def find_kept_files(
+    case: str, documents: Sequence[str], uow: UnitOfWork
+) -> dict[str, list[tuple[Review, Item]]]:
+    """Return what ``find_files`` does, as the very objects that are kept for the case.
+
+    A fact that is made of these takes no room for reviews and files of its own.
+    """
+    return derive_from_some(case, documents, uow, "files", partial(find_files, uow=uow))
 
 
 def open_text(item: Item, vault: Vault, actor: Actor = SEARCHER) -> str:

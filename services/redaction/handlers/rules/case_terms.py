@@ -52,7 +52,11 @@ from services.redaction.handlers.documents.by_document import (
     derive_from_documents,
     derive_from_some,
 )
-from services.redaction.handlers.documents.case_files import find_files, list_documents, open_text
+from services.redaction.handlers.documents.case_files import (
+    find_kept_files,
+    list_documents,
+    open_text,
+)
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.sealed_pieces import open_pieces, seal_pieces
@@ -281,7 +285,7 @@ def _load_files(
     case: str, uow: UnitOfWork, vault: Vault, read_text: ReadText | None, documents: Sequence[str]
 ) -> dict[str, list[NotedFile]]:
     """Load the files of these documents, by document id. Those of another case are left out."""
-    found = find_files(documents, uow)
+    found = find_kept_files(case, documents, uow)
     files = [(review, item) for review, item in chain(*found.values()) if item.case == case]
     items = {item.id: item for _review, item in files}
     marks_by_file = _count_marks(items, tuple(found), uow)

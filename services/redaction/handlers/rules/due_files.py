@@ -13,7 +13,6 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
-from services.redaction._cache import MINUTE, Cache
 from services.redaction.domain.found_names import (
     BY_CASE,
     FileFindings,
@@ -24,15 +23,14 @@ from services.redaction.domain.records import Item, Proposal, ProposalState, Rev
 from services.redaction.domain.spans import BY_HAND, SPREAD
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.engine.taken_words import Taken, TakenWords
-from services.redaction.handlers.documents.by_document import derive_from_documents
-from services.redaction.handlers.documents.case_files import find_files, is_source
+from services.redaction.handlers.documents.by_document import derive_from_documents, keep_with_case
+from services.redaction.handlers.documents.case_files import find_kept_files, is_source
 from services.redaction.handlers.rules.found_names import CaseNames
 from services.redaction.handlers.rules.word_rules import WordRules
 from shared.ports.unit_of_work import UnitOfWork
 
 _ADDED_LATER = (BY_HAND, *SPREAD)
 """The detectors of marks that are added after a file's index was made."""
-_MOST_CASES = 16
 
 
 class _File(NamedTuple):
@@ -51,10 +49,6 @@ class _Check(NamedTuple):
     words: Mapping[str, Taken]
     names: frozenset[tuple[int, bool]]
     files: Mapping[str, _File]
-
-
-# Each value is a list of one, so that it can be replaced.
-_LAST_CHECKS: Cache[list[_Check]] = Cache(None, 2 * MINUTE, _MOST_CASES, sliding=True)
 
 
 def is_derived(detector: str, state: ProposalState, decided_by: str) -> bool:
@@ -95,7 +89,7 @@ def list_due_files(
     if documents is None:
         due = _list_due_in_case(names, rules, salt, uow)
     else:
-        files = _join_files(_load_files(uow, sorted(documents)))
+        files = _join_files(_load_files(rules.case, uow, sorted(documents)))
         due = [file for file in files if _is_due(file, names, rules, salt)]
     return [(file.review, file.item) for file in due]
 
@@ -121,9 +115,12 @@ def _list_due_in_case(
     names: CaseNames, rules: WordRules, salt: bytes, uow: UnitOfWork
 ) -> list[_File]:
     """Return the case's due files. Only those affected by a change since the last check can be."""
-    load = partial(_load_files, uow)
+    load = partial(_load_files, rules.case, uow)
     files = derive_from_documents(rules.case, uow, "searched", load, _join_files)
-    last_check = _LAST_CHECKS.get((rules.case, salt), lambda: [_Check({}, frozenset(), {})])
+    # It is a list of one, so that it can be replaced.
+    last_check = keep_with_case(
+        rules.case, ("last-check", salt), lambda: [_Check({}, frozenset(), {})]
+    )
     this_check = _Check(
         words={words.description: words for words in rules.taken.every},
         names=names.list_keys(),
@@ -168,7 +165,7 @@ def _list_affected(
             yield file
 
 
-def _load_files(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_File]]:
+def _load_files(case: str, uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_File]]:
     """Load the files of these documents, by document id."""
     columns = ("item", "id", "detector", "state", "decided_by")
     kept = uow.tally(Proposal, columns, document=documents, state=ProposalState.REJECTED)
@@ -181,7 +178,7 @@ def _load_files(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[_Fi
     findings_by_file = {found.id: found for found in uow.find(FileFindings, document=documents)}
 
     by_document = {}
-    for document, files in find_files(documents, uow).items():
+    for document, files in find_kept_files(case, documents, uow).items():
         by_document[document] = [
             _File(
                 review=review,

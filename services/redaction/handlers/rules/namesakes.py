@@ -14,7 +14,6 @@ from functools import cache
 from itertools import chain
 from typing import NamedTuple
 
-from services.redaction._cache import MINUTE, Cache
 from services.redaction.detectors.people.everybody import ALSO_KNOWN, list_keys
 from services.redaction.detectors.registered.name_fit import Person, split_name
 from services.redaction.detectors.registered.naming import is_shared_name
@@ -35,7 +34,11 @@ from services.redaction.domain.spans import Span
 from services.redaction.domain.terms import is_stranger
 from services.redaction.domain.uncertain_labels import is_uncertain
 from services.redaction.engine.identifying import identify_names, list_named
-from services.redaction.handlers.documents.by_document import derive_from_documents, find_proposals
+from services.redaction.handlers.documents.by_document import (
+    derive_from_documents,
+    find_proposals,
+    keep_with_case,
+)
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import open_reading
@@ -139,7 +142,11 @@ def follow_namesakes(case: str, uow: UnitOfWork, vault: Vault) -> bool:
     salt = open_salt(case, uow, vault)
     summaries = _summarise_files(case, salt, files)
     people = frozenset[Person]().union(*(summary.people for summary in summaries.values()))
-    namesakes = _NAMESAKES.get((salt, people), lambda: _Namesakes(people, salt))
+    # It is a list of one, so that it can be replaced.
+    latest = keep_with_case(case, ("namesakes-by-word", salt), lambda: [_Namesakes(people, salt)])
+    namesakes = latest[0]
+    if namesakes.people != people:
+        namesakes = latest[0] = _Namesakes(people, salt)
 
     @cache
     def load_register() -> Register:
@@ -196,7 +203,8 @@ class _Summary(NamedTuple):
 class _Namesakes:
     """Who in a case has each word in their name. It is valid until somebody new is named."""
 
-    def __init__(self, people: Iterable[Person], salt: bytes) -> None:
+    def __init__(self, people: frozenset[Person], salt: bytes) -> None:
+        self.people = people
         people_by_word = defaultdict(list)
         for person in sorted(people):
             for word in person.list_words():
@@ -234,21 +242,19 @@ class _Namesakes:
         return digest.hex()[:_DIGEST_LENGTH]
 
 
-_NAMESAKES: Cache[_Namesakes] = Cache(None, 2 * MINUTE, 16, sliding=True)
-_SUMMARIES: Cache[dict[str, _Summary]] = Cache(None, 2 * MINUTE, 16, sliding=True)
-
-
 def _summarise_files(case: str, salt: bytes, files: Iterable[NotedFile]) -> dict[str, _Summary]:
     """Return a summary of each file by its id. Only files that have changed are summarised anew."""
-    cached = _SUMMARIES.get((case, salt), dict)
+    # It is a list of one, so that it can be replaced.
+    latest: list[dict[str, _Summary]] = keep_with_case(case, ("summaries", salt), lambda: [{}])
+    cached = latest[0]
     summaries = {}
     for file in files:
         summary = cached.get(file.item.id)
         # ``load_files`` gives the very same object for as long as a file is unchanged.
         if summary is None or summary.file is not file:
             summary = _summarise(file)
-            cached[file.item.id] = summary
         summaries[file.item.id] = summary
+    latest[0] = summaries
     return summaries
 
 
