@@ -20,6 +20,7 @@ MODULES = {
         "backup demo doctor packages prepare dead_letters scrub witness "
         "first_person>add_administrator keys_cli>keys key_work>key_operations record>audit"
     ),
+    ("services.commands.backup", "shared.files"): "mounts",
     ("services", "services.hosting"): (
         "composition embedded identity apart>standalone watched>monitoring"
     ),

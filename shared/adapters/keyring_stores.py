@@ -23,6 +23,7 @@ from shared.adapters.blobs_s3 import S3Blobs
 from shared.adapters.client_s3 import store_errors
 from shared.domain.errors import Invalid, Unavailable
 from shared.files.durable import advice
+from shared.files.mounts import is_share_missing
 from shared.ports.blobs import Blobs
 
 _UPDATE = os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC
@@ -47,11 +48,16 @@ class ErasableBlobs(Blobs, Protocol):
 
 
 class ErasableFolder(FolderBlobs):
-    """The keyring's own folder."""
+    """The keyring's own folder. One that belongs on a network share is away without that share."""
 
     def __init__(self, root: Path, now: float, *, make: bool = True) -> None:
-        super().__init__(root, now, make=make)
         self._path = root
+        super().__init__(root, now, make=make)
+
+    def make(self) -> None:
+        """Make the folder a store, but never the bare mount point of a share."""
+        self._check_share()
+        super().make()
 
     def put(self, key: str, chunks: Iterable[bytes]) -> int:
         """As a folder of blobs, and what is replaced is overwritten."""
@@ -87,6 +93,22 @@ class ErasableFolder(FolderBlobs):
 
     def erase_replaced(self) -> None:
         """A folder keeps nothing of the kind: ``put`` overwrites what it replaces."""
+
+    def _enter_root(self) -> int:
+        # The mark of a store is not enough: the folder below a share may once have been the mirror.
+        self._check_share()
+        return super()._enter_root()
+
+    def _check_share(self) -> None:
+        if is_share_missing(self._path):
+            raise Unavailable(
+                "blob-unavailable", "The keyring's network share is not mounted. Mount it."
+            )
+
+    def _sweep(self, now: float) -> None:
+        # A share whose server is down must not stop a start. ``away`` reports that copy.
+        with suppress(OSError):
+            super()._sweep(now)
 
     def _opened(self, key: str) -> int | None:
         *folders, name = check_key(key).split("/")

@@ -1,1 +1,1 @@
-"""Writing files: whole or not at all on a disk, and as a ZIP that is made while it is sent."""
+"""Writing files: whole or not at all, on a mounted disk, or as a ZIP made while it is sent."""

@@ -18,7 +18,6 @@ from services.commands.backup.holds import end_invitations, end_reviewer_tokens,
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
 from services.commands.backup.manifests import Manifest, damaged
-from services.commands.backup.mounts import is_unmounted
 from services.commands.backup.references import skip_issued
 from services.commands.backup.restoring import Restored, Target
 from services.commands.backup.restoring import restore as put_back
@@ -38,6 +37,7 @@ from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, root_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.files.durable import advice, data_folder, keep_first
+from shared.files.mounts import is_unmounted
 from shared.ports.keys import Keys
 from shared.runtime.compose import open_blobs, open_database, open_keyring, open_keys, root_files
 from shared.settings import Settings

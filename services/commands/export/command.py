@@ -11,7 +11,6 @@ from pathlib import Path
 
 from services.commands.audit import own_log_key
 from services.commands.backup.command import ORDER
-from services.commands.backup.mounts import is_unmounted
 from services.commands.export.folder import (
     UNFINISHED,
     ClearFolder,
@@ -32,6 +31,7 @@ from shared.adapters.migrate import state
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
 from shared.domain.policy import Action, Membership, Role, Subject, Target, allows
 from shared.files.durable import advice
+from shared.files.mounts import is_unmounted
 from shared.ports.unit_of_work import UnitOfWork
 from shared.runtime.compose import open_database
 from shared.settings import Settings

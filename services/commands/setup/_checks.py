@@ -15,7 +15,6 @@ from urllib.parse import unquote, urlsplit
 
 from cryptography import x509
 
-from services.commands.backup.mounts import is_unmounted
 from services.commands.packages.keeping import read_public
 from services.commands.setup._machine import USER, acting_as_site, has_user, name_backups
 from services.commands.setup.answers import PILOT
@@ -26,6 +25,7 @@ from services.redaction.engine.logo import load_logo
 from shared.adapters.mail_smime import read_certificate
 from shared.crypto.document_keys import operator_document_key
 from shared.domain.errors import Conflict, Invalid, LockgateError
+from shared.files.mounts import find_share_server, is_unmounted
 from shared.runtime import compose
 from shared.settings import Settings, read_secret, variable
 
@@ -44,7 +44,7 @@ def check_answers(variables: Mapping[str, str], settings: Settings) -> None:
     _open_what_a_start_opens(settings)
     for folder in (settings.data_dir, name_backups(variables["SITE"]), *_list_mirrors(settings)):
         if is_unmounted(folder):
-            raise _wrong(f"The disk for {folder} is not mounted.")
+            raise _wrong(f"The disk or share for {folder} is not mounted.")
 
 
 def check_root_key(site: str, settings: Settings) -> None:
@@ -99,7 +99,11 @@ def check_pilot_is_empty() -> None:
 
 def _list_key_sets(keyring: Path) -> set[str]:
     """Return the cases with a key in a keyring's folder. Opening it as a store could change it."""
-    return {key.parents[1].name for key in keyring.glob("cases/*/keys/*")}
+    keys = list(keyring.glob("cases/*/keys/*"))
+    if not keys and has_user() and find_share_server(keyring) is not None:
+        with acting_as_site():  # a share may show root nothing
+            keys = list(keyring.glob("cases/*/keys/*"))
+    return {key.parents[1].name for key in keys}
 
 
 def _list_mirrors(settings: Settings) -> list[Path]:

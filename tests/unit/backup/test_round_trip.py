@@ -9,12 +9,13 @@ from pathlib import Path
 import pytest
 from sqlalchemy import create_engine, make_url
 
-from services.commands.backup import command, mounts
+from services.commands.backup import command
 from services.commands.prepare import database
 from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.blobs_s3 import S3Place
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from shared.files import mounts
 from tests.builders.backups import CASES, Installation
 from tests.installations import keep_password
 
