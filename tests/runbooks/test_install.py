@@ -188,7 +188,9 @@ def test_the_runbook_ends_with_a_pack_that_names_the_partnership(shell, mail, tm
     with run_unit(shell, tmp_path / "second.log"):
         group = follow_step("4.", shell).partition("\nready for real records\n")[2]
         assert "ok        newest backup" in group
-        assert set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE)) <= {"HEIC pictures"}
+        # The mirror is on this machine here. `test_site_life.py` has it on a share.
+        needing_attention = set(re.findall(r"^attention ([^:]+)", group, re.MULTILINE))
+        assert needing_attention - {"HEIC pictures"} == {"keyring mirror"}
         assert "whole and authentic" in offline.follow(find_steps(PAGE, "4."))
         story = set_up_people(accept_invitation(first, "pat@example.org"), mail)
         story.fill_register()

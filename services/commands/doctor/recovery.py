@@ -1,14 +1,14 @@
-"""Whether records would survive a lost disk: keyring mirrors, the recovery key and backups."""
+"""Whether records would survive a lost machine: keyring mirrors, the recovery key and backups."""
 
 from __future__ import annotations
 
 from datetime import timedelta
 from pathlib import Path
-from urllib.parse import unquote, urlsplit
 
 from services.commands.backup.command import listed
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
 from services.commands.packages.keeping import read_public
+from services.commands.setup.mirror import GUIDE, has_mirror_elsewhere
 from shared.adapters.clock_system import SystemClock
 from shared.settings import Settings
 
@@ -20,27 +20,13 @@ _REKEY = "rekey or move the backups that do not open: docs/formats/backup.md#roo
 
 
 def check_mirrors(settings: Settings) -> Check:
-    """Whether the keyring has a copy on a second file system or object store."""
+    """Whether the keyring has a mirror on another machine, by what is mounted now."""
     name = "keyring mirror"
-    do = "set LOCKGATE_KEYRING_MIRRORS to a place on another disk, and see that it is mounted"
-    primary = settings.keyring_url or settings.under_data("keyring").absolute().as_uri()
-    try:
-        stores = {_identify_store(url) for url in (primary, *settings.keyring_mirrors)}
-    except OSError:
-        return Check(name, BROKEN, "a copy's folder cannot be looked at", "mend its rights")
-    if len(stores) > 1:
-        return Check(name, OK, "on another file system or object store than the keyring")
-    found = "shares the keyring's disk or store" if settings.keyring_mirrors else "none is set"
-    return Check(name, ATTENTION, f"{found}; without the keyring no backup can be read", do)
-
-
-def _identify_store(url: str) -> str | int:
-    """A bucket's host, or the device on which a folder is or would be made."""
-    parts = urlsplit(url)
-    if parts.scheme != "file":
-        return parts.netloc
-    folder = Path(unquote(parts.path)).resolve()
-    return next(one for one in (folder, *folder.parents) if one.exists()).stat().st_dev
+    if has_mirror_elsewhere(settings):
+        return Check(name, OK, "on another machine; keep it out of every backup and snapshot")
+    found = "none is on another machine" if settings.keyring_mirrors else "none is set"
+    harm = "every case would be lost with the keyring's machine, whatever the backups hold"
+    return Check(name, ATTENTION, f"{found}; {harm}", f"use a network share or a bucket: {GUIDE}")
 
 
 def check_recovery_key(settings: Settings) -> Check:

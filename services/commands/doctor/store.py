@@ -108,7 +108,8 @@ def keyring(settings: Settings) -> Check:
             "keyring",
             BROKEN,
             f"{', '.join(away)}: does not answer",
-            "docs/runbooks/key-rotation.md",
+            "no case can be opened until it does: "
+            "docs/runbooks/key-rotation.md#a-copy-of-the-keyring-does-not-answer",
         )
     copies = zip(found.copies, compose.keyring_stores(settings), strict=True)
     faults = {name: _fault(one) for name, one in copies}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import pwd
 import secrets
 import shutil
 from collections.abc import Iterable, Mapping
@@ -12,10 +13,20 @@ from urllib.parse import urlsplit
 
 from services.commands.packages import keeping
 from services.commands.prepare.certificates import authority, certify
-from services.commands.setup._machine import USER, has_user, name_backups, run
+from services.commands.setup._machine import (
+    USER,
+    acting_as_site,
+    failed,
+    has_user,
+    name_backups,
+    run,
+)
 from services.commands.setup.configuration import PROGRAM, SETTINGS, read_file, render_files
+from services.commands.setup.mirror import GUIDE
 from shared.crypto.recipients import Suite
+from shared.domain.errors import Unavailable
 from shared.files.durable import keep_first, write_all, writing_whole
+from shared.files.mounts import find_share_server
 from shared.settings import read_secret
 
 _READ_BY_THE_SITE = (".venv", "deploy", "services", "shared")
@@ -38,14 +49,39 @@ def make_user_and_folders(site: str) -> None:
         run("useradd", "--system", "--no-create-home", "--shell", "/usr/sbin/nologin", USER)
     for folder in list_folders(site):
         folder.mkdir(exist_ok=True)
-        folder.chmod(0o700)
-        shutil.chown(folder, USER, USER)
+        if find_share_server(folder) is None:
+            folder.chmod(0o700)
+            shutil.chown(folder, USER, USER)
+        elif not _can_site_write(folder):
+            _take_over_share(folder)
     Path("/etc", site).mkdir(exist_ok=True)
     # Unpacked or built under umask 027, they are root's alone. None of them holds a secret.
     run("chmod", "go+rx", PROGRAM, Path("/etc", site))
     for name in _READ_BY_THE_SITE:
         if (PROGRAM / name).exists():
             run("find", PROGRAM / name, "!", "-perm", "-o=r", "-exec", "chmod", "go+rX", "{}", "+")
+
+
+def _can_site_write(folder: Path) -> bool:
+    with acting_as_site():
+        return os.access(folder, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
+
+
+def _take_over_share(folder: Path) -> None:
+    """Most servers let no client's root change an owner, so their administrator must."""
+    try:
+        give_to_site(folder)
+        folder.chmod(0o700)
+    except (Unavailable, PermissionError) as error:
+        raise failed(
+            f"The user {USER} cannot write to the share at {folder}. On its server, give it and "
+            f"all that it holds to the user number {pwd.getpwnam(USER).pw_uid}: {GUIDE}"
+        ) from error
+
+
+def give_to_site(folder: Path) -> None:
+    """Make the site's user the owner of a folder and of all that it holds."""
+    run("chown", "--recursive", "--no-dereference", f"{USER}:{USER}", folder)
 
 
 def make_keys(variables: Mapping[str, str]) -> None:

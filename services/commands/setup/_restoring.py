@@ -18,8 +18,8 @@ from services.commands.backup.locks import Lock, RecoveryLock, RootLock
 from services.commands.backup.manifests import Manifest
 from services.commands.backup.store import Store
 from services.commands.setup._checks import has_mirrored_keys
-from services.commands.setup._installing import list_folders
-from services.commands.setup._machine import USER, acting_as_site, name_backups, run
+from services.commands.setup._installing import give_to_site, list_folders
+from services.commands.setup._machine import USER, acting_as_site, name_backups
 from services.hosting.restore_marker import MARK
 from shared.adapters.blobs_folder import FolderBlobs
 from shared.adapters.keys_file import FileKeys, read_passphrase
@@ -27,6 +27,7 @@ from shared.crypto.recipients import RecipientSecret
 from shared.crypto.root import protect_root, unprotect_root
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.files.durable import keep_first, write_whole
+from shared.files.mounts import find_share_server
 from shared.runtime import compose
 from shared.settings import Settings, read_secret
 
@@ -150,8 +151,11 @@ def place_passphrase(site: str, plan: RestorePlan) -> None:
 
 def restore_data(site: str, settings: Settings, plan: RestorePlan) -> bool:
     """Restore the backup as the site's user, and return whether all of it could be restored."""
-    # Root copied them, or another machine, whose user had another number.
-    run("chown", "--recursive", "--no-dereference", f"{USER}:{USER}", *list_folders(site))
+    for folder in list_folders(site):
+        # Root copied it, or another machine, whose user had another number. A share is the
+        # user's already, and its server may refuse a change of owner.
+        if find_share_server(folder) is None:
+            give_to_site(folder)
     with acting_as_site():
         key_file = compose.root_file(settings)
         if key_file is not None and plan.root is not None:

@@ -36,6 +36,7 @@ from services.commands.setup.answers import (
     parse_variables,
 )
 from services.commands.setup.configuration import CLAMD, PROGRAM, SETTINGS, _find_home, read_file
+from services.commands.setup.mirror import list_mirror_warnings
 from shared.domain.errors import Invalid, LockgateError
 from shared.settings import Settings
 
@@ -63,6 +64,8 @@ def set_up_site(
                 checks.check_root_key(site, settings)
             files = installing.find_changed_files(variables)
             warnings = list_new_keys(variables, plan) if plan else []
+            if site == LIVE:
+                warnings += list_mirror_warnings(settings)
             _show_plan(site, files, plan, warnings)
             if asks:
                 click.confirm("Go on?", abort=True)

@@ -79,9 +79,52 @@ def test_earlier_answers_are_offered_and_can_be_changed():
 
     now = gather_variables(LIVE, {"partnership_name": "Aire"}, earlier, reply)
     assert "Its area [Wharfedale]" in asked
-    assert len(asked) == len(ANSWERS) - 1
+    assert not any(question.startswith("The partnership's name") for question in asked)
+    assert len(asked) == len(ANSWERS)  # with the question of the mirror
     changed = {"LOCKGATE_PARTNERSHIP_AREA": "Airedale", "LOCKGATE_PARTNERSHIP_NAME": "Aire"}
     assert now == earlier | changed
+
+
+def test_going_live_asks_for_a_mirror_on_another_machine():
+    """It says why, refuses a folder in which the units cannot write, and asks for a bucket's key."""
+    given = {name: answer for name, answer in ANSWERS.items() if name != "contact"}
+    bucket = "s3+https://store.wharfe.internal/keyring"
+    replies, asked = iter(["help@wharfe.internal", "/mnt/keys", bucket, "pat", __file__]), []
+
+    def reply(question):
+        asked.append(question)
+        return next(replies)
+
+    found = gather_variables(LIVE, given, {}, reply)
+    for words in ("another machine", "every case is lost", "backup, snapshot and replication"):
+        assert words in asked[1]
+    assert asked[2].startswith("That cannot be used.")
+    assert found["LOCKGATE_KEYRING_MIRRORS"] == bucket
+    assert found["LOCKGATE_KEYRING_ACCESS_KEY"] == "pat"
+    assert found["LOCKGATE_KEYRING_SECRET_KEY_FILE"] == __file__
+
+
+@pytest.mark.parametrize("mirrors", [None, "", "file:///mnt/a,file:///mnt/b"])
+def test_the_answers_of_0_6_0_bring_no_new_question(mirrors):
+    """A script that gives that file, and then says yes to the plan, still works."""
+    given = ANSWERS if mirrors is None else ANSWERS | {"keyring_mirrors": mirrors}
+    found = gather_variables(LIVE, given, {}, pytest.fail)
+    default = "file:///srv/lockgate-mirror"
+    assert found["LOCKGATE_KEYRING_MIRRORS"] == given.get("keyring_mirrors", default)
+
+
+@pytest.mark.long
+def test_setup_warns_of_a_local_mirror_and_refuses_an_unmounted_share(made, root):
+    """The warning comes before the question "Go on?", and again at the end."""
+    warned, refused = root(f"""{made}
+        cat /etc/said; echo ---
+        echo 'files.wharfe.internal:/keys /srv/lockgate-mirror nfs nofail 0 0' >> /etc/fstab
+        mount --bind /srv/lockgate-mirror /srv/lockgate-mirror
+        {SETUP} 2>&1 || echo refused
+    """).split("---\n")
+    assert warned.count("The keyring has no mirror on another machine") == 2
+    assert "/srv/lockgate-mirror is not mounted" in refused
+    assert refused.endswith("refused\n")
 
 
 @pytest.mark.long

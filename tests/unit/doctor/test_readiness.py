@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import socket
 import tempfile
 from dataclasses import replace
 from datetime import timedelta
@@ -20,6 +21,7 @@ from shared.contracts.events import SERVICES
 from shared.crypto.recipients import Suite
 from shared.runtime import compose
 from shared.settings import load_settings
+from tests.builders.deploy.shares import MountTables
 
 # The group only reads these addresses; it connects to none.
 MAILBOX = {"panel_mailbox": "reviews@panel.internal", "mail_url": "smtp://relay.example"}
@@ -127,18 +129,51 @@ def test_the_secrets_of_outside_services_are_kept_from_the_sandbox(settings, set
     assert found.verdict == BROKEN
 
 
-def test_a_mirror_must_be_on_another_disk(settings, tmp_path):
-    """A second folder beside the first is none, and neither is a second bucket in one store."""
+def test_a_mirror_must_be_on_another_machine(settings, tmp_path):
+    """A second disk is none, and neither is a second bucket in one store or on this machine."""
     with tempfile.TemporaryDirectory(dir="/dev/shm") as other:
         for primary, mirrors, verdict in (
             ("", (), ATTENTION),
             ("", (f"file://{tmp_path}/mirror",), ATTENTION),
-            ("", (f"file://{tmp_path}/mirror", f"file://{other}"), OK),
+            ("", (f"file://{tmp_path}/mirror", f"file://{other}"), ATTENTION),
+            ("", ("s3+http://127.0.0.1:9000/a",), ATTENTION),
+            ("", (f"s3+https://{socket.gethostname()}/a",), ATTENTION),
+            ("", (f"file://{other}", "s3+https://two.example/a"), OK),
+            ("s3+http://object-store:9000/a", (f"file://{other}",), ATTENTION),
             ("s3+https://one.example/a", ("s3+https://one.example/b",), ATTENTION),
             ("s3+https://one.example/a", ("s3+https://two.example/a",), OK),
         ):
             given = replace(settings, keyring_url=primary, keyring_mirrors=mirrors)
             assert recovery.check_mirrors(given).verdict == verdict, mirrors
+
+
+@pytest.mark.parametrize(
+    ("kind", "source", "verdict"),
+    [
+        ("nfs4", "files.wharfe.internal:/keys", OK),
+        ("nfs", "[2001:db8::7]:/keys", OK),
+        ("cifs", "//files.wharfe.internal/keys", OK),
+        ("fuse.sshfs", "keys@files.wharfe.internal:", OK),
+        ("nfs4", "localhost:/keys", ATTENTION),
+        ("nfs4", "[::1]:/keys", ATTENTION),
+        ("cifs", "//127.0.0.1/keys", ATTENTION),
+        ("nfs4", "", ATTENTION),
+        ("ext4", "/dev/sdb1", ATTENTION),
+        ("autofs", "systemd-1", ATTENTION),
+        ("virtiofs", "keys", ATTENTION),
+        ("fuse.unheard-of", "files.wharfe.internal:/keys", ATTENTION),
+    ],
+)
+def test_a_folder_is_judged_by_what_is_mounted_now(
+    settings, tmp_path, monkeypatch, kind, source, verdict
+):
+    """What fstab expects counts for nothing, and whatever is not known needs attention."""
+    tables = MountTables(tmp_path, monkeypatch)
+    with tempfile.TemporaryDirectory(dir="/dev/shm") as share:
+        tables.expect(Path(share))
+        tables.mount(Path(share), kind, source)
+        given = replace(settings, keyring_mirrors=(f"file://{share}/mirror",))
+        assert recovery.check_mirrors(given).verdict == verdict
 
 
 def test_the_recovery_key_is_read(settings, tmp_path):
