@@ -58,6 +58,7 @@ def _page(
     return render_template(
         "library/keys.html",
         **_shown(desk),
+        away=desk.vault.ring.keyring.away(),
         cases=desk.cases(),
         kinds=JOBS,
         errors=errors or {},

@@ -103,6 +103,15 @@ def test_a_keyring_without_a_mirror_is_warned_about(room: Room):
     assert "one copy only" in Site(room).client("per-admin", ADMIN).get("/keys").text
 
 
+def test_the_administrator_is_warned_while_a_mirror_does_not_answer(room: Room):
+    """The warning names the copy, and goes when it is back."""
+    administrator = Site(room).client("per-admin", ADMIN)
+    room.copies[1].away = True
+    assert "does not answer: mirror-1. No case can be opened" in administrator.get("/keys").text
+    room.copies[1].away = False
+    assert "does not answer" not in administrator.get("/keys").text
+
+
 def _jobs(site: Site) -> list[Job]:
     with site.room.units() as uow:
         return uow.find(Job, state=(JobState.RUNNING, JobState.DONE))

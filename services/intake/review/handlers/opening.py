@@ -6,6 +6,7 @@ from dataclasses import replace
 
 from services.intake.domain.cases import Case, Guidance, YearCount, check_key, hash_key
 from services.intake.handlers.desk import Desk
+from shared.domain.errors import Unavailable
 from shared.domain.ids import NATIONAL, new_id
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry
@@ -23,7 +24,8 @@ def found_or_opened(
 ) -> tuple[Case, bool]:
     """The case of this person's key, and whether it is new. Nobody manages a new one yet.
 
-    The case's key exists before the case does. Raises Invalid ``idempotency-key``.
+    The case's key exists before the case does. Raises Invalid ``idempotency-key``, and Unavailable
+    while the key cannot be kept.
     """
     check_key(idempotency_key)
     case_id, hashed = new_id("case"), hash_key(idempotency_key)
@@ -31,7 +33,7 @@ def found_or_opened(
     known = uow.find(Case, opened_by=by, idempotency_key=either)
     if not known:
         uow.commit()  # a transaction that waited for the vault would lose every race
-        desk.vault.create_case(case_id)
+        _make_key(case_id, desk)
         known = uow.find(Case, opened_by=by, idempotency_key=either)
     if known:
         return known[0], False
@@ -58,6 +60,20 @@ def found_or_opened(
     if exact_dates:
         uow.emit("exact-dates.chosen", case=case_id, aggregate=case_id, body={})
     return case, True
+
+
+def _make_key(case: str, desk: Desk) -> None:
+    """Every copy of the keyring must accept it. The law's clocks do not wait for that."""
+    try:
+        desk.vault.create_case(case)
+    except Unavailable as error:
+        raise Unavailable(
+            error.code,
+            "The case has not been opened, because Lockgate cannot store its key safely. "
+            "Any deadline still runs, including the one to notify the Panel. Tell your system "
+            "administrator now. If something is due or urgent, do it without Lockgate.",
+            **error.facts,
+        ) from error
 
 
 def _next_reference(year: str, uow: UnitOfWork) -> str:
