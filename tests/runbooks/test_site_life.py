@@ -1,10 +1,12 @@
 """A site's life under systemd on Debian 13, from built releases, by the runbooks' own commands.
 
 The tests are the steps of one story, and run in their order on one machine: 0.5.0 is set up and
-upgraded, with every mishap on the way; then its data is lost, and at last the machine itself.
-After each step the reviewer must download the same bytes as before.
+upgraded, with every mishap on the way; then its data is lost, and its mirror moves to a share.
+After each step the reviewer must download the same bytes as before. The last test stands alone:
+a site goes live by today's runbook, and loses its whole machine.
 
-It needs root and cgroup2. LOCKGATE_TEST_DEBIAN names a folder that keeps the machine's image.
+It needs root, cgroup2, FUSE and openssh-sftp-server.
+LOCKGATE_TEST_DEBIAN names a folder that keeps the machine's image.
 One test signature stands in for ClamAV's. AppArmor and the units' memory limits are not enforced.
 """
 
@@ -18,6 +20,7 @@ import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -26,6 +29,7 @@ from services.commands.demo.client import Player, wait_for
 from services.commands.demo.people import PLAYERS
 from services.commands.demo.story import Story
 from tests.builders.deploy.debian import Machine, boot_copy, build_release, check_out, make_image
+from tests.builders.deploy.file_server import make_share, serving, with_share
 from tests.builders.deploy.layers import make_certificate
 from tests.builders.project import PROJECT, typed
 from tests.builders.restoring import confirm_holds
@@ -46,6 +50,17 @@ UPGRADE = typed("runbooks/upgrade.md", "On one machine")
 UPGRADE_0_5_0 = typed("runbooks/upgrade.md", "From 0.5.0")
 GO_BACK = typed("runbooks/upgrade.md", "Going back")
 RESTORE = typed("runbooks/restore.md", "On one machine")
+MOUNT_SHARE = typed("runbooks/install.md", "The keyring's mirror")
+KEPT_ELSEWHERE = (
+    "var/lib/lockgate/keys/root.key",
+    "etc/lockgate/root.passphrase",
+    "etc/lockgate/recovery.key.public",
+    "root/answers.toml",
+    "etc/ssl/site.pem",
+    "etc/ssl/site.key",
+)
+"""What part 3 of the install runbook has the administrator copy on the day of going live."""
+NEW_CASE = f"{BASE}/cases/new"
 # Debian starts clamd only beside a main and a daily database, which may be folders.
 SIGNATURES = """
     echo "Test:0:*:$(printf EICAR-STANDARD-ANTIVIRUS | od -An -tx1 | tr -d ' \\n')" > /var/lib/clamav/test.ndb
@@ -79,6 +94,10 @@ class Site:
         """Run a runbook's commands in the operator's shell."""
         shell = "/opt/lockgate/deploy/systemd/shell.sh lockgate -euc"
         return self.machine.run(f"{shell} {shlex.quote(script)}")
+
+    def ask_doctor(self) -> str:
+        """Return what `doctor` says, whatever it finds."""
+        return self.run_in_shell(".venv/bin/lockgate doctor || true")
 
     def follow_checks(self, page: str, heading: str) -> None:
         """Run a runbook's checks. `doctor` misses only the mail relay, which this machine lacks."""
@@ -185,6 +204,41 @@ def trust(machine: Machine) -> None:
     )
 
 
+def find_command(page: str, start: str) -> str:
+    """Return the command that begins so, from the running text of a runbook."""
+    [command] = re.findall(f"`({start}[^`]*)`", (PROJECT / "docs/runbooks" / page).read_text())
+    return command
+
+
+def go_live(machine: Machine, folder: Path, patch: pytest.MonkeyPatch) -> Site:
+    """Set an installed release up, and take one document to its reviewer."""
+    machine.run(f"{make_certificate('/etc/ssl/site', 'localhost')}\n{SIGNATURES}")
+    trust(machine)
+    certificate = folder / f"{machine.folder.name}.pem"
+    patch.setenv(
+        "REQUESTS_CA_BUNDLE", str(shutil.copy(machine.root / "etc/ssl/site.pem", certificate))
+    )
+    patch.setenv("NO_PROXY", "localhost")
+    machine.run(answering(SET_UP))
+
+    [archive] = (folder / "new").glob("*.tar.gz")
+    site = Site(machine, Story({}, print, audiences=("REVIEWER",)), f"/root/new/{archive.name}")
+    machine.run("systemctl stop lockgate")
+    site.run_in_shell(".venv/bin/lockgate add-demo-people")
+    machine.run("systemctl start lockgate")
+    known = json.loads((machine.root / "var/lib/lockgate/keys/demo-sign-ins.json").read_text())
+    site.story.players = {
+        person.key: Player(BASE, person.email, **known[person.key]) for person in PLAYERS
+    }
+    with site.browsing() as story:
+        story.open_case()
+        story.invite()
+        story.fill_register()
+        story.ask_agencies()
+    site.upload("An officer called at the house, and nobody was in.")
+    return site
+
+
 @pytest.fixture(scope="module")
 def site(folder: Path, image: Machine, published) -> Iterator[Site]:
     """A live site of 0.5.0, whose reviewer has one document."""
@@ -193,28 +247,14 @@ def site(folder: Path, image: Machine, published) -> Iterator[Site]:
             machine, folder / "source/docs/runbooks/install.md", folder / "old", published[1], "022"
         )
         machine.hand_in(folder / "new", "/root/new")
-        machine.run(f"{make_certificate('/etc/ssl/site', 'localhost')}\n{SIGNATURES}")
-        trust(machine)
-        patch.setenv("REQUESTS_CA_BUNDLE", shutil.copy(machine.root / "etc/ssl/site.pem", folder))
-        patch.setenv("NO_PROXY", "localhost")
-        machine.run(answering(SET_UP))
+        yield go_live(machine, folder, patch)
 
-        [archive] = (folder / "new").glob("*.tar.gz")
-        site = Site(machine, Story({}, print, audiences=("REVIEWER",)), f"/root/new/{archive.name}")
-        machine.run("systemctl stop lockgate")
-        site.run_in_shell(".venv/bin/lockgate add-demo-people")
-        machine.run("systemctl start lockgate")
-        known = json.loads((machine.root / "var/lib/lockgate/keys/demo-sign-ins.json").read_text())
-        site.story.players = {
-            person.key: Player(BASE, person.email, **known[person.key]) for person in PLAYERS
-        }
-        with site.browsing() as story:
-            story.open_case()
-            story.invite()
-            story.fill_register()
-            story.ask_agencies()
-        site.upload("An officer called at the house, and nobody was in.")
-        yield site
+
+@pytest.fixture
+def share() -> Iterator[Path]:
+    """A folder on a file server, which outlives every machine."""
+    with make_share() as folder:
+        yield folder
 
 
 def test_a_damaged_archive_changes_nothing(site):
@@ -343,28 +383,83 @@ def test_a_lost_data_folder_is_restored(site):
     site.follow_checks("runbooks/restore.md", "Afterwards")
 
 
-def test_a_lost_machine_is_replaced(site, folder, image, published):
-    """Under umask 027, behind a proxy, and with signatures that arrive only afterwards."""
-    lost = site.machine
-    # People's browsers keep their connections open, and would still reach the lost machine.
-    lost.run("systemctl stop nginx lockgate")
-    with boot_copy(image, folder / "second") as machine:
+def test_a_local_mirror_is_moved_to_a_share(site, share):
+    """`doctor` asks for that until it is done, and no key stays below the mount point."""
+    assert "attention keyring mirror" in site.ask_doctor()
+    with serving(site.machine):
+        site.run(f"systemctl stop lockgate; {find_command('install.md', 'find /srv')}")
+        site.run(with_share(MOUNT_SHARE, share))
+        site.run_in_shell(".venv/bin/lockgate make-buckets")
+        site.run("systemctl restart lockgate")
+        site.check(is_upgraded=True)
+        assert "ok        keyring mirror" in site.ask_doctor()
+    assert list_keys(share) == list_keys(site.machine.root / "var/lib/lockgate/keyring") != []
+    # A machine's mounts are not seen from outside it.
+    assert list_keys(site.machine.root / "srv/lockgate-mirror") == []
+
+
+def list_keys(keyring: Path) -> list[Path]:
+    """Return the files of the keys in a copy of the keyring."""
+    return sorted(key.relative_to(keyring) for key in keyring.glob("cases/*/keys/*="))
+
+
+def do_without_the_share(site: Site) -> None:
+    """Start the site while its share is not mounted, and mount that while the site runs."""
+    site.run("systemctl stop lockgate; umount /srv/lockgate-mirror; systemctl start lockgate")
+    site.check(is_upgraded=True)
+    said = site.ask_doctor()
+    assert "broken    keyring: mirror-1: does not answer" in said
+    assert "attention keyring mirror" in said
+    assert "not mounted" in site.run_in_shell("! .venv/bin/lockgate make-buckets")
+    manager, form = site.story.players["manager"], {"guidance": "WT2026"}
+    with site.browsing():
+        browser = manager.browser()
+        token = re.search(r'name="csrf_token" value="([^"]+)"', browser.get(NEW_CASE).text)[1]
+        send = partial(
+            browser.post, NEW_CASE, form | {"csrf_token": token}, headers={"Origin": BASE}
+        )
+        assert "deadline still runs" in send().text
+        assert list((site.machine.root / "srv/lockgate-mirror").iterdir()) == []
+        site.run("mount /srv/lockgate-mirror")
+        assert "/cases/case-" in send().url
+
+
+def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch):
+    """The new one has only the share and what the runbook said to keep elsewhere.
+
+    It is set up under umask 027, behind a proxy, and with signatures that arrive only afterwards.
+    """
+    runbook, elsewhere = PROJECT / "docs/runbooks/install.md", folder / "elsewhere"
+    with boot_copy(image, folder / "lost") as machine, serving(machine):
+        install(machine, runbook, folder / "new", published[1], "022")
+        machine.run(with_share(MOUNT_SHARE, share))
+        site = go_live(machine, folder, monkeypatch)
+        elsewhere.mkdir()
+        for name in KEPT_ELSEWHERE:
+            shutil.copy(machine.root / name, elsewhere)
+        machine.control("reboot")
+        assert "ok        keyring mirror" in site.ask_doctor()
+        do_without_the_share(site)
+        site.upload("The officer called again, and spoke to a neighbour.")
+        machine.run("systemctl start lockgate-backup.service")
+        shutil.copytree(machine.root / "srv/lockgate-backups", elsewhere / "backups")
+    assert not (folder / "lost").exists()
+
+    with boot_copy(image, folder / "second") as machine, serving(machine):
         site.machine = machine
-        install(machine, PROJECT / "docs/runbooks/install.md", folder / "new", published[1], "027")
-        for name in ("lockgate-backups", "lockgate-mirror"):
-            machine.hand_in(lost.root / "srv" / name, f"/srv/{name}")
-        for name in (
-            "root/root.key",
-            "root/root.passphrase",
-            "etc/ssl/site.pem",
-            "etc/ssl/site.key",
-        ):
-            shutil.copy(lost.root / name, machine.root / name)
+        install(machine, runbook, folder / "new", published[1], "027")
+        machine.run(with_share(MOUNT_SHARE, share))
+        machine.hand_in(elsewhere, "/root/brought")
+        machine.run("cd brought; mv backups /srv/lockgate-backups; mv site.* /etc/ssl; mv * ..")
+        machine.run(f"umask 027; {find_command('restore.md', 'install -D')}")
         trust(machine)
         # It cannot pass a request on, but its log shows who asked.
         machine.run("systemd-run --unit=proxy python3 -m http.server -d /mnt -b 127.0.0.1 3128")
         proxy = "export HTTPS_PROXY=http://127.0.0.1:3128 NO_PROXY=localhost,127.0.0.1"
-        site.run(answering(f"umask 027; {proxy}\n{RESTORE}"))
+        said = site.run(answering(f"umask 027; {proxy}\n{RESTORE}"))
+        assert "new recovery key" not in said
+        assert "no mirror on another machine" not in said
+        assert len(site.downloaded) == 2
         site.check(is_upgraded=True, was_restored=True)
 
         asked = "journalctl --unit proxy"

@@ -19,6 +19,7 @@ from tests.builders.project import PROJECT, typed
 SCRIPT = Path(__file__).with_name("machine.sh")
 _CLONE_NEWNET = 0x40000000
 _PATIENCE = 1800
+_FOR_A_SHARE = "sshfs socat"
 # The machine has no network. It installs from packages that were fetched while it was made.
 _PIP_OFFLINE = "[global]\nno-index = true\nfind-links = /var/cache/wheels\n"
 
@@ -78,7 +79,8 @@ def _join(network: int) -> None:
 def make_image(folder: Path, requirements: list[Path]) -> Machine:
     """Return a stopped machine with the install runbook's Debian packages; made once a folder."""
     image, ready = Machine(folder), folder / "ready"
-    wanted = hashlib.sha256(b"".join(file.read_bytes() for file in requirements)).hexdigest()
+    lists = [_FOR_A_SHARE.encode(), *(file.read_bytes() for file in requirements)]
+    wanted = hashlib.sha256(b"".join(lists)).hexdigest()
     if ready.exists() and ready.read_text() == wanted:
         return image
     if not (folder / "made").exists():
@@ -86,7 +88,7 @@ def make_image(folder: Path, requirements: list[Path]) -> Machine:
     image.control("boot")
     try:
         install = typed("runbooks/install.md", "1.").splitlines()[0]
-        image.control("run", "--net", f"DEBIAN_FRONTEND=noninteractive {install}")
+        image.control("run", "--net", f"DEBIAN_FRONTEND=noninteractive {install} {_FOR_A_SHARE}")
         image.run("python3 -m venv /tmp/fetching")
         download = "/tmp/fetching/bin/pip download --quiet --dest /var/cache/wheels"
         image.control("run", "--net", f"{download} --isolated setuptools wheel")

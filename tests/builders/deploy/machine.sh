@@ -135,6 +135,7 @@ become_systemd() {
   mknod -m 666 dev/random c 1 8
   mknod -m 666 dev/urandom c 1 9
   mknod -m 666 dev/tty c 5 0
+  mknod -m 600 dev/fuse c 10 229  # for a network share, over SSHFS
   mkdir dev/pts dev/shm
   mount -t devpts -o newinstance,ptmxmode=0666,mode=620,gid=5 devpts dev/pts
   mount -t tmpfs -o mode=1777,nosuid,nodev tmpfs dev/shm
