@@ -222,7 +222,8 @@ def go_live(machine: Machine, folder: Path, patch: pytest.MonkeyPatch) -> Site:
     machine.run(answering(SET_UP))
 
     [archive] = (folder / "new").glob("*.tar.gz")
-    site = Site(machine, Story({}, print, audiences=("REVIEWER",)), f"/root/new/{archive.name}")
+    story = Story({}, print, audiences=("REVIEWER",), exact_dates=False)  # 0.5.0 refuses the field
+    site = Site(machine, story, f"/root/new/{archive.name}")
     machine.run("systemctl stop lockgate")
     site.run_in_shell(".venv/bin/lockgate add-demo-people")
     machine.run("systemctl start lockgate")
