@@ -20,8 +20,9 @@ import pypdfium2
 from benchmarks.case.papers import SCAN_DPI, Paper
 from benchmarks.speed.cost import costing
 from benchmarks.speed.limits import draw_grey_pages, run_tesseract
+from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import Installed, find_installed
-from services.redaction.ner.program import open_session
+from services.redaction.ner.program import open_first_layers, open_session
 from services.redaction.ner.scoring import Answer, Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from services.redaction.readers.recognition.ppocr import models
@@ -92,7 +93,8 @@ def _recognise_page(picture: bytes) -> str:
 def _load_name_model(installed: Installed) -> Callable[[str], object]:
     """A function that runs the model once on each passage of a text that may hold a name."""
     vocabulary = Vocabulary(installed.pieces, uncased=installed.model.uncased)
-    session = open_session(str(installed.graph))
+    graph, head = str(installed.graph), load_head(installed)
+    session = open_first_layers(graph, head.layer) if head else open_session(graph)
 
     def ask(passages: Sequence[Sequence[int]]) -> list[Answer]:
         for tokens in passages:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from services.redaction.ner._judge import load_judge
+from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import find_installed
 from services.redaction.ner.processes import ModelProcesses
 from services.redaction.ner.scoring import Scorer
@@ -22,7 +23,7 @@ def open_name_model(settings: Settings, jobs: int = 1) -> Scorer | None:
     if installed is None:
         return None
     sandbox = ProcessSandbox((str(installed.graph),), require_landlock=settings.require_landlock)
-    judge = load_judge(installed)
-    processes = ModelProcesses(installed, sandbox, min(jobs, count_cores()), judge)
+    judge, head = load_judge(installed), load_head(installed)
+    processes = ModelProcesses(installed, sandbox, min(jobs, count_cores()), judge, head)
     vocabulary = Vocabulary(installed.pieces, uncased=installed.model.uncased)
-    return Scorer(vocabulary, processes.ask, installed.sha256, judge)
+    return Scorer(vocabulary, processes.ask, installed.sha256, judge, head)

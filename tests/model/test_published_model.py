@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+import hashlib
 import json
 import os
 import signal
 from dataclasses import replace
 from pathlib import Path
 
+import numpy as np
 import pytest
 
 from services.commands.demo.client import wait_for
 from services.commands.demo.story import Story
 from services.hosting.name_model import open_name_model
 from services.redaction.ner import processes
+from services.redaction.ner._judge import LAYER, load_judge
+from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import RECIPE, find_installed
+from services.redaction.ner.program import open_first_layers, open_session
 from services.redaction.ner.published import DEFAULT, STAND_IN, WEIGHTS
+from services.redaction.ner.recall import recall_answers
 from shared.adapters import sandbox_landlock
 from shared.domain.errors import Unavailable
 from shared.settings import load_settings
@@ -47,6 +53,31 @@ def list_people(model, text):
 def test_the_recipe_has_a_new_number_whenever_the_graph_changes(published, models_dir):
     """Otherwise an installation would keep its old graph unnoticed."""
     assert find_installed(models_dir).sha256[:16] == GRAPHS[published[0].name, RECIPE]
+
+
+def test_the_cut_graph_gives_the_state_that_the_whole_graph_has_at_that_layer(models_dir):
+    """The judge and the head were fitted to the whole graph's."""
+    graph, ids = str(find_installed(models_dir).graph), {"ids": np.array([[101, 2198, 8369, 102]])}
+    [state] = open_first_layers(graph, LAYER).run(None, ids)
+    assert np.array_equal(state, open_session(graph, LAYER).run(None, ids)[1])
+
+
+def test_only_the_default_model_has_a_head_and_it_reads_the_judges_layer(published, models_dir):
+    """Another model runs whole."""
+    installed = find_installed(models_dir)
+    if published[0] == DEFAULT:
+        assert load_head(installed).layer == LAYER
+    assert load_head(replace(installed, model=STAND_IN)) is None
+
+
+def test_the_heads_answers_are_stored_apart_from_those_of_release_0_6_0(name_model, models_dir):
+    """That release's are still looked for, under the name that it gave them."""
+    installed, sought = find_installed(models_dir), []
+    released = hashlib.sha256(f"{installed.sha256} {load_judge(installed).sha256}".encode())
+    with recall_answers(lambda _: {}, lambda name: sought.append(name) or {}) as recall:
+        name_model.score_words(SENTENCE)
+    assert sought == [released.hexdigest()]
+    assert recall.model not in {"", released.hexdigest()}
 
 
 def test_other_weights_are_refused(published, tmp_path):

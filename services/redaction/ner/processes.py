@@ -11,6 +11,7 @@ from typing import Any
 
 from services.redaction.detectors.ner.scores import LEAST
 from services.redaction.ner._judge import LAYER, Judge
+from services.redaction.ner.head import Head
 from services.redaction.ner.installed import Installed
 from services.redaction.ner.program import KINDS
 from services.redaction.ner.scoring import Answer
@@ -31,11 +32,17 @@ class ModelProcesses:
     """Up to ``jobs`` threads, two to a copy of the model, started at first use; safe to share.
 
     The ``sandbox`` must let its programs read the graph. With a ``judge``, an answer has a row for
-    every token, which ends with the judge's log-odds.
+    every token, which ends with the judge's log-odds. With a ``head``, the model stops at the
+    head's layer, which must be the judge's too.
     """
 
     def __init__(
-        self, installed: Installed, sandbox: Sandbox, jobs: int = 1, judge: Judge | None = None
+        self,
+        installed: Installed,
+        sandbox: Sandbox,
+        jobs: int = 1,
+        judge: Judge | None = None,
+        head: Head | None = None,
     ) -> None:
         request: dict[str, Any] = {
             "graph": str(installed.graph),
@@ -45,6 +52,8 @@ class ModelProcesses:
         }
         if judge:
             request["judge"] = {"layer": LAYER, "by_state": judge.by_state, "bias": judge.bias}
+        if head:
+            request["head"] = {"layer": head.layer, "by_state": head.by_state, "bias": head.bias}
         self._is_judged = judge is not None
         self._start = partial(sandbox.run, PROGRAM, request, limits=LIMITS)
         self._jobs = min(max(jobs // 2, 1), MOST_PROCESSES)

@@ -19,6 +19,7 @@ from services.redaction.detectors.ner.scores import LEAST, Likelihood, Score, Sc
 from services.redaction.detectors.ner.sentences import is_plain_sentence
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.ner._judge import Judge
+from services.redaction.ner.head import Head
 from services.redaction.ner.recall import Answer as Answer  # noqa: PLC0414
 from services.redaction.ner.recall import get_recall
 from services.redaction.ner.wordpiece import WORD, Vocabulary
@@ -45,13 +46,22 @@ class Scorer:
     """Scores texts with the model whose checksum is ``model``; safe to share between threads."""
 
     def __init__(
-        self, vocabulary: Vocabulary, ask: Ask, model: str = "", judge: Judge | None = None
+        self,
+        vocabulary: Vocabulary,
+        ask: Ask,
+        model: str = "",
+        judge: Judge | None = None,
+        head: Head | None = None,
     ) -> None:
         self._vocabulary, self._ask, self._model = vocabulary, ask, model
         self._judge = judge
         if judge:
             # Stored answers hold what the judge said, so they are of no use with other weights.
             self._model = hashlib.sha256(f"{model} {judge.sha256}".encode()).hexdigest()
+        self._whole_model = self._model
+        if head:
+            # The head's answers differ a little from the whole model's, so they are stored apart.
+            self._model = hashlib.sha256(f"{self._model} {head.sha256}".encode()).hexdigest()
         self._known: OrderedDict[bytes, Answer] = OrderedDict()
         self._lock = threading.Lock()
 
@@ -112,11 +122,25 @@ class Scorer:
 
     def _read_passages(self, passages: Sequence[list[_Word]], case: str) -> Iterator[_ReadWord]:
         keys = [_derive_key(case, self._list_tokens(passage)) for passage in passages]
-        answers = self._find_answers(dict(zip(keys, passages, strict=True)))
+        by_key = dict(zip(keys, passages, strict=True))
+        answers = self._find_whole_models_answers(keys)
+        answers |= self._find_answers({key: by_key[key] for key in keys if key not in answers})
         for passage, key in zip(passages, keys, strict=True):
             rows = {row[0]: row[1:] for row in answers[key]}
             for (start, end, _), first in zip(passage, _list_first_tokens(passage), strict=False):
                 yield start, end, rows.get(first, ())
+
+    def _find_whole_models_answers(self, keys: Sequence[bytes]) -> dict[bytes, Answer]:
+        """Return what the whole model said of these passages, if it read this file before the head.
+
+        People decided on those answers. With the head's, the next change to the register could
+        propose other words in an approved document, and close its copies. They stay this file's
+        alone: they are not remembered, and not stored again as the head's.
+        """
+        if self._whole_model == self._model or not keys:
+            return {}
+        stored = get_recall().find_own(self._whole_model)
+        return {key: stored[key] for key in keys if key in stored}
 
     def _find_answers(self, passages: Mapping[bytes, list[_Word]]) -> dict[bytes, Answer]:
         """Return each passage's answer: from memory, from the stored ones, or from the model."""

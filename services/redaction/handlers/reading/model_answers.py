@@ -29,13 +29,17 @@ def keep_answers(
     """Spare the model what it answered for this file or those alike; then seal the file's own."""
 
     @cache
+    def find_own(model: str) -> Answers:
+        return _open_answers(item, model, vault)
+
+    @cache
     def find(model: str) -> Answers:
-        if own := _open_answers(item, model, vault):
+        if own := find_own(model):
             return own
         opened = (_open_answers(one, model, vault) for one in list_alike())
         return {key: answer for its in opened for key, answer in its.items()}
 
-    with recall_answers(find) as recall:
+    with recall_answers(find, find_own) as recall:
         yield
     if recall.used:
         data = json.dumps({key.hex(): answer for key, answer in recall.used.items()}).encode()

@@ -12,6 +12,7 @@ from services.redaction.domain.records import Proposal
 from services.redaction.engine.detection import detection
 from services.redaction.handlers.reading import rereading
 from services.redaction.handlers.rules import case_terms, following
+from services.redaction.ner.head import Head
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
 from shared.adapters.uow_sql import SqlUnitOfWork
@@ -25,6 +26,7 @@ LETTER = "\n".join(
     f"{at} the bag was left with quillane on day {at} as before." for at in range(10, 40)
 )
 REPLY = "\n".join(f"{at} nobody has seen that bag since day {at}." for at in range(40, 45))
+HEAD = Head("its checksum", 8, [], [])
 
 
 @pytest.fixture
@@ -33,18 +35,19 @@ def site(make_database, clock):
     return open_site(make_database, clock)
 
 
-def start_worker(site, model: str = "one") -> list:
+def start_worker(site, model: str = "one", head: Head | None = None) -> list:
     """Have the case read by a scorer that has seen nothing; gives the passages that it runs."""
     asked: list = []
+    chance = 0.7 if head else 0.97
 
     def ask(passages):
         asked.extend(passages)
         name = PIECES.index("quillane")
         return [
-            [(at, 0.97, 0, 0, 0) for at, one in enumerate(its) if one == name] for its in passages
+            [(at, chance, 0, 0, 0) for at, one in enumerate(its) if one == name] for its in passages
         ]
 
-    scorer = Scorer(Vocabulary(PIECES, uncased=True), ask, model)
+    scorer = Scorer(Vocabulary(PIECES, uncased=True), ask, model, head=head)
     ports = {"units": site.units, "vault": site.vault, "detect": detection(model=scorer)}
     site.consumers["document.accepted"] = partial(site.consumers["document.accepted"], **ports)
     site.consumers["register.changed"] = lambda event, _uow: rereading.read_again(event, **ports)
@@ -69,6 +72,31 @@ def test_another_process_runs_the_model_only_on_text_that_is_new_to_the_case(sit
         site.add_name("Father", f"Jasper {model}")
         site.work()
         assert (len(asked), list_marks(site, "letter")) == (runs, marks)
+
+
+def test_a_file_that_the_whole_model_read_keeps_its_answers_and_lends_them_to_no_other(site):
+    """The head reads the same words in a new file, and no later search mixes the two."""
+    start_worker(site)
+    upload(site, letter=LETTER)
+    by_whole_model = list_marks(site, "letter")
+
+    asked = start_worker(site, head=HEAD)
+    site.add_name("Father", "Jasper Crabtree")
+    site.work()
+    assert (asked, list_marks(site, "letter")) == ([], by_whole_model)
+    upload(site, reply=f"{LETTER}\n{REPLY}")
+    by_head = list_marks(site, "reply")
+    assert (len(asked), len(by_head)) == (35, 30)
+    assert by_head != by_whole_model
+
+    # First the worker that remembers the head's answers, and then one that has seen nothing.
+    for label, name in (("Uncle", "Rufus Tranter"), ("Aunt", "Imelda Gedge")):
+        asked.clear()
+        site.add_name(label, name)
+        site.work()
+        assert asked == []
+        assert (list_marks(site, "letter"), list_marks(site, "reply")) == (by_whole_model, by_head)
+        asked = start_worker(site, head=HEAD)
 
 
 def test_a_withdrawn_document_lends_no_answers(site):
