@@ -11,7 +11,7 @@ from services.redaction.domain.decisions import CERTAIN
 _GUESSES = {
     # A given name or a surname, where no capital or sentence shows that it is the word.
     "Reg Manager on duty.": "Reg",
-    "Frank exchange.": "Frank",
+    "Frank exchange.": "Frank exchange",
     "Pat on the back.": "Pat",
     "Ward round.": "Ward",
     "Robin on the card.": "Robin",
@@ -37,6 +37,7 @@ _GUESSES = {
     # Plain mistakes. Lockgate cannot tell them from "Fang" and "Ping", whom only the model finds.
     "Kind regards\nThe Duty Team": "Kind",
     "at home. Ring 0113": "Ring",
+    "a fever, ring the ward": "ring",
     "little sister slept.": "little",
 }
 

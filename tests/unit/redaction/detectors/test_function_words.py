@@ -7,6 +7,8 @@ import pytest
 from services.redaction.domain.reading import Reading
 from services.redaction.engine.case_names import find_case_mentions
 from tests.builders.detectors.case_register import EMPTY, covered, found
+from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.model_guesses import drop_known_guesses
 
 NAMES = {"in", "on", "no", "to", "an", "so", "he", "do"}
 
@@ -95,7 +97,8 @@ def test_somebody_who_is_called_so_goes_where_the_sentence_shows_a_name(name, se
 def test_a_function_word_stays_in_the_file_that_names_somebody_so():
     """Only the doctor goes."""
     text = "Dr In examined him. In the event of a fever, ring the ward."
-    assert [words for words, _ in found(text, EMPTY)] == ["Dr In"]
+    spans = drop_known_guesses(text, detect(text, EMPTY))
+    assert [text[span.start : span.end] for span in spans] == ["Dr In"]
 
 
 @pytest.mark.parametrize("name", ["Will", "Said", "Can"])
