@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from html import unescape
 from http import HTTPStatus
+from typing import Any
 from urllib.parse import urlsplit
 
 import click
@@ -44,6 +45,13 @@ class ManagerSession(Player):
     def code(self) -> str:
         """Ask her for the code that her app shows now."""
         return str(click.prompt("Six-digit code"))
+
+    def attempt(self, method: str, path: str, **given: Any) -> requests.Response:
+        """Call the API as any player does, but end with advice if her role does not allow it."""
+        answer = super().attempt(method, path, **given)
+        if answer.status_code == HTTPStatus.FORBIDDEN and '"not-allowed"' in answer.text:
+            raise StoryError("Your role does not allow this. Sign in as a manager of this case.")
+        return answer
 
     def look_up_case(self, reference: str) -> requests.Response:
         """Ask the pages for a case; they redirect to it if there is one."""

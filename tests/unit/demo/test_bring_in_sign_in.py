@@ -37,8 +37,8 @@ def run(tmp_path):
     (tmp_path / "case/Police").mkdir(parents=True)
     (tmp_path / "case/Police/note.txt").write_text("Seen.")
 
-    def invoke(url, *typed, options=("--case", "R-1")):
-        words = ["--url", url, "--email", "manager@example.org", *options, str(tmp_path / "case")]
+    def invoke(url, *typed, options=("--case", "R-1"), who="manager"):
+        words = ["--url", url, "--email", f"{who}@example.org", *options, str(tmp_path / "case")]
         return CliRunner().invoke(bring_in, words, input="".join(f"{line}\n" for line in typed))
 
     return invoke
@@ -53,6 +53,15 @@ def test_a_used_code_is_explained_and_the_next_one_is_taken(site, run):
     said = run(site.url, PASSWORD, used, browser.code()).output
     assert "The code is not right, or it was used before. Wait for your app's next code." in said
     assert SIGNED_IN in said
+
+
+def test_somebody_who_is_no_manager_is_told_so_in_a_sentence(site, run, tmp_path):
+    """She signs in, and may not list the agencies."""
+    (tmp_path / "dates.toml").write_text(DATES)
+    options = ("--dates", str(tmp_path / "dates.toml"))
+    said = run(site.url, PASSWORD, site.browser().code(), options=options, who="officer").output
+    assert said.endswith("Sign in as a manager of this case.\n")
+    assert "{" not in said
 
 
 def test_three_wrong_codes_end_with_the_reason(site, run):
