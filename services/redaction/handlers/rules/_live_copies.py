@@ -134,11 +134,16 @@ def _find_up_to_date(
     """Return the ids of the editions for which nothing has changed, with their open questions."""
     columns = ("id", "document", "case_stamp", "document_stamp", "open_questions")
     compared = uow.tally(ApprovedCopy, columns, document=sorted(stamps))
+    # A case has many copies but few stamps, and this runs after every change.
+    case_stamps = {case_stamp for _, _, case_stamp, _, _ in compared}
+    with_same_labels = {stamp for stamp in case_stamps if has_same_labels(stamp, case_record)}
+    newest = stamp_case(case_record)
+
     up_to_date = {}
     for edition, document, case_stamp, document_stamp, open_questions in compared:
-        if document_stamp != stamps[document] or not has_same_labels(case_stamp, case_record):
+        if document_stamp != stamps[document] or case_stamp not in with_same_labels:
             continue
-        if document in held_to_register and case_stamp != stamp_case(case_record):
+        if document in held_to_register and case_stamp != newest:
             continue
         up_to_date[edition] = open_questions
     return up_to_date
