@@ -136,7 +136,12 @@ class Deciding:
     def approve(self, document: str, audience: str = "PANEL") -> str:
         """A copy of a document is approved and proved; answers the edition's id."""
         edition, about = new_id("edn"), {"document": document, "audience": audience}
-        self.tell("edition.proved", edition=edition, **about, **RESTS)
+        rests = RESTS
+        if audience == "PUBLIC":  # Publishing asks the vault whether the copy may leave.
+            context = ObjectContext(self.case, document, RESTS["version"], "edition", audience)
+            sealed = self.site.vault.seal(edition, context, [b"%PDF"], Actor("redaction", "build"))
+            rests = RESTS | {"object": edition, "sha256": sealed.sha256}
+        self.tell("edition.proved", edition=edition, **about, **rests)
         self.tell("document.proved", editions=[edition], **about)
         return edition
 
