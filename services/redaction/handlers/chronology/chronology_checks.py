@@ -126,9 +126,12 @@ def understood(document: str, who: Subject, workshop: Workshop) -> list[Understo
         files = {one.id: one for one in uow.find(ChronologyFile, document=document)}
         names = allows_names(review.case, uow)
         names = names and not is_withheld(review, AUDIENCES[View.PARTNERS], uow)
-    words = any(allows(who, one, target) for one in (Action.UPLOAD_MAKE, Action.REDACTION_SEE)) or (
+    reads_whole = allows(who, Action.REDACTION_SEE, target) or (
         names and allows(who, Action.RETURN_READ, target)
     )
+    # An agency checks the events that it sent, but cannot read a sealed document back.
+    is_only_sender = not reads_whole and allows(who, Action.UPLOAD_MAKE, target)
+    words = reads_whole or is_only_sender
     actor = Actor(who.person, "check-chronology") if words else MERGER
     made = []
     for item in items:
@@ -137,9 +140,16 @@ def understood(document: str, who: Subject, workshop: Workshop) -> list[Understo
         taken_in = open_rows(files[item.id], workshop.vault).taken_in if item.id in files else ()
         rows = read_rows(item, found, lines, taken_in)
         file = _understood(item, found, rows, lines, words=words)
+        if is_only_sender:
+            file = replace(file, listed=_drop_other_text(file.listed))
         if file.tables or file.listed:
             made.append(file)
     return made
+
+
+def _drop_other_text(listed: Sequence[ListedLine]) -> list[ListedLine]:
+    """Return the lines without ordinary prose. A ticked one stays, or saving would untick it."""
+    return [line for line in listed if line.taken_in or line.reason != REASONS[Reason.OTHER_TEXT]]
 
 
 def _understood(
