@@ -7,16 +7,14 @@ adds a few facts of the word's shape, which an uncased model cannot see.
 
 from __future__ import annotations
 
-import hashlib
-import json
 import math
 from dataclasses import dataclass
 from pathlib import Path
 
 from services.redaction.detectors.ner.words import is_acronym, is_everyday, is_listed_name, is_town
 from services.redaction.detectors.scoring.context import before, opens_sentence
-from services.redaction.ner import published
 from services.redaction.ner.installed import Installed
+from services.redaction.ner.weights import read_weights
 from shared.text.folding import fold_word
 
 WEIGHTS = Path(__file__).with_name("judge.json")
@@ -41,11 +39,10 @@ class Judge:
 
 def load_judge(installed: Installed) -> Judge | None:
     """Return the judge, or None if it was trained on another model than the installed one."""
-    content = WEIGHTS.read_bytes()
-    weights = json.loads(content)
-    if weights["weights_sha256"] != installed.model.files[published.WEIGHTS].sha256:
+    found = read_weights(WEIGHTS, installed)
+    if found is None:
         return None
-    sha256 = hashlib.sha256(content).hexdigest()
+    sha256, weights = found
     return Judge(sha256, weights["by_state"], weights["by_shape"], weights["bias"])
 
 

@@ -6,13 +6,11 @@ It reads the layer that the judge reads, and was fitted to give the whole model'
 
 from __future__ import annotations
 
-import hashlib
-import json
 from dataclasses import dataclass
 from pathlib import Path
 
-from services.redaction.ner import published
 from services.redaction.ner.installed import Installed
+from services.redaction.ner.weights import read_weights
 
 WEIGHTS = Path(__file__).with_name("head.json")
 
@@ -29,9 +27,8 @@ class Head:
 
 def load_head(installed: Installed) -> Head | None:
     """Return the head, or None if it was fitted to another model than the installed one."""
-    content = WEIGHTS.read_bytes()
-    weights = json.loads(content)
-    if weights["weights_sha256"] != installed.model.files[published.WEIGHTS].sha256:
+    found = read_weights(WEIGHTS, installed)
+    if found is None:
         return None
-    sha256 = hashlib.sha256(content).hexdigest()
+    sha256, weights = found
     return Head(sha256, weights["layer"], weights["by_state"], weights["bias"])
