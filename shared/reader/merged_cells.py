@@ -94,16 +94,22 @@ def fill_grid(rows: Sequence[Sequence[Cell]]) -> list[tuple[Slot, ...]]:
             slots.append(taken[len(slots)])
         grid.append(slots)
 
+    _widen_short_rows(grid)
+    with_text = {column for slots in grid for column, slot in enumerate(slots) if slot.text}
+    used = sorted(starts | with_text)
+
+    filled: list[tuple[Slot, ...]] = []
+    for number, slots in enumerate(grid):
+        if number in alone:
+            filled.append((Slot(rows[number][0].text),))
+        else:
+            filled.append(tuple(slots[column] for column in used))
+    return filled
+
+
+def _widen_short_rows(grid: list[list[Slot]]) -> None:
+    """In a row that began on the page before, a finished cell has no span. Give it its slots."""
     width = max(map(len, grid))
-    for slots in grid:  # in a row that began on the page before, a finished cell has no span
+    for slots in grid:
         gap = next((column for column, slot in enumerate(slots) if not slot.text), len(slots))
         slots[gap:gap] = [Slot()] * (width - len(slots))
-    used = [
-        column
-        for column in range(width)
-        if column in starts or any(slots[column].text for slots in grid)
-    ]
-    return [
-        (Slot(rows[number][0].text),) if number in alone else tuple(slots[c] for c in used)
-        for number, slots in enumerate(grid)
-    ]

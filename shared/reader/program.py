@@ -315,17 +315,19 @@ class _Tags:
         passages = []
         irregular = list_irregular(cells, heading) if heading else [False] * len(rows)
         for (kind, _), slots, is_irregular in zip(rows, fill_grid(cells), irregular, strict=True):
-            if not any(slot.text for slot in slots):
+            texts = tuple(slot.text for slot in slots)
+            if not any(texts):
                 continue
             above = tuple(slot.above for slot in slots)
+            spanned = tuple(column for column, slot in enumerate(slots) if slot.continues_left)
             passage = Passage(
                 kind,
-                tuple(slot.text for slot in slots),
+                texts,
                 self._tables,
                 is_irregular=is_irregular,
                 earlier_headings=earlier_headings,
                 above=above if any(above) else (),
-                spanned=tuple(column for column, slot in enumerate(slots) if slot.continues_left),
+                spanned=spanned,
             )
             passages.append(passage)
             earlier_headings = ()

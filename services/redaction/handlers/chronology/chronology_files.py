@@ -269,7 +269,7 @@ def _file(
         sealed_rows=vault.seal_value(item.case, _ROWS, keyed.to_bytes()),
         rows=len(rows.rows),
         flagged=rows.flagged,
-        confirmed=is_answered if has_messages else all(one.confirmed for one in taken),
+        confirmed=is_answered if has_messages else all(table.confirmed for table in taken),
         revision=known.revision if known else 0,
     )
     vault.seal(file.object, lines_context(file), [Copy(lines).to_bytes()], MERGER)

@@ -22,12 +22,16 @@ def may_show_code(drawn: Drawn, blocks: Sequence[RawWord]) -> bool:
     if drawn.images or drawn.outlines or sum(len(word.text) for word in blocks) > _BARS:
         return True
     boxes = [*drawn.boxes, *drawn.walls, *drawn.shapes.borders]
-    return any(
-        last - first < _BARS_WIDE
-        for way in (0, 1)
-        for edges in [sorted({round(box[way]) for box in boxes})]
-        for first, last in zip(edges, edges[_BARS:], strict=False)
-    )
+    lefts = {round(box[0]) for box in boxes}
+    tops = {round(box[1]) for box in boxes}
+    return _are_crowded(lefts) or _are_crowded(tops)
+
+
+def _are_crowded(edges: set[int]) -> bool:
+    """Return whether some of these edges lie as close together as the bars of a code."""
+    ordered = sorted(edges)
+    runs = zip(ordered, ordered[_BARS:], strict=False)
+    return any(last - first < _BARS_WIDE for first, last in runs)
 
 
 def are_writing(words: Sequence[RawWord]) -> bool:

@@ -82,7 +82,7 @@ def add(pages: Blueprint, workshop: Workshop) -> None:
     @guarded(Action.CHRONOLOGY_CONFIRM, get_case_target)
     def files(case: str) -> str:
         with workshop.units() as uow:
-            found = [one for one in current_files(case, uow) if one.rows or not one.confirmed]
+            found = [file for file in current_files(case, uow) if file.rows or not file.confirmed]
             reviews = uow.find(Review, case=case, state=UNDER_REVIEW, order_by="number")
             titles = titles_of([one.id for one in reviews], uow)
         holding = {one.document for one in found}
