@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from benchmarks.case.floor import measure_floor
-from benchmarks.case.measure import make_case, measure_case
+from benchmarks.case.measure import WAIT, make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
 from benchmarks.page import PAGE, PROJECT, describe_run, write_section
 from benchmarks.speed import release
@@ -22,6 +22,7 @@ from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import Row, table
 
 _LOTS = 10
+_SLOWEST_SHOWN = 3
 _TEXT = """\
 ## A whole case
 
@@ -56,6 +57,7 @@ def list_costs(own: Figures, old: Figures) -> Iterator[Row]:
         ("CPU after submission", "after", " s", 1),
         ("CPU", "cpu", " s", 1),
         ("peak memory", "peak", " MB", 1e6),
+        ("slowest request", "slowest", " ms", 1e-3),
         ("documents sent back", "sent_back", "", 1),
     ):
         other = f"{NAME}: {old[key] / size:,.0f}{unit}"
@@ -73,8 +75,17 @@ def list_ratios(own: Figures, name: str, other: Figures) -> Iterator[Row]:
 def describe_large(own: Figures, tenth: Figures) -> str:
     """The paragraph and the table of the case at ten times the size."""
     peak = Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "")
-    rows = table([*list_ratios(own, _TENTH, tenth), peak])
-    return f"\nThe same with {_LOTS * LOT_PAGES:,} pages:\n\n{rows}\n"
+    rows = table([*list_ratios(own, _TENTH, tenth), peak, *list_slowest_requests(own, tenth)])
+    return f"\nThe same with {_LOTS * LOT_PAGES:,} pages, and its slowest requests:\n\n{rows}\n"
+
+
+def list_slowest_requests(own: Figures, tenth: Figures) -> Iterator[Row]:
+    """The routes that people waited longest for, beside the same routes in the smaller case."""
+    waits = sorted((name for name in own if name.startswith(WAIT)), key=own.__getitem__)
+    for name in reversed(waits[-_SLOWEST_SHOWN:]):
+        beside = f"{_TENTH}: {tenth[name]:.1f} s" if name in tenth else ""
+        ratio = f"{own[name] / tenth[name]:.2f}" if name in tenth else ""
+        yield Row(f"`{name.removeprefix(WAIT)}`", f"{own[name]:.1f} s", beside, ratio)
 
 
 def main() -> int:

@@ -25,6 +25,8 @@ from services.commands.demo.free_port import free_port
 from services.redaction.domain.register import Register
 from shared.settings import Settings, load_settings
 
+WAIT = "wait for "
+"""Stands before a route in the name of its longest wait."""
 _SAMPLE_SECONDS = 1.0
 _IDLE_SECONDS, _IDLE_SHARE = 4.0, 0.1
 
@@ -52,7 +54,8 @@ def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dic
             wait_until_idle()
             end = _count_served()
     cost = {"cpu": end - before, "after": end - submitted, "peak": max(held)}
-    return {**asdict(review.counts), **cost}
+    waits = {f"{WAIT}{route}": seconds for route, seconds in review.slowest.items()}
+    return {**asdict(review.counts), **cost, **waits, "slowest": max(waits.values())}
 
 
 def measure_scan(tree: Path, pages: int) -> dict[str, float]:

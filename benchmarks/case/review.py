@@ -22,6 +22,7 @@ from typing import Any
 from benchmarks.case.mending import Change, cover_stopped_pages, name_place, select_like_copy
 from benchmarks.case.papers import AGENCIES, Paper
 from benchmarks.case.server import FURTHER, LIKE, RELATIVE
+from benchmarks.case.waiting import TimedPlayer
 from services.commands.demo.client import Player, StoryError, wait_for
 from services.commands.demo.command import players
 from services.commands.demo.story import PIECE, Story
@@ -56,15 +57,24 @@ class Review:
 
     story: Story
     counts: Counts = field(default_factory=Counts)
+    slowest: dict[str, float] = field(default_factory=dict)
+    """The longest that anybody waited for each route, in seconds."""
     _began: float = 0.0
 
     @classmethod
     def open(cls, settings: Settings, register: Register) -> Review:
         """Open the case with its register and its people, and ask all agencies."""
-        people = players(settings)
-        like = people[LIKE]
+        known = players(settings)
+        like = known[LIKE]
         for key in (RELATIVE, *(f"{agency}-officer" for agency in FURTHER)):
-            people[key] = Player(like.base, f"{key}@example.org", like.password, like.totp)
+            known[key] = Player(like.base, f"{key}@example.org", like.password, like.totp)
+        slowest: dict[str, float] = {}
+        people: dict[str, Player] = {
+            key: TimedPlayer(
+                player.base, player.email, player.password, player.totp, slowest=slowest
+            )
+            for key, player in known.items()
+        }
         story, manager = Story(people, lambda _line: None), people["manager"]
         story.open_case()
         listed = people["administrator"].api("GET", "/api/v1/people")
@@ -87,7 +97,7 @@ class Review:
         story.requests = {key: story.requests[names[agency_of[key]]] for key in AGENCIES}
         for player in people.values():
             player.token()
-        return cls(story)
+        return cls(story, slowest=slowest)
 
     def submit(self, papers: Sequence[Paper]) -> list[str]:
         """From the first upload to the last submission; the answer is the documents."""
