@@ -25,7 +25,8 @@ class TimedPlayer(Player):
     ) -> requests.Response:
         route, began = f"{method} {_ID.sub('ID', path)}", time.monotonic()
         try:
-            return Player._send(self, session, method, path, **given)
+            # A dataclass with slots is made anew, so a bare ``super()`` would not find it.
+            return super(TimedPlayer, self)._send(session, method, path, **given)
         finally:
             waited = time.monotonic() - began
             self.slowest[route] = max(waited, self.slowest.get(route, 0.0))
