@@ -45,7 +45,7 @@ def measure_case(tree: Path, register: Register, papers: Sequence[Paper]) -> dic
     CPU and memory are of all its processes. CPU ``after`` submission counts until all is idle.
     """
     with _serve(tree, model=True) as settings:
-        review = Review.open(settings, register)
+        review = _open_review(settings, register)
         with _watch_memory() as held:
             before = _count_served()
             documents = review.submit(papers)
@@ -66,7 +66,7 @@ def measure_scan(tree: Path, pages: int) -> dict[str, float]:
     family = Family()
     papers, (first, *further) = [make_scan(family, size) for size in (1, pages)], RECIPIENTS
     with _serve(tree) as settings:
-        review = Review.open(settings, family.register)
+        review = _open_review(settings, family.register)
         review.share(review.prepare(papers[0], 0), [first])
         with _watch_memory(files=True) as held:
             marks = [_count_served()]
@@ -87,7 +87,7 @@ def measure_sharing(tree: Path, register: Register, papers: Sequence[Paper]) -> 
     """
     first, *measured = papers
     with _serve(tree, model=True) as settings:
-        review = Review.open(settings, register)
+        review = _open_review(settings, register)
         review.share(review.prepare(first, 0), tuple(RECIPIENTS))
         wait_until_idle()
         began = _count_served()
@@ -107,7 +107,7 @@ def measure_change(tree: Path, pages: int) -> dict[str, float]:
     """
     family, found = Family(), {}
     with _serve(tree) as settings:
-        review = Review.open(settings, family.register)
+        review = _open_review(settings, family.register)
         review.share(review.prepare(make_scan(family, 1), 0), tuple(RECIPIENTS))
         paper = make_scan(family, pages)
 
@@ -131,8 +131,13 @@ def measure_change(tree: Path, pages: int) -> dict[str, float]:
 def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper]) -> None:
     """Make ``data`` a data folder in which the papers are read and nothing is decided."""
     with serve_folder(tree, data) as settings:
-        Review.open(settings, register).read(papers)
+        _open_review(settings, register).read(papers)
         wait_until_idle()
+
+
+def _open_review(settings: Settings, register: Register) -> Review:
+    """Open the case as releases up to 0.6.0 do too, so that each does the same work."""
+    return Review.open(settings, register, exact_dates=False)
 
 
 def wait_until_idle() -> None:

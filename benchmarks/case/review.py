@@ -62,7 +62,7 @@ class Review:
     _began: float = 0.0
 
     @classmethod
-    def open(cls, settings: Settings, register: Register) -> Review:
+    def open(cls, settings: Settings, register: Register, *, exact_dates: bool = True) -> Review:
         """Open the case with its register and its people, and ask all agencies."""
         known = players(settings)
         like = known[LIKE]
@@ -75,7 +75,8 @@ class Review:
             )
             for key, player in known.items()
         }
-        story, manager = Story(people, lambda _line: None), people["manager"]
+        story = Story(people, lambda _line: None, exact_dates=exact_dates)
+        manager = people["manager"]
         story.open_case()
         listed = people["administrator"].api("GET", "/api/v1/people")
         story.people = {one["email"].partition("@")[0]: one["id"] for one in listed}
