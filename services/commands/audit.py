@@ -11,6 +11,7 @@ from pathlib import Path
 import click
 
 from services.hosting.composition import LOG_ORIGIN, storage_at_hand
+from services.hosting.embedded import is_running
 from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.fsck import public
 from services.storage.fsck.account import confirmed_account
@@ -91,7 +92,10 @@ def export_log(folder: Path) -> int:
 
 
 def account_for(*, deep: bool, running: bool, strict: bool, as_json: bool) -> int:
-    """Account for every document of this installation; returns the exit status."""
+    """Account for every document of this installation; returns the exit status.
+
+    On one machine, work in progress counts as waiting while Lockgate runs, whatever ``running`` is.
+    """
     settings = load_settings()
     own_log_key(settings)
     try:
@@ -101,7 +105,7 @@ def account_for(*, deep: bool, running: bool, strict: bool, as_json: bool) -> in
             tables,
             lambda: (_blobs(settings), _receivers(settings)),
             deep=deep,
-            running=running,
+            running=running or is_running(settings),
             strict=strict,
             key_sets=_list_key_sets(settings),
         )

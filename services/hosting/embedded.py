@@ -47,6 +47,7 @@ THREADS = WEB_THREADS
 """Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
 _PROJECT = Path(__file__).resolve().parents[2]
+_LOCK = "running.lock"
 
 
 @contextmanager
@@ -137,7 +138,7 @@ def alone(settings: Settings) -> Iterator[None]:
     Raises Unavailable ``data-folder-unavailable`` where it cannot be written.
     """
     with data_folder():
-        lock = settings.under_data("running.lock").open("w")
+        lock = settings.under_data(_LOCK).open("w")
     with lock:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -146,6 +147,20 @@ def alone(settings: Settings) -> Iterator[None]:
                 "already-running", "Another Lockgate runs on this data folder. Stop it first."
             ) from error
         yield
+
+
+def is_running(settings: Settings) -> bool:
+    """Return whether a process holds the data folder. Services that run apart hold none."""
+    try:
+        lock = settings.under_data(_LOCK).open()
+    except FileNotFoundError:
+        return False
+    with lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_SH | fcntl.LOCK_NB)
+        except BlockingIOError:
+            return True
+    return False
 
 
 def serve(

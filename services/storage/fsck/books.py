@@ -98,6 +98,7 @@ def read_books(
         else:
             tables[table] = list(rows(table))
     tables.update((table, list(rows(table))) for table in layout.DECISIONS)
+    tables[layout.QUEUED] = list(rows(layout.QUEUED))
     twins = {row["item"] for row in tables[layout.PAGE_COPY] if row["same"]}
     twins.update(row["source_item"] for row in tables[layout.PAGE_COPY] if row["same"])
     marks = rows(layout.PROPOSAL) if twins else ()

@@ -49,7 +49,8 @@ def _decisions(name: str, columns: str) -> Table:
 
 SHOWN_PICTURES = _decisions("edition", "id pictures")
 ITEM = _decisions("item", "id document version path object")
-SUBMISSION = _decisions("review", "id agency state submitted_at")
+SUBMISSION = _decisions("review", "id agency state submitted_at register_version")
+REGISTER = _decisions("case_register", "id version")
 PASSAGE = _decisions(
     "passage", "id case item document version start end whole audiences repeat lost"
 )
@@ -63,7 +64,7 @@ HEALTH_HOLD = Table(
 TITLE = Table("storage", "document_title", ("id", "reference"), optional=True)
 DECISIONS = (
     ITEM, SUBMISSION, PASSAGE, RISK_ANSWER, SECRET_SEARCH, PAGE_COPY, HEALTH_HOLD, TITLE,
-    SHOWN_PICTURES,
+    SHOWN_PICTURES, REGISTER,
 )  # fmt: skip
 """Read after ``TABLES``; of ``PROPOSAL``, only the accepted marks of files that have a twin."""
 CASE_KEY = Table("storage", "case_key", ("id", "state"))
@@ -121,6 +122,8 @@ PACK = Table("notification", "pack", ("id", "case", "decision", "version", "sha2
 SERVICES = ("intake", "redaction", "storage", "notification")
 OUTBOXES = tuple(Table(one, "event_outbox", ("id", "type", "case_id")) for one in SERVICES)
 INBOXES = tuple(Table(one, "event_inbox", ("id", "queue")) for one in SERVICES)
+QUEUED = Table("bus", "queue_messages", ("id", "died_at"), optional=True)
+"""The bus's messages, where it shares the services' database. A broker's cannot be seen."""
 
 ROUTES: dict[str, tuple[str, ...]] = {
     "account.changed": ("notification.facts",),

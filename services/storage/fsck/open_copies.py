@@ -13,7 +13,7 @@ from services.storage.fsck.tables import Row
 OPEN_COPY = frozenset({
     "item-of-no-edition", "item-of-another-audience", "item-not-proved",
     "item-of-withdrawn-document", "copy-of-withheld-file", "copy-shows-more-than-twin",
-    "copy-shows-withdrawn-picture",
+    "copy-shows-withdrawn-picture", "copy-not-searched",
 })  # fmt: skip
 """The reasons which say that a recipient can open what they should not."""
 _TO_THE_END = 2**31 - 1
@@ -23,6 +23,7 @@ def check_open_copies(books: Books) -> None:
     """No proved copy shows a file that is withheld, a withdrawn picture, or more than its twin.
 
     Such a finding is only waiting while an event of its case is, so the messages are checked first.
+    A copy that was not searched for the newest register is only waiting while that search goes on.
     """
     items = {row["id"]: row for row in books.tables[layout.ITEM]}
     proved = [
@@ -38,6 +39,10 @@ def check_open_copies(books: Books) -> None:
     for row, reason in wrong:
         found = books.early if reason in OPEN_COPY else Class.WAITING
         books.of(found, "edition", row, reason, row["document"])
+    searching = _list_cases_being_searched(books)
+    for row in _find_unsearched(books, proved):
+        found = books.early if row["case"] in searching else Class.UNEXPECTED
+        books.of(found, "edition", row, "copy-not-searched", row["document"])
     pending = {one.case for one in books.findings if one.what == "event"}
     books.findings = [
         replace(one, found=Class.UNEXPECTED)
@@ -45,6 +50,36 @@ def check_open_copies(books: Books) -> None:
         else one
         for one in books.findings
     ]
+
+
+def _list_cases_being_searched(books: Books) -> set[str]:
+    """Return the cases with a change of register that is neither handled nor a dead letter."""
+    handled = {row["id"] for inbox in layout.INBOXES for row in books.tables[inbox]}
+    given_up = {row["id"] for row in books.tables[layout.QUEUED] if row["died_at"]}
+    ended = handled | given_up
+    return {
+        row["case_id"]
+        for outbox in layout.OUTBOXES
+        for row in books.tables[outbox]
+        if row["type"] == "register.changed" and row["id"] not in ended
+    }
+
+
+def _find_unsearched(books: Books, proved: Sequence[Row]) -> Iterator[Row]:
+    """Yield the copies whose document was last searched for an earlier register."""
+    newest = {row["id"]: row["version"] for row in books.tables[layout.REGISTER]}
+    searched_for = {
+        row["id"]: row["register_version"]
+        for row in books.tables[layout.SUBMISSION]
+        if row["state"] in {"proposed", "submitted"}
+    }
+    for row in proved:
+        version = searched_for.get(row["document"])
+        # A destroyed source keeps its old version for good: there is nothing left to search.
+        if version is None or f"{row['case']}-sources" in books.destroyed:
+            continue
+        if version < newest.get(row["case"], 0):
+            yield row
 
 
 def _find_withheld(
