@@ -30,7 +30,8 @@ class Tick:
 class Service:
     """One service, composed. ``consumers`` maps event type to its consumer.
 
-    ``web`` is the WSGI application, mounted at ``mount`` ("" for the front desk).
+    ``web`` is the WSGI application, mounted at ``mount`` ("" for the front desk). ``figures`` set
+    the gauges that need the service's own ports, each time that metrics are read.
     """
 
     name: str
@@ -39,3 +40,4 @@ class Service:
     uow: UnitOfWorkFactory
     consumers: Mapping[str, Consumer] = field(default_factory=dict)
     ticks: Sequence[Tick] = ()
+    figures: Sequence[Callable[[], None]] = ()

@@ -13,7 +13,6 @@ import services.intake.metrics as intake
 import services.notification.metrics as notification
 import services.redaction.metrics as redaction
 import services.storage.metrics as storage
-from services.redaction.handlers.documents.searching import look_at_searches
 from services.storage.transparency.tiles import Folder
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.tally_sql import tally_of
@@ -59,9 +58,7 @@ def list_pack_figures(service: Service) -> tuple[Figures, ...]:
     """Late packs and searches, which the web process reports too: the worker may be lost."""
     if service.name == "intake":
         return (partial(intake.look_at_packs, service.uow, SystemClock()),)
-    if service.name == "redaction":
-        return (partial(look_at_searches, service.uow, SystemClock()),)
-    return ()
+    return tuple(service.figures)
 
 
 def _of_storage(tally: Tally, settings: Settings) -> tuple[Figures, ...]:

@@ -37,6 +37,7 @@ from services.redaction.handlers.documents import authorship, deadlines, request
 from services.redaction.handlers.documents.asked_agencies import on_agencies_listed
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.recipients import on_annexes_chosen, on_report_finished
+from services.redaction.handlers.documents.searching import look_at_searches
 from services.redaction.handlers.reading import (
     _stored_passages,
     destroyed_files,
@@ -201,6 +202,7 @@ def build(
             ),
         ),
         consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
+        figures=(partial(look_at_searches, units, vault, clock),),
     )
 
 

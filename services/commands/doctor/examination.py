@@ -82,7 +82,8 @@ def _standing(settings: Settings, service: str) -> Iterator[Check]:
         tables = tried(f"database of {name}", look, database.MEND)
         yield tables
         if name == "redaction" and tables.verdict == OK:
-            yield tried(searches.NAME, partial(searches.check_searches, settings), searches.MEND)
+            look_for_late = partial(searches.check_searches, settings, service)
+            yield tried(searches.NAME, look_for_late, searches.MEND)
     queues = queues_of(service) if service else QUEUES
     yield tried("bus", partial(bus.answers, settings, queues), bus.MEND)
 

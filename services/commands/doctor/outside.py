@@ -196,9 +196,14 @@ def own_keys(settings: Settings, service: str) -> str:
     return "what was issued to it is there"
 
 
+def reach_vault(settings: Settings, service: str) -> HttpVault:
+    """Return the vault as a service that runs apart asks it."""
+    return HttpVault(settings.vault_url, _token(settings, service, "storage"), settings.inner_ca)
+
+
 def vault(settings: Settings, service: str) -> str:
     """That the vault answers and believes us: asked for an object that nobody has."""
-    client = HttpVault(settings.vault_url, _token(settings, service, "storage"), settings.inner_ca)
+    client = reach_vault(settings, service)
     try:
         client.describe(f"doctor-{secrets.token_hex(4)}")
     except Invalid as error:

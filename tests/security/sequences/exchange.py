@@ -21,6 +21,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask.testing import FlaskClient
 from werkzeug.test import TestResponse
 
+from services.hosting.monitoring import list_pack_figures
 from services.redaction import bootstrap
 from services.storage.domain.records import LogLeaf
 from services.storage.handlers import released
@@ -31,6 +32,7 @@ from shared.contracts.events import check_body, spec
 from shared.domain.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
+from shared.observe.metrics import METRICS
 from shared.ports.sandbox import Frame, Limits
 from shared.ports.source import Source
 from shared.web.settings import WebSettings
@@ -205,6 +207,13 @@ class Exchange:
         [tick] = (tick for tick in self._services["redaction"].ticks if tick.name == name)
         tick.run()
         self.deliver()
+
+    def read_gauge(self, name: str) -> float:
+        """Return a gauge that both of redaction's processes report, as it is now."""
+        for set_gauges in list_pack_figures(self._services["redaction"]):
+            set_gauges()
+        [line] = (line for line in METRICS.render().splitlines() if line.startswith(f"{name} "))
+        return float(line.split()[1])
 
     def _empty_outbox(self, service: str) -> list[Event]:
         with self._services[service].uow.outbox.claim(1000) as messages:

@@ -1,11 +1,14 @@
-"""What `fsck` says of a search that has not ended. Texts are model-written."""
+"""What `fsck`, `doctor` and the gauge say of a search that is unfinished. Texts are model-written."""
 
 from __future__ import annotations
 
 import threading
+from contextlib import closing
+from dataclasses import replace
 
 import pytest
 
+from services.commands.doctor.searches import check_searches
 from services.storage.fsck.account import account
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
@@ -13,8 +16,10 @@ from shared.adapters.bus_sql import ROOM, SqlBus
 from shared.adapters.db import open_engine
 from shared.contracts.envelope import Event
 from shared.ports.bus import Message, Outcome, Received, Verdict
+from shared.settings import load_settings
 from tests.builders.storage.room import sqlite_url
-from tests.security.sequences.notes import case, exchange
+from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.notes import Notes, case, exchange
 
 __all__ = ["case", "exchange"]
 
@@ -85,3 +90,23 @@ def test_a_copy_of_a_destroyed_source_waits_for_no_search(case, waiting_search):
     case.destroy_sources()
     case.exchange.deliver_again(waiting_search)
     assert classify_copies(case, running=False) == []
+
+
+def test_a_destroyed_case_is_not_late(tmp_path):
+    """Its documents stay behind the register for good. Another case's search is still late."""
+    settings = replace(load_settings(), data_dir=tmp_path / "data")
+    with closing(Exchange(settings.under_data("databases"))) as exchange:
+        destroyed, kept = Notes(exchange), Notes(exchange)
+        for case in (destroyed, kept):
+            case.upload("a", "The flat was warm.")
+        exchange.lost = "register.changed"
+        for case in (destroyed, kept):
+            case.register(label="Child Z", role="sibling", names=["Zabrowny"])
+        exchange.clock.move(seconds=30 * 60)
+        assert exchange.read_gauge("lockgate_searches_late") == 2
+
+        exchange.vault.destroy_case(destroyed.id, "per-manager", "per-partner")
+        assert exchange.read_gauge("lockgate_searches_late") == 1
+        finding = check_searches(settings).finding
+        assert kept.id in finding
+        assert destroyed.id not in finding

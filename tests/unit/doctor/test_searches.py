@@ -21,10 +21,13 @@ from tests.platform_kit import FakeClock, fake_sign
 
 
 def test_a_search_is_late_after_half_an_hour_and_until_it_ends(tmp_path):
-    """Both read the database itself, so they do not need the worker that may have stopped."""
+    """Neither needs the worker, which may have stopped, or a vault that answers."""
     settings = replace(load_settings(), data_dir=tmp_path / "data")
     engine = compose.open_database(settings, "redaction")
     migrate("redaction", engine)
+    storage_engine = compose.open_database(settings, "storage")
+    migrate("storage", storage_engine)
+    storage_engine.dispose()
     clock = FakeClock(SystemClock().now() - timedelta(minutes=31))
     units = sql_unit_of_work(
         "redaction", engine, RECORDS["redaction"], fake_sign("redaction"), clock
@@ -36,7 +39,7 @@ def test_a_search_is_late_after_half_an_hour_and_until_it_ends(tmp_path):
     room.add_name("Sibling", "Nobody Here")
 
     def count_late() -> float:
-        look_at_searches(units, clock)
+        look_at_searches(units, room.vault, clock)
         lines = METRICS.render().splitlines()
         [line] = (line for line in lines if line.startswith("lockgate_searches_late"))
         return float(line.split()[1])
@@ -44,6 +47,8 @@ def test_a_search_is_late_after_half_an_hour_and_until_it_ends(tmp_path):
     clock.forward(29 * 60)
     assert count_late() == 0
     clock.forward(60)
+    assert count_late() == 1
+    room.vault.fail_once()
     assert count_late() == 1
     late = searches.check_searches(settings)
     assert late.verdict == ATTENTION

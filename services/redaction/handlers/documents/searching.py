@@ -7,9 +7,10 @@ and lets none of them be sent or published.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from functools import partial
 
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.records import (
@@ -19,10 +20,13 @@ from services.redaction.domain.records import (
     EditionState,
     Review,
 )
+from services.redaction.handlers.documents.stored_register import SALT
 from shared.domain.document_names import name_key_set
+from shared.domain.errors import LockgateError
 from shared.observe.metrics import METRICS
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
 
 LATE_AFTER = timedelta(minutes=30)
 _MOST_IN_AN_EVENT = 500
@@ -66,19 +70,38 @@ def _are_destroyed(sources: set[str], uow: UnitOfWork) -> bool:
     return files > 0 and files == uow.count(FileFindings, document=sorted(sources), words=b"")
 
 
-def list_late_searches(uow: UnitOfWork, now: datetime) -> list[Search]:
-    """Return the late searches of all cases. Only a case that is behind is looked into."""
+def is_case_destroyed(record: CaseRegister, vault: Vault) -> bool:
+    """Return whether the vault says that the case's key is destroyed."""
+    try:
+        vault.open_value(record.id, SALT, record.sealed_salt)
+    except LockgateError as error:
+        # Any other failure of the vault stops the search too, which must then count as late.
+        return error.code == "case-key-destroyed"
+    return False
+
+
+def list_late_searches(
+    uow: UnitOfWork, now: datetime, is_destroyed: Callable[[CaseRegister], bool]
+) -> list[Search]:
+    """Return the late searches of all cases. Only a case that is behind is looked into.
+
+    A destroyed case stays behind for good. Only storage knows of that, so ``is_destroyed`` asks it.
+    """
     newest = dict(uow.tally(CaseRegister, ("id", "version")).keys())
     in_use = uow.tally(Review, ("case", "register_version"), state=UNDER_REVIEW)
     behind = {case for case, version in in_use if version < newest.get(case, 0)}
-    searches = [find_search(record, uow) for record in uow.find(CaseRegister, id=sorted(behind))]
-    return [search for search in searches if search and search.is_late(now)]
+    late = []
+    for record in uow.find(CaseRegister, id=sorted(behind)):
+        search = find_search(record, uow)
+        if search and search.is_late(now) and not is_destroyed(record):
+            late.append(search)
+    return late
 
 
-def look_at_searches(units: UnitOfWorkFactory, clock: Clock) -> None:
+def look_at_searches(units: UnitOfWorkFactory, vault: Vault, clock: Clock) -> None:
     """Set the gauge of how many cases have waited too long to be searched."""
     with units() as uow:
-        late = len(list_late_searches(uow, clock.now()))
+        late = len(list_late_searches(uow, clock.now(), partial(is_case_destroyed, vault=vault)))
     METRICS.gauge("lockgate_searches_late", "Cases that wait too long for a search.", late)
 
 
