@@ -40,7 +40,7 @@ from services.redaction.handlers.approving._relatives_record import RelativesRec
 from services.redaction.handlers.approving.outcomes import make_outcome_cache
 from services.redaction.handlers.building import copy_reading, editions
 from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
-from services.redaction.handlers.deciding import changes, page_views, proposals, strangers
+from services.redaction.handlers.deciding import changes, forecast, page_views, proposals, strangers
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.documents import relatives, requesters, stored_register
 from services.redaction.handlers.documents.authorship import addressee_of, writers_of
@@ -56,7 +56,7 @@ from services.redaction.handlers.reading import carrying_over, reading_requests,
 from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.rules.case_secrets import get_version
 from services.redaction.handlers.rules.reconciling import catch_up
-from services.redaction.readers.host.client import RenderedPage, render_pages
+from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
 from services.redaction.web.paper_secrets import require_read_for_secrets
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
@@ -280,6 +280,18 @@ class Desk:
     def _open(self, record: CaseRegister) -> stored_register.CaseSecrets:
         return stored_register.open_register(
             record, self.vault, Actor(identity().actor, "register")
+        )
+
+    def forecast_register(self, case: str, text: str, base_version: int) -> list[Edition]:
+        """Return the editions that saving this register would withdraw. Raises as saving does."""
+        return forecast.would_withdraw(
+            case,
+            text,
+            base_version,
+            units=self.units,
+            vault=self.vault,
+            actor=Actor(identity().actor, "register-change"),
+            read=partial(read_document, self.sandbox, ocr=False),
         )
 
     def save_register(self, case: str, text: str, base_version: int) -> int:

@@ -8,11 +8,10 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
-from services.redaction.handlers.deciding import forecast, relabelling
+from services.redaction.handlers.deciding import relabelling
 from services.redaction.web.api import RegisterSchema
 from services.redaction.web.desk import Desk
 from shared.domain.policy import Action
-from shared.ports.vault import Actor
 from shared.web.guard import get_case_target, guarded, identity
 
 
@@ -50,14 +49,8 @@ def blueprint(desk: Desk) -> Blueprint:
     @api.response(200, WithdrawsSchema)
     def forecast_register(body: dict[str, Any], case: str) -> dict[str, Any]:
         """What saving this register would withdraw; a worker may find more. Nothing is saved."""
-        found = forecast.would_withdraw(
-            case,
-            json.dumps(body["register"], ensure_ascii=False),
-            body["base_version"],
-            units=desk.units,
-            vault=desk.vault,
-            actor=Actor(identity().actor, "register-change"),
-        )
+        text = json.dumps(body["register"], ensure_ascii=False)
+        found = desk.forecast_register(case, text, body["base_version"])
         return {"withdraws": found}
 
     @api.post("/cases/<case>/labels")

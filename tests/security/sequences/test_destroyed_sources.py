@@ -5,9 +5,15 @@ from __future__ import annotations
 import json
 from contextlib import closing
 
+import pytest
+
 from tests.security.sequences.actions import ACTIONS
 from tests.security.sequences.case import Case
 from tests.security.sequences.exchange import Exchange
+from tests.security.sequences.locking import list_open
+from tests.security.sequences.notes import case, exchange
+
+__all__ = ["case", "exchange"]
 
 
 def test_the_table_loses_their_words_and_serves_a_later_paper(tmp_path):
@@ -42,3 +48,28 @@ def test_the_table_loses_their_words_and_serves_a_later_paper(tmp_path):
         assert copy["state"] == "proved"
         board = f"/cases/{case.id}/board"
         assert exchange.visit("redaction", case.make_id("officer"), board).status_code == 200
+
+
+@pytest.mark.parametrize("is_new_person", [True, False])
+def test_a_copy_that_shows_a_newly_registered_value_is_forecast_to_close(case, is_new_person):
+    """Only the copy itself still has the word, and the forecast closes nothing."""
+    case.upload("door", "The word sunflowerpot was written on the door.")
+    case.upload("plain", "The kitchen had been painted since the last visit.")
+    case.share("door", "reviewer")
+    case.share("plain", "reviewer")
+    case.destroy_sources()
+    path = f"/cases/{case.id}/register"
+    known = case.ask("officer", "GET", path)
+    entries = known["register"]["entries"]
+    if is_new_person:
+        entries.append({"label": "Lodger", "kind": "person", "names": ["Osric Vantongeren"]})
+    entries[-1]["handles"] = ["sunflowerpot"]
+    sent = {"base_version": known["version"], "register": known["register"]}
+
+    forecast = case.ask("officer", "POST", f"{path}/forecast", json=sent)["withdraws"]
+
+    assert list_open(case) == {"door", "plain"}
+    case.ask("officer", "PUT", path, json=sent)
+    case.settle()
+    assert list_open(case) == {"plain"}
+    assert [case.find_name(edition["document"]) for edition in forecast] == ["door"]

@@ -3,23 +3,20 @@
 from __future__ import annotations
 
 import json
-import sqlite3
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing, suppress
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import count
 
 import pytest
 
 from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.records import Edition, EditionState
 from services.redaction.handlers.reading import registers
 from services.redaction.handlers.rules import _copies_today
-from services.redaction.handlers.rules._live_copies import list_changed_documents
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.case import Refusal
 from tests.security.sequences.invariants import reconcile_afresh
+from tests.security.sequences.locking import is_locked, list_open, list_uncompared, run_elsewhere
 from tests.security.sequences.notes import Notes, case, exchange
 
 __all__ = ["case", "exchange"]
@@ -64,22 +61,6 @@ def watch_openings(case, monkeypatch, meanwhile=None):
     return openings
 
 
-def is_locked(case):
-    """Return whether a writer would have to wait for redaction's database."""
-    with closing(sqlite3.connect(case.exchange.database_file, timeout=0)) as connection:
-        try:
-            connection.execute("BEGIN IMMEDIATE")
-        except sqlite3.OperationalError:
-            return True
-    return False
-
-
-def run_elsewhere(work):
-    """Run something to its end in another thread."""
-    with ThreadPoolExecutor(1) as pool:
-        pool.submit(work).result()
-
-
 def do_before_the_lock(monkeypatch, work):
     """Have something happen once, after the next change has read ahead and before it saves."""
     read_ahead = registers.read_ahead
@@ -107,19 +88,6 @@ def change_child(case, **details):
     known["register"]["entries"][0] |= details
     sent = {"base_version": known["version"], "register": known["register"]}
     case.ask("officer", "PUT", path, json=sent)
-
-
-def list_open(case):
-    """Return the documents that have a live copy."""
-    with case.exchange.units() as uow:
-        live = uow.find(Edition, case=case.id, state=(EditionState.APPROVED, EditionState.PROVED))
-    return {case.find_name(edition.document) for edition in live}
-
-
-def list_uncompared(case):
-    """Return the documents with a copy that is yet to be compared with the case as it is."""
-    with case.exchange.units() as uow:
-        return set(map(case.find_name, list_changed_documents(case.id, None, uow)))
 
 
 def test_adding_a_person_opens_no_document_and_the_worker_closes_the_copy(case, monkeypatch):

@@ -3,6 +3,7 @@
 The change is made in a dry run, so ``find_reason_to_close`` judges each copy as it will in earnest.
 After a real change a worker reads the documents again with every detector. Here only the register's
 own values are sought, which is quick enough for a page. So the worker may close further copies.
+Where the sources are destroyed, the copies themselves are read, just as the worker reads them.
 """
 
 from __future__ import annotations
@@ -38,7 +39,8 @@ from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import LIVE
-from services.redaction.handlers.reading.readings import READER, ReadItem, propose
+from services.redaction.handlers.reading.destroyed_files import try_surviving_copies
+from services.redaction.handlers.reading.readings import READER, ReadFile, ReadItem, propose
 from services.redaction.handlers.reading.registers import save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
 from services.redaction.handlers.rules.name_search import pass_over
@@ -59,8 +61,12 @@ def would_withdraw(
     units: UnitOfWorkFactory,
     vault: Vault,
     actor: Actor,
+    read: ReadFile | None = None,
 ) -> list[Edition]:
-    """Return the editions that saving this register would withdraw. Raises as saving does."""
+    """Return the editions that saving this register would withdraw. Raises as saving does.
+
+    Without ``read``, the copies of destroyed files are not searched for the register's values.
+    """
     with units() as uow, start_dry_run(case, uow, vault, actor) as dry:
         # A national review follows this register, but its documents are not this person's to open.
         for link in dry.uow.find(LinkedRegister, case=case):
@@ -79,6 +85,8 @@ def would_withdraw(
         if version == before.version:
             return dry.list_closed()
         _read_again(before, _open_register(dry), dry)
+        if read:
+            try_surviving_copies(dry, read)
         # No comparison closes these: an edition is only built under the register of its approval.
         not_built = dry.uow.find(Edition, case=case, state=EditionState.APPROVED)
         return [*dry.list_closed(), *not_built]

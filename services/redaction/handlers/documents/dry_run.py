@@ -18,6 +18,7 @@ from services.redaction.domain.records import RECORDS, CaseRegister, Edition, Ed
 from shared.observe.changes import expecting_no_change
 from shared.ports.clock import Clock
 from shared.ports.records import ChangeToken
+from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 
@@ -214,6 +215,9 @@ class _DryVault:
         if (object_id, context) not in self._contents:
             self._contents[object_id, context] = self._vault.read(object_id, context, self._actor)
         return self._contents[object_id, context]
+
+    def open(self, object_id: str, context: ObjectContext, _actor: Actor) -> Source:
+        return self._vault.open(object_id, context, self._actor)
 
     def log(self, _entry: LogEntry) -> None:
         """Log nothing, since nothing has happened."""

@@ -36,10 +36,12 @@ from services.redaction.domain.workbench_records import AppliedChange, PageCopy
 from services.redaction.engine.kept_values import select_hidden
 from services.redaction.handlers.documents.case_files import is_source
 from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.dry_run import DryRun
 from services.redaction.handlers.documents.labels import open_labels, with_labels
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.handlers.documents.searching import announce_searched
 from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading._stored_passages import delete_passages
 from services.redaction.handlers.reading.readings import ReadFile
@@ -49,7 +51,11 @@ from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_terms import load_terms
 from services.redaction.handlers.rules.closing import Closings, announce_closed
 from services.redaction.handlers.rules.reconciling import open_rules, reconcile_case
-from services.redaction.handlers.rules.taken_words import open_index_key, store_hidden_words
+from services.redaction.handlers.rules.taken_words import (
+    find_index_key,
+    open_index_key,
+    store_hidden_words,
+)
 from services.redaction.handlers.rules.word_rules import load_word_rules
 from shared.contracts.envelope import Event
 from shared.domain._closing_reasons import ClosingReason
@@ -70,7 +76,11 @@ def list_destroyed(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[It
     if open_index_key(case, units, vault):
         return []
     with units() as uow:
-        return list(filter(is_source, uow.find(Item, case=case)))
+        return _list_sources(case, uow)
+
+
+def _list_sources(case: str, uow: UnitOfWork) -> list[Item]:
+    return list(filter(is_source, uow.find(Item, case=case)))
 
 
 def forget_hashes(item: Item, uow: UnitOfWork, vault: Vault) -> None:
@@ -182,6 +192,25 @@ def close_surviving_copies(
 
     Each is read in its source's place. It cannot be made again, so its manager is told.
     """
+    if failed := _check_copies(items, rules, read, units, vault):
+        uow = units()
+        commit_with_retry(partial(_close_failed, rules.case, failed, uow, vault), uow)
+
+
+def try_surviving_copies(dry: DryRun, read: ReadFile) -> None:
+    """Do in a dry run what the worker does with the copies of destroyed files, if there are any."""
+    if find_index_key(dry.case, dry.uow, dry.vault):
+        return
+    units = join_transaction(dry.uow)
+    rules = CaseRules(dry.case, units, dry.vault)
+    if failed := _check_copies(_list_sources(dry.case, dry.uow), rules, read, units, dry.vault):
+        _close_failed(dry.case, failed, dry.uow, dry.vault)
+
+
+def _check_copies(
+    items: Sequence[Item], rules: CaseRules, read: ReadFile, units: UnitOfWorkFactory, vault: Vault
+) -> dict[str, ClosingReason]:
+    """Return, by edition, why a copy of one of these files fails when it is read itself."""
     with units() as uow:
         version = uow.get(CaseRegister, rules.case).version
         editions = uow.find(Edition, item=[one.id for one in items], state=EditionState.PROVED)
@@ -200,9 +229,7 @@ def close_surviving_copies(
             continue
         if _shows_hidden(edition, text, rules, units, vault):
             failed[edition.id] = ClosingReason.MORE_TAKEN_OUT
-    if failed:
-        uow = units()
-        commit_with_retry(partial(_close_failed, rules.case, failed, uow, vault), uow)
+    return failed
 
 
 def _close_failed(

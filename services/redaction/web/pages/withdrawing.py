@@ -11,13 +11,10 @@ from collections.abc import Mapping, Sequence
 from flask import abort, make_response, render_template, request, url_for
 
 from services.redaction.domain.records import Edition
-from services.redaction.handlers.deciding.forecast import would_withdraw
 from services.redaction.handlers.rules.closing import WouldWithdraw, list_copies
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages.named import audience_named
 from shared.domain.errors import LockgateError
-from shared.ports.vault import Actor
-from shared.web.guard import identity
 
 _NOT_AGAIN = ("ask", "ask_first", "csrf_token")
 
@@ -42,8 +39,7 @@ def save_register(
     back to, if it is not the register's. Raises as saving does.
     """
     if asking():
-        actor = Actor(identity().actor, "register-change")
-        found = would_withdraw(case, text, version, units=desk.units, vault=desk.vault, actor=actor)
+        found = desk.forecast_register(case, text, version)
         say_first(desk, case, found, sent=sent, estimate=True, cancel=cancel)
     desk.save_register(case, text, version)
 
