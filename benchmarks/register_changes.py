@@ -1,4 +1,4 @@
-"""What a change of the register costs inside its request, and how long another case waits for it.
+"""What a change of the register or of a label costs, and how long another case waits for it.
 
 python -m benchmarks.register_changes [--quick]
 
@@ -29,6 +29,7 @@ from benchmarks.page import PROJECT, describe_run
 from benchmarks.speed.report import Row, format_cells, table
 from services.redaction._cache import Cache
 from services.redaction.domain.records import Edition, EditionState
+from shared.domain.ids import new_id
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.notes import Notes
 
@@ -100,6 +101,21 @@ def take_label(label: str, register: dict[str, Any]) -> None:
     register["entries"].append({"label": label, "kind": "person", "names": ["Piers Lomax"]})
 
 
+def prepare_joining(case: Notes, name: str, into: str) -> Callable[[], object]:
+    """Return the request that says that two strangers are one person."""
+    stranger, other = case.find_stranger(name), case.find_stranger(into)
+    sent = {"change": "join", "stranger": stranger["id"], "into": other["id"]}
+    return partial(case.ask, "officer", "POST", f"/cases/{case.id}/labels", json=sent)
+
+
+def prepare_renaming(case: Notes, name: str) -> Callable[[], object]:
+    """Return the request that gives a stranger another label in the case's table."""
+    row = case.find_row(name)
+    sent = {"key": new_id("key"), "op": "label", "label": "Caller 1"}
+    sent |= {"row": row["id"], "version": row["version"]}
+    return partial(case.ask, "officer", "POST", f"/cases/{case.id}/table/changes", json=sent)
+
+
 def empty_caches() -> None:
     """Leave the service as it is after a few idle minutes."""
     for cache in gc.get_objects():
@@ -153,14 +169,18 @@ def measure_waits(case: Notes, other: Notes) -> list[tuple[str, ...]]:
     """Return a row for each kind of change to a case, after one for no change at all."""
     _took, alone = measure_wait(other, partial(time.sleep, 2))
     rows: list[tuple[str, ...]] = [("nothing", "", "", f"{alone:.2f} s")]
+    save = partial(prepare_save, case)
+    label = case.find_row(_STRANGERS[0])["label"]
     changes = {
-        "a person is added": partial(add_person, "Nuala Treharne"),
-        "a person's details change": add_phone,
-        "a new person takes a label": partial(take_label, case.find_row(_STRANGERS[0])["label"]),
-        "dates become less exact": ask_for_months,
+        "a person is added": partial(save, partial(add_person, "Nuala Treharne")),
+        "a person's details change": partial(save, add_phone),
+        "a new person takes a label": partial(save, partial(take_label, label)),
+        "two labels are joined": partial(prepare_joining, case, _STRANGERS[1], _STRANGERS[2]),
+        "a label is renamed": partial(prepare_renaming, case, _STRANGERS[3]),
+        "dates become less exact": partial(save, ask_for_months),
     }
-    for what, change in changes.items():
-        request, copies = prepare_save(case, change), count_copies(case)
+    for what, prepare in changes.items():
+        request, copies = prepare(), count_copies(case)
         empty_caches()
         took, wait = measure_wait(other, request)
         rows.append((what, str(copies - count_copies(case)), f"{took:.2f} s", f"{wait:.2f} s"))

@@ -63,14 +63,13 @@ def blueprint(desk: Desk) -> Blueprint:
             desk.strangers(case), body["stranger"], body["change"], body["into"], body["names"]
         )
         person, vault = identity().actor, desk.vault
-        with desk.units() as uow:
-            if body["dry_run"]:
+        if body["dry_run"]:
+            with desk.units() as uow:
                 gone = relabelling.would_withdraw(case, change, person=person, uow=uow, vault=vault)
-            else:
-                gone = relabelling.relabel(
-                    case, change, person=person, uow=uow, vault=vault, clock=desk.clock
-                )
-                uow.commit()
+        else:
+            gone = relabelling.commit_relabelling(
+                case, change, person=person, units=desk.units, vault=vault, clock=desk.clock
+            )
         return {"withdraws": gone}
 
     return api

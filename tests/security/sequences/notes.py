@@ -143,6 +143,12 @@ class Notes(Case):
         assert found, f"no row has {words}"
         return self.ask("officer", "GET", f"{path}/rows/{found[0]['id']}")
 
+    def find_stranger(self, words):
+        """The one unregistered person who has these words in a name."""
+        people = self.ask("officer", "GET", f"/cases/{self.id}/people")
+        [found] = [person for person in people if any(words in name for name in person["names"])]
+        return found
+
     def send_row(self, person, op, row="", /, **more):
         """A change in the table, to the row with these words: its answer, ``status`` and ``key``."""
         sent = {"key": new_id("key"), "op": op, **more}

@@ -55,6 +55,7 @@ from services.redaction.handlers.deciding import (
 )
 from services.redaction.handlers.deciding._undoing import Undoing, note_still_decided
 from services.redaction.handlers.deciding.finishing import finish_change
+from services.redaction.handlers.deciding.label_changes import LabelsAhead, run_reading_ahead
 from services.redaction.handlers.deciding.term_decisions import Deciding, find_deciders
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
@@ -99,6 +100,7 @@ class _Work:
     review: Review
     uow: UnitOfWork
     start_undoing: Callable[[AppliedChange], Undoing]
+    ahead: LabelsAhead
     undoing: Undoing | None = None
     conflicts: list[str] = field(default_factory=list)
     renamed: list[Image] = field(default_factory=list)
@@ -111,7 +113,7 @@ class _Work:
     def start_renaming(self) -> renaming.Renaming:
         by, record = self.by, self.uow.get(CaseRegister, self.review.case)
         return renaming.Renaming(
-            record, by.register(record), by.person, by.open, self.uow, by.vault
+            record, by.register(record), by.person, by.open, self.uow, by.vault, self.ahead
         )
 
     def items(self) -> list[Item]:
@@ -144,9 +146,15 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     Raises Invalid or Conflict when it cannot be made, and with ``ask_first`` when it would withdraw
     a copy; nothing of it stands then.
     """
-    key, op = f"{document}.{change['key']}", change["op"]
     if change.get("label"):
         _check_label(change["label"], document, by, units)
+    return run_reading_ahead(partial(_commit, document, change, by, units), units, by.vault)
+
+
+def _commit(
+    document: str, change: Change, by: Officer, units: UnitOfWorkFactory, ahead: LabelsAhead
+) -> AppliedChange:
+    key, op = f"{document}.{change['key']}", change["op"]
     with units() as uow:
         for known in uow.find(AppliedChange, id=key):
             return known
@@ -155,7 +163,7 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
             reconcile_case(review.case, (), uow, by.vault, by.clock.now())
         log, closings = UndoLog(uow), Closings(review.case, uow)
         start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
-        work = _Work(by, review, cast(UnitOfWork, log), start_undoing)
+        work = _Work(by, review, cast(UnitOfWork, log), start_undoing, ahead)
         changed = _OPERATIONS[op](work, change)
         _spread(work, change, log, uow)
         also = None if work.renamed else ()

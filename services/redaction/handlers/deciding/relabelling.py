@@ -6,7 +6,7 @@ Editions that would then read otherwise are withdrawn and wait for the approver;
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 
 from services.redaction.domain import person_labels
@@ -16,25 +16,28 @@ from services.redaction.domain.records import (
     Edition,
     Proposal,
     ProposalState,
-    Review,
-    ReviewState,
 )
 from services.redaction.domain.register import Register
 from services.redaction.domain.strangers import Stranger
+from services.redaction.handlers.deciding.label_changes import (
+    LabelChange,
+    LabelsAhead,
+    put_in_force,
+    run_reading_ahead,
+)
 from services.redaction.handlers.deciding.proposals import in_open_reviews
 from services.redaction.handlers.deciding.strangers import stranger_of
 from services.redaction.handlers.deciding.term_decisions import Deciding
 from services.redaction.handlers.documents.dry_run import start_dry_run
-from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules.case_terms import load_terms
 from services.redaction.handlers.rules.closing import Closings
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
-from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
 
 CHANGES = ("join", "part", "dismiss", "restore")
@@ -102,8 +105,37 @@ def would_withdraw(
         return dry.list_closed()
 
 
+def commit_relabelling(
+    case: str,
+    change: Relabelling,
+    *,
+    person: str,
+    units: UnitOfWorkFactory,
+    vault: Vault,
+    clock: Clock,
+) -> list[Edition]:
+    """Do ``relabel`` in a transaction of its own, and its long reading outside the write lock."""
+
+    def transaction(ahead: LabelsAhead) -> list[Edition]:
+        with units() as uow:
+            withdrawn = relabel(
+                case, change, person=person, uow=uow, vault=vault, clock=clock, ahead=ahead
+            )
+            uow.commit()
+        return withdrawn
+
+    return run_reading_ahead(transaction, units, vault)
+
+
 def relabel(
-    case: str, change: Relabelling, *, person: str, uow: UnitOfWork, vault: Vault, clock: Clock
+    case: str,
+    change: Relabelling,
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+    clock: Clock,
+    ahead: LabelsAhead | None = None,
 ) -> list[Edition]:
     """Make the change and answer the editions that it withdrew.
 
@@ -113,7 +145,7 @@ def relabel(
     closings = Closings(case, uow)
     register = open_register(record, vault, Actor(person, "register-change")).register
     labels = _apply_change(change, open_labels(record, vault), register)
-    save_labels(record, labels, change.of.documents, (), uow, vault)
+    save_labels(record, labels, change.of.documents, (), uow, vault, ahead)
     if change.kind == _DISMISSED:
         mentions = set(change.of.proposals)
         waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
@@ -135,13 +167,14 @@ def save_labels(
     outdated: Sequence[Edition],  # noqa: ARG001 - programs of earlier releases give it
     uow: UnitOfWork,
     vault: Vault,
+    ahead: LabelsAhead | None = None,
 ) -> None:
     """Put changed labels in force for these documents, which withdraws the copies with old ones."""
-    record_older_copies(record.id, uow, vault)
-    uow.save(with_labels(record, labels, vault))
-    for review in uow.find(Review, id=documents, state=ReviewState.SUBMITTED):
-        uow.save(review)  # an approval that is under way was given for the old labels
-    reconcile_case(record.id, documents, uow, vault, announce=False)
+
+    def find_affected(among: Collection[str], _uow: UnitOfWork) -> set[str]:
+        return set(documents).intersection(among)
+
+    put_in_force(LabelChange(record, labels, find_affected), uow, vault, ahead)
 
 
 def log_relabelling(

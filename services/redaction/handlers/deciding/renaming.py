@@ -6,8 +6,9 @@ Editions that would read otherwise are withdrawn and wait for the approver; the 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
+from functools import partial
 
 from services.redaction.domain import person_labels
 from services.redaction.domain.boxes import get_label
@@ -23,7 +24,12 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.register import Register
-from services.redaction.handlers.deciding.relabelling import log_relabelling, save_labels
+from services.redaction.handlers.deciding.label_changes import (
+    LabelChange,
+    LabelsAhead,
+    put_in_force,
+)
+from services.redaction.handlers.deciding.relabelling import log_relabelling
 from services.redaction.handlers.deciding.undo_log import Image
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels
 from services.redaction.handlers.documents.reviews import current_items
@@ -49,6 +55,7 @@ class Renaming:
     open: Callable[[Item], OpenFile]
     uow: UnitOfWork
     vault: Vault
+    ahead: LabelsAhead | None = None
 
     def rename(self, marks: Sequence[Proposal], label: str, was: str, *, ask: bool) -> list[Image]:
         """Give ``label`` to all that share a label with these marks; return the undo entries.
@@ -59,7 +66,7 @@ class Renaming:
         before = open_labels(self.record, self.vault)
         shown: dict[str, str] = {}
         for item in self.uow.find(Item, id=tuple({one.item for one in marks})):
-            shown |= self._read_labels(item, before)
+            shown |= self._read_labels(item, before, self.uow)
             text = self.open(item).reading.text
             for mark in marks:
                 if mark.item == item.id and mark.category not in PEOPLE:
@@ -114,13 +121,9 @@ class Renaming:
         changes = [(k, before.assigned.get(k, ""), after.assigned.get(k, "")) for k in keys]
         if not changes:
             return []
-        shared = uow.tally(Edition, ("item",), case=case, state=LIVE)
-        items = set(uow.find(Item, id=[item for (item,) in shared]))
-        for review in uow.find(Review, case=case, state=ReviewState.SUBMITTED):
-            items.update(current_items(review, uow))
-        documents = set(self._find_affected(items, before, after))
         closings = Closings(case, uow)
-        save_labels(self.record, after, tuple(documents), (), uow, vault)
+        change = LabelChange(self.record, after, partial(self._find_affected, before, after))
+        put_in_force(change, uow, vault, self.ahead)
         outdated = closings.list_ids()
         if outdated and ask:
             # This undoes the whole transaction. Nothing is on the log yet.
@@ -136,19 +139,27 @@ class Renaming:
         return [{"kind": UNDO_KIND, "id": case, "sealed": sealed.hex()}]
 
     def _find_affected(
-        self, items: Collection[Item], before: Labeller, after: Labeller
-    ) -> Iterator[str]:
-        """The documents of the files in which some label differs; none that was destroyed."""
-        for item in (one for one in items if one.state == "read"):
-            with ignore_destroyed_key():
-                was, now = (
-                    self._read_labels(item, Labeller(one.assigned)) for one in (before, after)
-                )
-                if was != now:
-                    yield item.document
+        self, before: Labeller, after: Labeller, documents: Collection[str], uow: UnitOfWork
+    ) -> set[str]:
+        """Return those of the documents in which some label differs; none that was destroyed."""
+        shared = uow.tally(Edition, ("item",), document=sorted(documents), state=LIVE)
+        items = set(uow.find(Item, id=[item for (item,) in shared]))
+        for review in uow.find(Review, id=sorted(documents), state=ReviewState.SUBMITTED):
+            items.update(current_items(review, uow))
 
-    def _read_labels(self, item: Item, labeller: Labeller) -> dict[str, str]:
-        found = self.uow.find(Proposal, item=item.id)
+        affected = set()
+        for item in items:
+            if item.state != "read":
+                continue
+            with ignore_destroyed_key():
+                was = self._read_labels(item, Labeller(before.assigned), uow)
+                now = self._read_labels(item, Labeller(after.assigned), uow)
+                if was != now:
+                    affected.add(item.document)
+        return affected
+
+    def _read_labels(self, item: Item, labeller: Labeller, uow: UnitOfWork) -> dict[str, str]:
+        found = uow.find(Proposal, item=item.id)
         labels = proposal_labels(self.open(item).reading.text, found, self.register, labeller)
-        boxes = self.uow.find(Region, item=item.id)
+        boxes = uow.find(Region, item=item.id)
         return labels | {box.id: get_label(box, labeller) for box in boxes}

@@ -31,6 +31,7 @@ from services.redaction.handlers.deciding import renaming, word_list
 from services.redaction.handlers.deciding._undoing import Undoing
 from services.redaction.handlers.deciding.changes import Change, Officer
 from services.redaction.handlers.deciding.finishing import finish_change
+from services.redaction.handlers.deciding.label_changes import LabelsAhead, run_reading_ahead
 from services.redaction.handlers.deciding.proposals import set_state
 from services.redaction.handlers.deciding.term_decisions import Deciding, is_news
 from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
@@ -78,6 +79,7 @@ class _Work:
     case: CaseTerms
     deciding: Deciding
     start_undoing: Callable[[AppliedChange], Undoing]
+    ahead: LabelsAhead
     renamed: list[Image] = field(default_factory=list)
     undoing: Undoing | None = None
 
@@ -110,7 +112,13 @@ class _Work:
     def start_renaming(self) -> renaming.Renaming:
         by = self.by
         return renaming.Renaming(
-            self.case.record, self.register, by.person, by.open, self.deciding.uow, by.vault
+            self.case.record,
+            self.register,
+            by.person,
+            by.open,
+            self.deciding.uow,
+            by.vault,
+            self.ahead,
         )
 
     def change_labels(self, alter: Callable[[Labeller], object], change: Change) -> None:
@@ -124,13 +132,24 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
     ``changed`` counts the marks that followed it. Raises Invalid, Conflict or Refused ``own-work``
     when it cannot be made; nothing of it stands then.
     """
-    key, op = f"{case}.{change['key']}", change["op"]
     open_rules(case, units, by.vault)
     with units() as uow:
         register = by.register(uow.get(CaseRegister, case))
     if typed := [one for one in (change.get("label"), change.get("role")) if one]:
         labels.check_label("\n".join(typed), register)
         refuse_secret_labels(case, typed, "label-identifies", units, by.vault)
+    return run_reading_ahead(partial(_commit, case, change, by, register, units), units, by.vault)
+
+
+def _commit(
+    case: str,
+    change: Change,
+    by: Officer,
+    register: Register,
+    units: UnitOfWorkFactory,
+    ahead: LabelsAhead,
+) -> AppliedChange:
+    key, op = f"{case}.{change['key']}", change["op"]
     with units() as uow:
         for known in uow.find(AppliedChange, id=key):
             return known
@@ -138,7 +157,7 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
         log, now, closings = UndoLog(uow), by.clock.now(), Closings(case, uow)
         deciding = Deciding(key, by.person, now, cast(UnitOfWork, log))
         start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
-        work = _Work(by, register, loaded, deciding, start_undoing)
+        work = _Work(by, register, loaded, deciding, start_undoing, ahead)
         _OPERATIONS[op](work, change)
         _take_out_dates(loaded, work.deciding, uow)
         row_ids = _list_row_ids(change)

@@ -7,7 +7,7 @@ agree, and two that are made side by side never give one label to two people.
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import TypeVar
@@ -116,14 +116,18 @@ def with_labels(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseR
 
 def _count_change(record: CaseRegister, labeller: Labeller, vault: Vault) -> CaseRegister:
     """Return the record with a new ``labels_version``, if a copy may have a label that changed."""
-    before = open_assigned(record, vault)
-    lost = before.items() - labeller.assigned.items()
-    added = labeller.assigned.keys() - before.keys()
-    has_changed_label = any(not key.startswith(EARLIER) for key, _ in lost)
-    has_new_successor = any(key.startswith(">|") for key in added)
-    if not has_changed_label and not has_new_successor:
+    if not may_change_copies(open_assigned(record, vault), labeller.assigned):
         return record
     return replace(record, labels_version=(record.labels_version or 0) + 1)
+
+
+def may_change_copies(before: Mapping[str, str], after: Mapping[str, str]) -> bool:
+    """Return whether a name has another label. A first label for a new name changes no copy."""
+    lost = before.items() - after.items()
+    added = after.keys() - before.keys()
+    has_changed_label = any(not key.startswith(EARLIER) for key, _ in lost)
+    has_new_successor = any(key.startswith(">|") for key in added)
+    return has_changed_label or has_new_successor
 
 
 def reserving(

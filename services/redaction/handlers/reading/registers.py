@@ -48,12 +48,16 @@ from services.redaction.handlers.reading.counted_days import check_counting, has
 from services.redaction.handlers.reading.relatives_labels import end_labels, list_labels_passed_on
 from services.redaction.handlers.rules._copies_today import OpenedCase
 from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
-from services.redaction.handlers.rules._live_copies import DueCopy, ReadAhead, read_copies_ahead
+from services.redaction.handlers.rules._live_copies import (
+    DueCopy,
+    ReadAhead,
+    read_copies_ahead,
+    read_until_settled,
+)
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.contracts.envelope import Event
 from shared.domain.audience import Audience
 from shared.domain.errors import Conflict, Invalid
-from shared.observe.changes import expecting_no_change
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
@@ -64,8 +68,6 @@ MOST_LISTED = 300
 """As many labels as fit into an event."""
 _LINKER = Actor("redaction", "link-registers")
 _LISTED_AS = {"child": 0, "sibling": 1, "professional": 3}
-_MOST_READINGS = 4
-"""How often a case is looked at ahead of a change. Each time only what has changed is read."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -350,19 +352,17 @@ def _read_ahead(
     vault: Vault,
 ) -> ReadAhead:
     """Read the copies that the planned versions may outdate, until none has changed meanwhile."""
-    known: ReadAhead = {}
-    for _ in range(_MOST_READINGS):
+
+    def read_once(known: ReadAhead, reader: UnitOfWork) -> ReadAhead:
+        reviews = [link.review for link in reader.find(LinkedRegister, case=case)]
+        if not reader.count(Edition, case=[case, *reviews], state=LIVE):
+            return {}
         read: dict[str, DueCopy] = {}
-        with expecting_no_change("redaction"), units() as reader:
-            reviews = [link.review for link in reader.find(LinkedRegister, case=case)]
-            if not reader.count(Edition, case=[case, *reviews], state=LIVE):
-                return {}
-            for version in plan(reader):
-                read |= _read_copies(version, known, reader, vault)
-        if all(copy is known.get(edition) for edition, copy in read.items()):
-            return read
-        known = read
-    return known
+        for version in plan(reader):
+            read |= _read_copies(version, known, reader, vault)
+        return read
+
+    return read_until_settled(read_once, units)
 
 
 def _read_copies(

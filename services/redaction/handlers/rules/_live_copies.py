@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
 
@@ -43,9 +43,13 @@ from services.redaction.handlers.rules._copy_stamps import (
 )
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience, AudienceKind
-from shared.ports.unit_of_work import UnitOfWork
+from shared.observe.changes import expecting_no_change
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.version import __version__
+
+_MOST_READINGS = 4
+"""How often a case is looked at ahead of a change. Each time only what has changed is read."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,7 +66,7 @@ class DueCopy:
 
 
 ReadAhead = Mapping[str, DueCopy]
-"""Copies that were loaded beside a register before that was saved, by the id of their edition."""
+"""Copies that were loaded beside a register or labels before those were saved, by edition."""
 
 
 def list_due_copies(
@@ -101,18 +105,54 @@ def list_due_copies(
     return _Loader(case_record, uow, vault).load_all(editions, stamps, ahead or {})
 
 
-def read_copies_ahead(
-    case_record: CaseRegister, case: OpenedCase, known: ReadAhead, uow: UnitOfWork
+def read_until_settled(
+    read_once: Callable[[ReadAhead, UnitOfWork], ReadAhead], units: UnitOfWorkFactory
 ) -> ReadAhead:
-    """Return every live copy of a case beside a register that is not saved yet. Nothing is written.
+    """Read copies without the write lock, and look again until none has changed meanwhile."""
+    known: ReadAhead = {}
+    for _ in range(_MOST_READINGS):
+        with expecting_no_change("redaction"), units() as reader:
+            read = read_once(known, reader)
+        if all(copy is known.get(edition) for edition, copy in read.items()):
+            return read
+        known = read
+    return known
+
+
+def read_copies_ahead(
+    case_record: CaseRegister,
+    case: OpenedCase,
+    known: ReadAhead,
+    uow: UnitOfWork,
+    documents: Collection[str] | None = None,
+) -> ReadAhead:
+    """Return a case's live copies beside a register or labels that are not saved yet.
 
     ``case_record`` and ``case`` are as they will be then. What is ``known`` is not read again,
-    unless it has changed.
+    unless it has changed. With ``documents``, only their copies are read. Nothing is written.
     """
     editions = uow.find(Edition, case=case_record.id, state=LIVE, order_by="approved_at")
+    if documents is not None:
+        editions = [edition for edition in editions if edition.document in documents]
     stamps = stamp_documents(case_record.id, {edition.document for edition in editions}, uow)
     copies = _Loader(case_record, uow, case.vault, case).load_all(editions, stamps, known)
     return {due.edition.id: due for due in copies}
+
+
+def carry_stamps(
+    ahead: ReadAhead, before: Mapping[str, str], after: Mapping[str, str]
+) -> ReadAhead:
+    """Return the copies with the stamps ``after`` a write that changed nothing in any copy.
+
+    One that was out of date ``before`` that write keeps its stamp, and so is read again.
+    """
+    carried = dict(ahead)
+    for edition, due in ahead.items():
+        document = due.edition.document
+        if due.record and document in after and due.record.document_stamp == before[document]:
+            record = replace(due.record, document_stamp=after[document])
+            carried[edition] = replace(due, record=record)
+    return carried
 
 
 def _list_behind_labels(case_record: CaseRegister, uow: UnitOfWork) -> set[str]:

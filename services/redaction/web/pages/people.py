@@ -133,11 +133,9 @@ def _relabel(desk: Desk, case: str, values: Any) -> None:
                 case, change, person=person, uow=uow, vault=desk.vault
             )
         withdrawing.say_first(desk, case, gone)
-    with desk.units() as uow:
-        relabelling.relabel(
-            case, change, person=person, uow=uow, vault=desk.vault, clock=desk.clock
-        )
-        uow.commit()
+    relabelling.commit_relabelling(
+        case, change, person=person, units=desk.units, vault=desk.vault, clock=desk.clock
+    )
 
 
 def _offered(one: Stranger, register: Register) -> str:
