@@ -93,6 +93,18 @@ def test_relabelling_opens_nothing_under_the_lock(case, monkeypatch, change, clo
     assert list(reconcile_afresh(case)) == []
 
 
+def test_parting_a_name_closes_the_copy_of_a_document_that_was_sent_back(case):
+    """Its reader would go on taking two people for one."""
+    share_notes(case)
+    case.ask_about("short", "approver", "DELETE", "/submission")
+    case.settle()
+
+    prepare_relabelling(case, "part")()
+
+    assert list_open(case) == NOTES.keys() - {"short"}
+    case.settle()
+
+
 @pytest.mark.parametrize("op", ["label", "merge"])
 def test_the_table_opens_no_other_document_under_the_lock(case, monkeypatch, op):
     """It also takes the row out, which may alter the documents that name her."""

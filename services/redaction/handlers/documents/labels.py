@@ -127,7 +127,8 @@ def may_change_copies(before: Mapping[str, str], after: Mapping[str, str]) -> bo
     added = after.keys() - before.keys()
     has_changed_label = any(not key.startswith(EARLIER) for key, _ in lost)
     has_new_successor = any(key.startswith(">|") for key in added)
-    return has_changed_label or has_new_successor
+    has_parted_name = any(key.startswith("=") for key in added)
+    return has_changed_label or has_new_successor or has_parted_name
 
 
 def reserving(
