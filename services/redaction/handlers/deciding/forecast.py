@@ -30,18 +30,20 @@ from services.redaction.domain.records import (
     Review,
 )
 from services.redaction.domain.register import Entry, Register
+from services.redaction.domain.register_additions import only_adds_people
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.engine.verifier_matches import with_disputed
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import find_files
 from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
+from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading.destroyed_files import try_surviving_copies
 from services.redaction.handlers.reading.readings import READER, ReadFile, ReadItem, propose
-from services.redaction.handlers.reading.registers import save_register
+from services.redaction.handlers.reading.registers import list_readers, save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
 from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.reconciling import reconcile_case
@@ -119,11 +121,13 @@ def _list_documents_at_stake(before: Register, after: Register, dry: DryRun) -> 
     live = dry.uow.tally(Edition, ("document",), case=dry.case, state=LIVE)
     documents = {document for (document,) in live}
 
+    # The dry run may have moved labels and closed copies, so these are taken from before it.
+    labeller = open_labels(dry.stored.get(CaseRegister, dry.case), dry.vault)
+    if not only_adds_people(before, after, labeller, list_readers(dry.case, dry.stored)):
+        return documents
     added = [entry for entry in after.entries if entry not in before.entries]
-    kept = tuple(entry for entry in after.entries if entry in before.entries)
-    only_adds = replace(after, case=before.case, entries=kept) == before
     # A date or a number can be written in too many ways to be looked up in an index.
-    if not only_adds or not all(map(_has_only_names, added)):
+    if not all(map(_has_only_names, added)):
         return documents
     return _look_up_names(added, documents, dry)
 

@@ -445,11 +445,16 @@ def _plan_version(
         listed=True,
         relatives=own_part(record, register).relatives,
     )
-    audiences = uow.tally(Edition, ("audience",), case=case, state=LIVE)
-    readers = [Audience.parse(audience) for (audience,) in audiences]
+    readers = list_readers(case, uow)
     labeller = labels.open_labels(record, vault)
     may_take_away = not only_adds_people(before.register, register, labeller, readers)
     return _NewVersion(_making_way(saved, register, vault), before, register, may_take_away)
+
+
+def list_readers(case: str, uow: UnitOfWork) -> list[Audience]:
+    """Return those who have a live copy in a case."""
+    audiences = uow.tally(Edition, ("audience",), case=case, state=LIVE)
+    return [Audience.parse(audience) for (audience,) in audiences]
 
 
 def _save_report_names(
