@@ -145,3 +145,27 @@ def test_a_mark_that_changes_no_copy_stops_nobody_until_the_public_is_chosen(ser
     second.page.locator("#unasked").get_by_text("beekeeper").wait_for()
     second.look("taken out without a decision")
     assert served.faults == []
+
+
+def test_a_new_label_lists_its_copies_again_when_another_was_approved_meanwhile(served):
+    """The table's script leaves the question to the page that lists copies."""
+    site = served.site
+    site.accept("doc-0", b"Mrs Edith Crabtree rang.")
+    site.through("doc-0", "REVIEWER")
+    officer = served.visit(OFFICER, f"/cases/{CASE}/people")
+    officer.page.get_by_role("link", name="Person 1").click()
+    officer.page.locator("#table-chosen", has_text="Crabtree").wait_for()
+    press(officer, "l")
+    officer.look("label and role")
+    officer.page.fill("#label", "Neighbour 1")
+    officer.page.get_by_role("button", name="Save and redact").click()
+    officer.reads("This change will withdraw 1 redacted copy")
+    site.approve("doc-0", "PARTNER")
+    site.work()
+
+    officer.page.get_by_role("button", name="Save and withdraw it").click()
+    officer.reads("The list has changed")
+    officer.look("asked again")
+    officer.page.get_by_role("button", name="Save and withdraw them").click()
+    officer.reads("with its label and role")
+    assert [edition.state for edition in site.editions("doc-0")] == ["withdrawn"] * 2

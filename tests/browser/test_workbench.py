@@ -241,11 +241,16 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     keys(page, "l")
     officer.look("change the label")
     page.keyboard.type("Neighbour 1\n")
-    officer.reads("withdraws 1 approved copy")
+    officer.reads("Not changed yet. This withdraws these copies")
+    site.approve("doc-0", "PARTNER")
+    site.work()
+    page.get_by_role("button", name="Withdraw and change the label").click()
+    page.locator(".workbench-alert", has_text=re.compile("partner", re.IGNORECASE)).wait_for()
+    officer.look("asked again about a label")
     page.get_by_role("button", name="Withdraw and change the label").click()
     saved(page)
     officer.reads("everybody reads [Neighbour 1]")
-    assert [one.state for one in site.editions("doc-0")] == ["withdrawn"]
+    assert [one.state for one in site.editions("doc-0")] == ["withdrawn"] * 2
 
 
 def test_the_senders_formatting_is_shown(opened):

@@ -361,13 +361,20 @@ class Desk:
         *,
         everywhere: bool = False,
         ask_first: bool = False,
+        shown_copies: str = "",
     ) -> AppliedChange:
         """Decide proposals that were ``seen`` in one state. Raises Invalid ``proposal-missing``."""
         with self.units() as uow:
             proposals.find_named(proposals.open_review(document, uow), chosen, uow)
         marks = dict.fromkeys(chosen, seen)
         return self.apply_change(
-            document, "decide", marks=marks, state=state, everywhere=everywhere, ask_first=ask_first
+            document,
+            "decide",
+            marks=marks,
+            state=state,
+            everywhere=everywhere,
+            ask_first=ask_first,
+            shown_copies=shown_copies,
         )
 
     def decide(self, document: str, chosen: Sequence[str], state: ProposalState) -> int:

@@ -44,13 +44,15 @@ class _RowChangeSchema(Schema):
     version = fields.String(load_default="")
     change = fields.String(load_default="")
     ask_first = fields.Boolean(load_default=False)
+    shown_copies = fields.String(load_default="")
 
 
 class TableChangeSchema(_RowChangeSchema):
     """A random ``key``, and an ``op`` on the ``version`` of a ``row``; or undo a ``change``.
 
     ``keep`` may name ``forms``, and ``split`` must. ``label`` takes a ``label`` and a ``role``,
-    ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused.
+    ``merge`` the row ``into``. With ``ask_first``, one that would withdraw copies is refused,
+    unless they are among the ``shown_copies`` that an earlier refusal gave.
     ``identify`` gives the forms ``names`` to the ``person`` with that label, wherever they stand.
     ``hide`` takes a row out even for those who would read its kind.
     ``take-out-word`` and ``pass-words`` take the ids of ``words`` on the last list, and no row.

@@ -65,6 +65,7 @@ from services.redaction.handlers.documents.stored_register import open_register
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.copies import CopiedPage, describe_copies
 from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
+from services.redaction.handlers.rules.closing import WouldWithdraw
 from services.redaction.handlers.rules.found_names import list_found_by_rules
 from services.redaction.handlers.rules.likenesses import Alike, compare_files, drop_own_paper
 from services.redaction.handlers.rules.secret_questions import describe_repeats
@@ -367,6 +368,8 @@ class Workbench:
                     result["undo"].insert(0, {"op": "undo", "change": step["key"], **elsewhere})
         except (Invalid, Conflict) as refusal:
             result["error"] = _some(refusal, ("code", "message"))
+            if isinstance(refusal, WouldWithdraw):
+                result["error"]["facts"] = refusal.facts
         return result
 
     def _prepare(self, document: str, change: changes.Change) -> tuple[str, list[changes.Change]]:

@@ -108,7 +108,13 @@ _ARGUMENTS: Mapping[str, dict[str, Field]] = {
 }
 _CHANGES = {
     op: Schema.from_dict(
-        {"key": _KEY, "op": fields.String(), "ask_first": fields.Boolean(), **arguments}
+        {
+            "key": _KEY,
+            "op": fields.String(),
+            "ask_first": fields.Boolean(),
+            "shown_copies": fields.String(),
+            **arguments,
+        }
     )()
     for op, arguments in _ARGUMENTS.items()
 }
@@ -138,6 +144,7 @@ class ChangesSchema(Schema):
                 "description": "A random key of 8 to 64 characters, an op and its arguments: "
                 + "; ".join(f"{op} ({', '.join(names)})" for op, names in _ARGUMENTS.items())
                 + ". With ask_first, a change that would withdraw copies is refused and names them."
+                + " To agree to those alone, send it again with the refusal's shown_copies."
             }
         ),
         required=True,

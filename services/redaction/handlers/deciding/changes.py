@@ -104,6 +104,7 @@ class _Work:
     undoing: Undoing | None = None
     conflicts: list[str] = field(default_factory=list)
     renamed: list[Image] = field(default_factory=list)
+    unlogged: list[renaming.Renamed] = field(default_factory=list)
     for_case: list[Proposal] = field(default_factory=list)
     """The marks whose terms are to be decided for the case, each in the state that is wanted."""
 
@@ -113,7 +114,14 @@ class _Work:
     def start_renaming(self) -> renaming.Renaming:
         by, record = self.by, self.uow.get(CaseRegister, self.review.case)
         return renaming.Renaming(
-            record, by.register(record), by.person, by.open, self.uow, by.vault, self.ahead
+            record,
+            by.register(record),
+            by.person,
+            by.open,
+            self.uow,
+            by.vault,
+            self.ahead,
+            self.unlogged,
         )
 
     def items(self) -> list[Item]:
@@ -144,7 +152,7 @@ def apply(document: str, change: Change, by: Officer, units: UnitOfWorkFactory) 
     """Make a change in a transaction of its own; a repeat answers as the first time.
 
     Raises Invalid or Conflict when it cannot be made, and with ``ask_first`` when it would withdraw
-    a copy; nothing of it stands then.
+    a copy that is not among its ``shown_copies``; nothing of it stands then.
     """
     if change.get("label"):
         _check_label(change["label"], document, by, units)
@@ -169,8 +177,7 @@ def _commit(
         also = None if work.renamed else ()
         followed = finish_change(review.case, log, by.clock.now(), uow, by.vault, also)
         _refuse_kept_key_days(work, change, uow)
-        if change.get("ask_first"):
-            closings.refuse_any()
+        renaming.ask_then_log(change, closings, work.unlogged, by.vault)
         closed = closings.list_ids()
         notes = _finish_undo(work, change, log, closed, uow)
         applied = AppliedChange(
@@ -373,8 +380,7 @@ def _label(work: _Work, change: Change) -> int:
             work.uow.save(relabelled(mark, label, by.person, by.clock.now()))
             changed += 1
     if in_case:
-        was, ask = change.get("was", ""), change.get("ask_first", False)
-        work.renamed += work.start_renaming().rename(in_case, label, was, ask=ask)
+        work.renamed += work.start_renaming().rename(in_case, label, change.get("was", ""))
     return changed + len(in_case)
 
 

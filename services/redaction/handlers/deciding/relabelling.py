@@ -113,13 +113,21 @@ def commit_relabelling(
     units: UnitOfWorkFactory,
     vault: Vault,
     clock: Clock,
+    shown_copies: str | None = None,
 ) -> list[Edition]:
     """Do ``relabel`` in a transaction of its own, and its long reading outside the write lock."""
 
     def transaction(ahead: LabelsAhead) -> list[Edition]:
         with units() as uow:
             withdrawn = relabel(
-                case, change, person=person, uow=uow, vault=vault, clock=clock, ahead=ahead
+                case,
+                change,
+                person=person,
+                uow=uow,
+                vault=vault,
+                clock=clock,
+                ahead=ahead,
+                shown_copies=shown_copies,
             )
             uow.commit()
         return withdrawn
@@ -136,10 +144,12 @@ def relabel(
     vault: Vault,
     clock: Clock,
     ahead: LabelsAhead | None = None,
+    shown_copies: str | None = None,
 ) -> list[Edition]:
     """Make the change and answer the editions that it withdrew.
 
     Of what is not a person, the mentions that nobody has decided are kept once that is agreed.
+    With ``shown_copies``, even if empty, raises WouldWithdraw in place of withdrawing any other.
     """
     record = uow.get(CaseRegister, case)
     closings = Closings(case, uow)
@@ -154,6 +164,8 @@ def relabel(
         terms = {term for one in undecided if (term := loaded.terms.find(one))}
         Deciding(new_id("change"), person, clock.now(), uow).record(loaded, terms, take_out=False)
     reconcile_case(case, None, uow, vault, clock.now())
+    if shown_copies is not None:
+        closings.refuse_any(shown_copies)
     outdated = uow.find(Edition, id=closings.list_ids(), order_by="approved_at")
     facts: dict[str, str | int] = {"by": person, "person": change.of.id, "withdrawn": len(outdated)}
     log_relabelling(record, change.kind, facts, vault)

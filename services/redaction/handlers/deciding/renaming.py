@@ -6,9 +6,10 @@ Editions that would read otherwise are withdrawn and wait for the approver; the 
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
+from typing import Any
 
 from services.redaction.domain import person_labels
 from services.redaction.domain.boxes import get_label
@@ -43,6 +44,36 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 
 UNDO_KIND = "Labels"
 _UNDO = "redaction-labels-undo"
+_LABEL_WITHDRAWS = "label-withdraws"
+
+
+@dataclass(frozen=True, slots=True)
+class Renamed:
+    """What the log is to say of a change of labels. ``record`` is as it was before."""
+
+    record: CaseRegister
+    person: str
+    withdrawn: int
+
+    def log(self, vault: Vault) -> None:
+        """Put it on the log, which has no undo."""
+        facts: dict[str, str | int] = {"by": self.person, "withdrawn": self.withdrawn}
+        log_relabelling(self.record, "label-changed", facts, vault)
+
+
+def ask_then_log(
+    change: Mapping[str, Any], closings: Closings, unlogged: Sequence[Renamed], vault: Vault
+) -> None:
+    """Ask about all that a whole change closes, if it wants that. Then log the labels it changed.
+
+    Raises WouldWithdraw, whose code tells programs whether a new label is the cause.
+    """
+    if change.get("ask_first"):
+        is_for_label = change["op"] != "undo" and any(renamed.withdrawn for renamed in unlogged)
+        code = _LABEL_WITHDRAWS if is_for_label else "change-withdraws"
+        closings.refuse_any(change.get("shown_copies", ""), code)
+    for renamed in unlogged:
+        renamed.log(vault)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,8 +87,12 @@ class Renaming:
     uow: UnitOfWork
     vault: Vault
     ahead: LabelsAhead | None = None
+    unlogged: list[Renamed] | None = None
+    """If given, changes are put here for ``ask_then_log``, and are not logged at once."""
 
-    def rename(self, marks: Sequence[Proposal], label: str, was: str, *, ask: bool) -> list[Image]:
+    def rename(
+        self, marks: Sequence[Proposal], label: str, was: str, *, ask: bool = False
+    ) -> list[Image]:
         """Give ``label`` to all that share a label with these marks; return the undo entries.
 
         Raises Conflict ``labels-changed`` unless one is labelled ``was`` (if given), with ``ask``
@@ -92,7 +127,7 @@ class Renaming:
         return entries
 
     def alter(
-        self, before: Labeller, change: Callable[[Labeller], object], *, ask: bool
+        self, before: Labeller, change: Callable[[Labeller], object], *, ask: bool = False
     ) -> list[Image]:
         """Make any change to the case's labels; return the undo entries. Raises as ``rename``."""
         after = Labeller(before.assigned)
@@ -113,9 +148,9 @@ class Renaming:
                 )
             if was:
                 assigned[key] = was
-        return self._save(before, Labeller(assigned), ask=False)
+        return self._save(before, Labeller(assigned))
 
-    def _save(self, before: Labeller, after: Labeller, *, ask: bool) -> list[Image]:
+    def _save(self, before: Labeller, after: Labeller, *, ask: bool = False) -> list[Image]:
         case, uow, vault = self.record.id, self.uow, self.vault
         keys = sorted({key for key, _ in before.assigned.items() ^ after.assigned.items()})
         changes = [(k, before.assigned.get(k, ""), after.assigned.get(k, "")) for k in keys]
@@ -124,17 +159,13 @@ class Renaming:
         closings = Closings(case, uow)
         change = LabelChange(self.record, after, partial(self._find_affected, before, after))
         put_in_force(change, uow, vault, self.ahead)
-        outdated = closings.list_ids()
-        if outdated and ask:
-            # This undoes the whole transaction. Nothing is on the log yet.
-            copies = f"{len(outdated)} approved {'copy' if len(outdated) == 1 else 'copies'}"
-            raise Conflict(
-                "label-withdraws",
-                f"Changing this label withdraws {copies} until the second reader approves again.",
-            )
-        log_relabelling(
-            self.record, "label-changed", {"by": self.person, "withdrawn": len(outdated)}, vault
-        )
+        if ask:
+            closings.refuse_any(code=_LABEL_WITHDRAWS)
+        renamed = Renamed(self.record, self.person, len(closings.list_ids()))
+        if self.unlogged is None:
+            renamed.log(vault)
+        else:
+            self.unlogged.append(renamed)
         sealed = vault.seal_value(case, _UNDO, json.dumps(changes).encode())  # the keys hold names
         return [{"kind": UNDO_KIND, "id": case, "sealed": sealed.hex()}]
 

@@ -81,6 +81,7 @@ class _Work:
     start_undoing: Callable[[AppliedChange], Undoing]
     ahead: LabelsAhead
     renamed: list[Image] = field(default_factory=list)
+    unlogged: list[renaming.Renamed] = field(default_factory=list)
     undoing: Undoing | None = None
 
     def find_row(self, key: str) -> Row:
@@ -119,11 +120,12 @@ class _Work:
             self.deciding.uow,
             by.vault,
             self.ahead,
+            self.unlogged,
         )
 
-    def change_labels(self, alter: Callable[[Labeller], object], change: Change) -> None:
+    def change_labels(self, alter: Callable[[Labeller], object]) -> None:
         before = self.case.terms.labeller
-        self.renamed += self.start_renaming().alter(before, alter, ask=change["ask_first"])
+        self.renamed += self.start_renaming().alter(before, alter)
 
 
 def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> AppliedChange:
@@ -163,8 +165,7 @@ def _commit(
         row_ids = _list_row_ids(change)
         documents = None if work.renamed else _list_documents(loaded, row_ids)
         changed = finish_change(case, log, now, uow, by.vault, documents)
-        if change.get("ask_first"):
-            closings.refuse_any()
+        renaming.ask_then_log(change, closings, work.unlogged, by.vault)
         closed = closings.list_ids()
         notes = work.undoing.finish(closed) if work.undoing else []
         rows = (*log.entries(), *work.renamed, *notes)
@@ -281,7 +282,7 @@ def _label(work: _Work, change: Change) -> None:
         used |= {one.label for one in work.register.entries} | {labels.REMOVED}
         if label.casefold() in {one.casefold() for one in used}:
             raise Invalid("label-given-up", "This label is taken. Choose another, or merge them.")
-        work.change_labels(lambda known: person_labels.join(known, row.label, label), change)
+        work.change_labels(lambda known: person_labels.join(known, row.label, label))
     sealed = work.by.vault.seal_value(work.case.record.id, ROLE, role.encode()) if role else b""
     work.take_out(row, sealed)
 
@@ -307,7 +308,7 @@ def _merge(work: _Work, change: Change) -> None:
         raise Invalid("labels-into", "Choose who or what this is the same as")
     if into.state is RowState.KEPT:
         raise Invalid("labels-into", f"{into.label} is kept. Keep this too, or redact both.")
-    work.change_labels(lambda known: person_labels.join(known, row.label, into.label), change)
+    work.change_labels(lambda known: person_labels.join(known, row.label, into.label))
     work.take_out(row, b"")
 
 
@@ -326,7 +327,7 @@ def _split(work: _Work, change: Change) -> None:
             if label == row.label and key.partition("|")[2] in going:
                 known.keep(key, new)
 
-    work.change_labels(part, change)
+    work.change_labels(part)
     if row.takes_new:  # the role was the other's
         gone = [one for one in row.terms if one.form in going]
         work.deciding.record(work.case, gone, take_out=True, role=b"")

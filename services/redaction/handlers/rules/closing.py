@@ -16,8 +16,11 @@ from services.redaction.domain.records import (
     Region,
 )
 from services.redaction.domain.spans import BY_HAND
+from services.redaction.domain.terms import derive_id
 from services.redaction.handlers.documents.labels import REMOVED, open_labels, with_labels
 from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.documents.withdrawals import LIVE
+from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
 from shared.domain.audience import name_audiences
 from shared.domain.errors import Conflict
@@ -53,12 +56,46 @@ def _list_typed_labels(case: str, labeller: Labeller, uow: UnitOfWork) -> set[st
 
 
 class WouldWithdraw(Conflict):
-    """A change was not made, because its officer wanted to hear first of these ``copies``."""
+    """A change was not made, because its officer wanted to hear first of these ``copies``.
 
-    def __init__(self, copies: Mapping[str, Sequence[str]]) -> None:
+    To agree to them, she sends the change again with ``shown_copies``.
+    """
+
+    def __init__(
+        self,
+        copies: Mapping[str, Sequence[str]],
+        shown_copies: str = "",
+        code: str = "change-withdraws",
+    ) -> None:
         said = "This withdraws these copies until the second reader approves them again"
-        super().__init__("change-withdraws", f"{said}: {name_copies(copies)}.")
+        super().__init__(code, f"{said}: {name_copies(copies)}.", shown_copies=shown_copies)
         self.copies = copies
+        self.shown_copies = shown_copies
+
+
+def refuse_unshown(
+    case: str,
+    editions: Sequence[str],
+    shown_copies: str,
+    uow: UnitOfWork,
+    code: str = "change-withdraws",
+) -> None:
+    """Raise WouldWithdraw with all these editions, unless an earlier refusal showed each of them.
+
+    A person is shown a document and a recipient. So her yes also holds for such a copy that has
+    been approved again since, and she is never asked twice about one list.
+    """
+    copies = uow.tally(Edition, ("document", "audience"), id=editions)
+    keys = {derive_id(document, audience) for document, audience in copies}
+    if not keys.issubset(shown_copies.split(".")):
+        raise WouldWithdraw(list_copies(case, editions, uow), ".".join(sorted(keys)), code)
+
+
+def stamp_live_copies(case: str, uow: UnitOfWork) -> str:
+    """Return a stamp of a case's live copies and all that they are compared with. It opens none."""
+    live = sorted(uow.tally(Edition, ("document", "id", "state"), case=case, state=LIVE))
+    stamps = stamp_documents(case, {document for document, _id, _state in live}, uow)
+    return derive_id(stamp_case(uow.get(CaseRegister, case)), live, sorted(stamps.items()))
 
 
 class Closings:
@@ -76,10 +113,9 @@ class Closings:
         """Return the ids of the editions that it has withdrawn so far."""
         return tuple(sorted(self._list_withdrawn() - self._before))
 
-    def refuse_any(self) -> None:
-        """Raise WouldWithdraw if there are any, so that the change is undone."""
-        if closed := self.list_ids():
-            raise WouldWithdraw(list_copies(self._case, closed, self._uow))
+    def refuse_any(self, shown_copies: str = "", code: str = "change-withdraws") -> None:
+        """Raise WouldWithdraw if there are any that were not shown, so the change is undone."""
+        refuse_unshown(self._case, self.list_ids(), shown_copies, self._uow, code)
 
 
 def list_copies(case: str, editions: Sequence[str], uow: UnitOfWork) -> dict[str, list[str]]:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request
+from flask import Blueprint, flash, redirect, render_template, request, url_for
 from marshmallow import Schema, fields, validate
 from werkzeug.wrappers import Response as Redirect
 
@@ -90,6 +90,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
             try:
                 _relabel(desk, case, form.values)
             except (Conflict, Invalid) as error:
+                withdrawing.ask_if_withdrawing(error, url_for("redaction.people_page", case=case))
                 form = Form({}, form.typed, {_FIELD.get(form.values["change"], ""): error.message})
         if not form.ok:
             return _page(desk, case, form), 422
@@ -126,15 +127,14 @@ def _relabel(desk: Desk, case: str, values: Any) -> None:
         withdrawing.save_register(desk, case, text, values["version"])
         return
     change = relabelling.said(found, values["stranger"], values["change"], into, values["parted"])
-    person = identity().actor
-    if withdrawing.asking():
-        with desk.units() as uow:
-            gone = relabelling.would_withdraw(
-                case, change, person=person, uow=uow, vault=desk.vault
-            )
-        withdrawing.say_first(desk, case, gone)
     relabelling.commit_relabelling(
-        case, change, person=person, units=desk.units, vault=desk.vault, clock=desk.clock
+        case,
+        change,
+        person=identity().actor,
+        units=desk.units,
+        vault=desk.vault,
+        clock=desk.clock,
+        shown_copies=withdrawing.read_shown_copies() if withdrawing.asking() else None,
     )
 
 

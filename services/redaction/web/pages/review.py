@@ -84,7 +84,7 @@ from services.redaction.web.pages.named import (
     list_people,
 )
 from services.redaction.web.pages.queue import state_of
-from services.redaction.web.pages.withdrawing import ask_if_withdrawing
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing, read_shown_copies
 from shared.domain.audience import TYPED_LABEL
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.policy import Action, Target
@@ -222,13 +222,22 @@ def _deciding(pages: Blueprint, desk: Desk) -> None:
         if unconfirmed and (words := _list_registered_words(desk, document, how)):
             return _ask_before_keeping(document, words)
         ask = "ask_first" in request.form and how != "one"
+        shown = read_shown_copies()
         try:
             if how == "label":
                 asked = {"under": request.form["label"], "state": state, "seen": seen}
-                made = desk.apply_change(document, "decide-label", **asked, ask_first=ask)
+                made = desk.apply_change(
+                    document, "decide-label", **asked, ask_first=ask, shown_copies=shown
+                )
             else:
                 made = desk.decide_marks(
-                    document, chosen, state, seen, everywhere=how == "value", ask_first=ask
+                    document,
+                    chosen,
+                    state,
+                    seen,
+                    everywhere=how == "value",
+                    ask_first=ask,
+                    shown_copies=shown,
                 )
         except Conflict as error:
             ask_if_withdrawing(error, _back(document).location)

@@ -93,7 +93,7 @@ def add(pages: Blueprint, desk: Desk) -> None:
 
 
 def _change(desk: Desk, case: str, schema: Schema) -> Answer:
-    form, code = read_form(schema), ""
+    form = read_form(schema)
     place = read_table_place(desk, case)
     if form.ok:
         try:
@@ -102,10 +102,9 @@ def _change(desk: Desk, case: str, schema: Schema) -> Answer:
             ask_if_withdrawing(
                 error, url_for("redaction.people_page", case=case, row=form.values["row"], **place)
             )
-            code = error.code
-            form = Form({}, form.typed, {_FIELDS.get(code, ""): error.message})
+            form = Form({}, form.typed, {_FIELDS.get(error.code, ""): error.message})
     if not form.ok:
-        return show_table(desk, case, form, withdraws=code == "label-withdraws"), 422
+        return show_table(desk, case, form), 422
     op, row = form.values["op"], form.values["row"]
     where: dict[str, Any] = {"did": op, "row": row if op in _STAYS else request.args.get("next")}
     if op == "undo":
@@ -131,7 +130,13 @@ def has_rows_waiting(desk: Desk, case: str) -> bool:
     return any(_waits_for_me(table, row, decides=decides, confirms=confirms) for row in rows)
 
 
-def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) -> str:
+def show_table(
+    desk: Desk,
+    case: str,
+    form: Form,
+    *,
+    withdraws: bool = False,  # noqa: ARG001 - programs of earlier releases give it
+) -> str:
     """The page, at the row that is asked for or else the first that waits for this person."""
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)
@@ -186,7 +191,6 @@ def show_table(desk: Desk, case: str, form: Form, *, withdraws: bool = False) ->
         key=new_id("change"),
         form=form,
         errors=form.errors,
-        withdraws=withdraws,
     )
 
 

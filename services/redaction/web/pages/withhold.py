@@ -33,7 +33,7 @@ from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.pages._held_back import IN_PLACE_OF_WORDS
 from services.redaction.web.pages.named import documents_named, recipients_of
-from services.redaction.web.pages.withdrawing import ask_if_withdrawing
+from services.redaction.web.pages.withdrawing import ask_if_withdrawing, read_shown_copies
 from shared.domain.audience import Audience, explain_shared_copies, name_audiences
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
@@ -119,6 +119,7 @@ def withhold_all(
     *,
     at_approval: bool,
     ask_first: bool = False,
+    shown_copies: str = "",
 ) -> str:
     """Withhold all of them or none, and say how far that reaches in the case.
 
@@ -145,7 +146,7 @@ def withhold_all(
             )  # fmt: skip
         reconcile_case(case, [document], uow, desk.vault, desk.clock.now())
         if ask_first:
-            closings.refuse_any()
+            closings.refuse_any(shown_copies)
         closed = closings.list_ids()
         uow.commit()
     catch_up_passages(case, desk.units, desk.vault)
@@ -277,11 +278,15 @@ def _posted(desk: Desk, document: str, *, at_approval: bool) -> Redirect | tuple
             form, chosen = _asked(desk, document)
             if not form.ok:
                 return _page(desk, document, form), 422
-            ask = "ask_first" in request.form
-            flash(
-                withhold_all(desk, document, chosen, at_approval=at_approval, ask_first=ask),
-                "success",
+            told = withhold_all(
+                desk,
+                document,
+                chosen,
+                at_approval=at_approval,
+                ask_first="ask_first" in request.form,
+                shown_copies=read_shown_copies(),
             )
+            flash(told, "success")
     except (Conflict, Invalid) as error:
         ask_if_withdrawing(error, url_for("redaction.withhold_page", document=document))
         return _page(desk, document, Form(typed=form.typed, errors={"": error.message})), 409

@@ -240,16 +240,16 @@ export class Bench {
     return message;
   }
 
-  #confirmWithdrawal({ change, message }) {
+  #confirmWithdrawal({ change, error: { message, facts } }) {
     const isLabel = change.op === "label";
     const onclick = ({ target }) => {
       target.parentElement.remove();
       part("pages").focus();
-      this.perform(isLabel ? `The label is now ${change.label}.` : "Saved. The copies are withdrawn.", { ...change, ask_first: false });
+      this.perform(isLabel ? `The label is now ${change.label}.` : "Saved. The copies are withdrawn.", { ...change, shown_copies: facts.shown_copies });
     };
     this.say(isLabel ? "The label is not changed yet." : "This is not hidden yet.");
     const button = el("button", { type: "button", onclick }, isLabel ? "Withdraw and change the label" : "Withdraw them and hide it");
-    this.warn(isLabel ? message : `Not hidden yet. ${message}`, button);
+    this.warn(`${isLabel ? "Not changed yet." : "Not hidden yet."} ${message}`, button);
     if (!isLabel) button.focus(); // whoever goes on by keys must not miss it
   }
 

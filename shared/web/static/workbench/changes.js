@@ -17,7 +17,7 @@ const looksOf = (entry) => entry.looks ?? entry.change;
 const opposite = (change) => (change.op === "undone" ? change.change : { op: "undone", change });
 
 /** Events: "change" (`saved`, `overlay` or `trouble` is new), "conflict" (detail: mark ids), "refused" (detail: why),
- * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, message}),
+ * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, error}),
  * "notes" (detail: what an Undo left, and who must act), "not-undone" (an Undo was refused),
  * "decided" (Lockgate has answered a decision). */
 export class Changes extends EventTarget {
@@ -144,7 +144,7 @@ export class Changes extends EventTarget {
     const conflicts = results.flatMap((result, at) => (isUndo(at) ? [] : result.conflicts));
     const notes = results.flatMap((result) => result.notes ?? []);
     const asks = ({ error }) => error?.code?.endsWith("-withdraws");
-    results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, message: result.error.message }));
+    results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, error: result.error }));
     const refusals = results.filter((result, at) => result.error && !asks(result) && !LOOKS.includes(batch[at].change.op));
     if (batch.some((entry) => !LOOKS.includes(entry.change.op))) this.#tell("decided");
     for (const { reach } of results) if (reach) this.#tell("reach", reach);

@@ -7,7 +7,7 @@ import { counted, el, part, write } from "./dom.js";
 export class Places {
   #places = [];
   #notice = null;
-  #warned = false; // of the copies that taking out in the whole case withdraws
+  #shownCopies = ""; // those that she was told taking out in the whole case withdraws
 
   constructor(bench) {
     this.bench = bench;
@@ -51,7 +51,7 @@ export class Places {
   }
 
   async #open(heading, path, body) {
-    this.#warned = false;
+    this.#shownCopies = "";
     write(part("places-heading"), heading);
     write(part("places-status"), "Searching…");
     part("places-list").replaceChildren();
@@ -94,13 +94,13 @@ export class Places {
     const open = this.#places.filter((one) => one.open);
     const chosen = everywhere ? [open.find((one) => one.document === here) ?? open[0]] : ticked;
     if (!chosen.length) return write(part("places-status"), "Tick the places to redact.");
-    const changesIn = (id) => chosen.filter((one) => one.document === id).map(({ item, start, end }) => ({ op: "select", item, start, end, everywhere, ask_first: everywhere && !this.#warned }));
+    const changesIn = (id) => chosen.filter((one) => one.document === id).map(({ item, start, end }) => ({ op: "select", item, start, end, everywhere, ask_first: everywhere, shown_copies: this.#shownCopies }));
     for (const id of new Set(chosen.map((one) => one.document).filter((one) => one !== here))) {
       const changes = changesIn(id).map((change) => ({ ...change, key: newKey() }));
       const done = await this.#ask(`/../${id}/changes`, { changes, workbench: false });
       const refused = done?.results.find((result) => result.error);
-      this.#warned = refused?.error.code === "change-withdraws";
-      if (refused) write(part("places-status"), this.#warned ? `${refused.error.message} Press the button again to go on.` : `Not all were redacted. ${refused.error.message}`);
+      this.#shownCopies = refused?.error.facts?.shown_copies ?? "";
+      if (refused) write(part("places-status"), this.#shownCopies ? `${refused.error.message} Press the button again to go on.` : `Not all were redacted. ${refused.error.message}`);
       if (!done || refused) return;
       if (done.results[0].reach) this.tellReach(done.results[0].reach);
     }
