@@ -56,3 +56,29 @@ def test_an_officer_ticks_hits_and_goes_through_a_passages_places(served):
     assert approval_steps.answer_and_approve(approver.page, keyboard=True) == 2
     assert len(site.editions("doc-2")) == 1
     assert served.faults == []
+
+
+def test_redacting_everywhere_from_the_search_asks_again_about_a_new_copy(served):
+    """The only open place is in another document, so the dialog itself asks."""
+    site = served.site
+    site.accept("doc-0", b"By noon the brindlewick one was shut.")
+    site.through("doc-0", "REVIEWER")
+    site.accept("doc-1", b"The kettle was mended.")
+    site.accept("doc-2", b"They like the brindlewick one.")
+    page = served.visit(OFFICER, "/documents/doc-1").page
+    page.wait_for_selector("#workbench[data-ready]")
+    use_menu(page, "Find words")
+    page.get_by_label("Words to find").fill("brindlewick")
+    page.get_by_role("button", name="Search case").click()
+    everywhere = page.get_by_role("dialog").get_by_role("button", name="everywhere")
+    everywhere.click()
+    page.get_by_text("Document 1 (Independent reviewer)").wait_for()
+    site.approve("doc-0", "PARTNER")
+    site.work()
+
+    everywhere.click()
+    page.get_by_text("Document 1 (Safeguarding partners, Independent reviewer)").wait_for()
+    assert [edition.state for edition in site.editions("doc-0")] == ["proved"] * 2
+    everywhere.click()
+    page.get_by_text("Redacted everywhere.").wait_for()
+    assert [edition.state for edition in site.editions("doc-0")] == ["withdrawn"] * 2

@@ -245,7 +245,7 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     site.approve("doc-0", "PARTNER")
     site.work()
     page.get_by_role("button", name="Withdraw and change the label").click()
-    page.locator(".workbench-alert", has_text=re.compile("partner", re.IGNORECASE)).wait_for()
+    page.locator(".workbench-alert", has_text="partner").wait_for()
     officer.look("asked again about a label")
     page.get_by_role("button", name="Withdraw and change the label").click()
     saved(page)
