@@ -322,8 +322,9 @@ _INPUTS = {
         redaction/SecretsSchema secrets
         redaction/ShownPageSchema item
         redaction/StrangerSchema stranger
-        redaction/TableChangeSchema change forms into key names person row version words
-        redaction/TableConfirmationSchema change key reason row rows sentences version
+        redaction/TableChangeSchema change forms into key names person row shown_copies
+        redaction/TableChangeSchema version words
+        redaction/TableConfirmationSchema change key reason row rows sentences shown_copies version
         redaction/_parts from to words
         redaction/_board_documents words
         redaction/document bottom left right top
