@@ -408,6 +408,7 @@ _IMPORTED_NAMES = {
     "services.redaction.handlers.documents.withdrawals": (
         "functools:cache",
         "functools:partial",
+        "services.redaction.domain.boxes:follow_entry",
         "services.redaction.domain.policy:no_longer_kept",
         "services.redaction.domain.policy:outdates_dates",
         "services.redaction.domain.records:Item",

@@ -79,6 +79,8 @@ BY_RESOLVER = "resolver"
 """The detector of an unregistered name that has a whole label, since it fits several people."""
 BY_NUMBER = "same-number"
 """The detector of a number that another place of its file shows to be an identifier."""
+BY_FORMER_ENTRY = "former-entry"
+"""The detector of words that were taken out as a match of the register, which has them no more."""
 SPREAD = (BY_TAKEN, BY_EVERYDAY)
 
 

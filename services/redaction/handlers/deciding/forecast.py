@@ -19,7 +19,6 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.registered.variants import forms_of
 from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.groups import NAMED
 from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.records import (
     CaseRegister,
@@ -175,22 +174,26 @@ def _search_document(
             new = propose(ReadItem(item, reading), after, _REGISTERED)
             gained = sorted(set(new) - set(old), key=lambda mark: mark.id)
             lost = sorted(set(old) - set(new), key=lambda mark: mark.id)
+            lost += _list_unmatched(stored, new)
         if gained or lost:
             has_other_matches = True
         # Everywhere else, the detectors are taken to find what they found before.
         changed = Covered((mark.start, mark.end) for mark in [*gained, *lost])
         marks += [mark for mark in stored if not changed.touches(mark.start, mark.end)]
-        marks += [*gained, *_list_unregistered(lost, gained)]
+        marks += gained
     if has_other_matches:
         found = _Found(list(items), texts, marks, after.register, spots=[], findings=[])
         _propose_again(review, (), found, after.version, dry.uow, dry.vault)
 
 
-def _list_unregistered(lost: Sequence[Proposal], gained: Sequence[Proposal]) -> list[Proposal]:
-    """Return the names that have left the register, as the other detectors would find them."""
-    still_matched = Covered((mark.start, mark.end) for mark in gained)
+def _list_unmatched(stored: Sequence[Proposal], matches: Sequence[Proposal]) -> list[Proposal]:
+    """Return the stored matches of an entry that the worker will not find either.
+
+    Earlier releases left such marks behind when their words were taken off the register.
+    """
+    matched = Covered((mark.start, mark.end) for mark in matches)
     return [
-        replace(mark, entry="", detector="", label=mark.category.title(), candidates=())
-        for mark in lost
-        if mark.category in NAMED and not still_matched.touches(mark.start, mark.end)
+        mark
+        for mark in stored
+        if mark.detector == NAME and mark.entry and not matched.touches(mark.start, mark.end)
     ]

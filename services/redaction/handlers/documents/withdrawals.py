@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.boxes import follow_entry
+from services.redaction.domain.former_entries import list_moved_labels
 from services.redaction.domain.records import (
     Edition,
     EditionState,
@@ -73,8 +73,7 @@ def announce_end(event: str, edition: Edition, reason: str, uow: UnitOfWork) -> 
 
 def _relabel_boxes(case: str, before: Register, after: Register, uow: UnitOfWork) -> list[Region]:
     """The boxes of entries that have another label now, or are gone, as they are to be."""
-    now = {one.label: follow_entry(one.label, before, after) for one in before.entries}
-    changed = {old: new for old, new in now.items() if old != new}
+    changed = list_moved_labels(before, after)
     boxes = uow.find(Region, case=case, entry=tuple(changed)) if changed else []
     return [
         replace(box, label=label, entry=label or None)

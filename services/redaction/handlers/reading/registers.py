@@ -8,11 +8,12 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 
-from services.redaction.domain.decisions import fingerprint
+from services.redaction.domain.decisions import fingerprint, is_given
+from services.redaction.domain.former_entries import list_moved_labels
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.linked import LinkedRegister, copies
 from services.redaction.domain.person_labels import make_way
-from services.redaction.domain.records import CaseRegister, Edition
+from services.redaction.domain.records import CaseRegister, Edition, Proposal
 from services.redaction.domain.register import (
     EntryKind,
     Register,
@@ -494,12 +495,15 @@ def _put_in_force(
     announce_unsearched(case, record.version, uow)
     for box in _relabel_boxes(case, before, register, uow):
         uow.save(box)
+    relabelled = _relabel_given_marks(case, before, register, uow)
 
     at_stake: list[str] = []
     if version.may_take_away:
         with_copies = uow.tally(Edition, ("document",), case=case, state=LIVE)
         at_stake = [document for (document,) in with_copies]
-    reconcile_case(case, (), uow, vault, record.changed_at, held_to_register=at_stake, ahead=ahead)
+    reconcile_case(
+        case, relabelled, uow, vault, record.changed_at, held_to_register=at_stake, ahead=ahead
+    )
     vault.log(
         LogEntry(
             f"{record.object}.changed.{hashlib.sha256(person.encode()).hexdigest()[:8]}",
@@ -509,6 +513,21 @@ def _put_in_force(
         )
     )
     _log_names(record, before, register, vault)
+
+
+def _relabel_given_marks(case: str, before: Register, after: Register, uow: UnitOfWork) -> set[str]:
+    """Let the marks that an officer gave an entry's label follow it. Return their documents.
+
+    No search can tell whose such words are, so this needs the register as it was.
+    """
+    moved = list_moved_labels(before, after)
+    documents = set()
+    for mark in uow.find(Proposal, case=case, label=tuple(moved)) if moved else ():
+        if is_given(mark.detector, mark.entry):
+            label = moved[mark.label] or labels.REMOVED
+            uow.save(replace(mark, label=label, entry=mark.entry and label))
+            documents.add(mark.document)
+    return documents
 
 
 def checked_register(

@@ -11,6 +11,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from services.redaction.domain.decisions import Covered, carry_forward, span_of
+from services.redaction.domain.former_entries import unregister_unmatched
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.person_labels import owned
@@ -239,7 +240,7 @@ def _search_verifiers(
     with verifier.units() as uow:
         known = uow.find(Proposal, item=item.id)
         boxes = uow.find(Region, item=item.id)
-    marks = list(_merged(fresh, known).values())
+    marks = list(_merged(fresh, known, {item.id: reading.text}, secrets.register).values())
     return propose_missed(item, reading, readings, marks, secrets, detect, boxes)
 
 
@@ -262,9 +263,8 @@ def _propose_again(
     for item in changed:
         uow.save(item)
     known = current_proposals(review, uow)
-    merged = _merged(
-        identify_proposals(found.proposals, found.texts, found.register, uow, vault), known
-    )
+    fresh = identify_proposals(found.proposals, found.texts, found.register, uow, vault)
+    merged = _merged(fresh, known, found.texts, found.register)
     spotted = {one.item for one in add_new_spots(found.spots, uow)}
     new = _swap(known, merged, uow) or bool(changed or spotted)
     open_again = bool(changed or spotted) or any(
@@ -311,12 +311,20 @@ def _swap(known: Sequence[Proposal], merged: Mapping[str, Proposal], uow: UnitOf
     return new
 
 
-def _merged(fresh: Sequence[Proposal], known: Sequence[Proposal]) -> dict[str, Proposal]:
+def _merged(
+    fresh: Sequence[Proposal],
+    known: Sequence[Proposal],
+    texts: Mapping[str, str],
+    register: Register,
+) -> dict[str, Proposal]:
     """Fresh proposals with the decisions so far, and whatever else was taken out.
 
     A name that was out before its bearer was registered is theirs now, and is not asked about.
     One that another file gave away stays as it is, unless it is proposed anew or registered.
+    Words that have left the register stay out, under a label of the case's own.
+    ``texts`` are those of the files that were searched, by id.
     """
+    known = unregister_unmatched(known, fresh, texts, register)
     fresh = keep_names_in_pieces(drop_marks_in_taken_numbers(fresh, known), known)
     merged = {p.id: p for p in carry_forward(fresh, known)}
     merged |= {

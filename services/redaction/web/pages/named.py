@@ -7,7 +7,14 @@ from collections.abc import Sequence
 from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.register import EntryKind, Register
-from services.redaction.domain.spans import BY_HAND, BY_SENDER, BY_VERIFIER, SPREAD, Category
+from services.redaction.domain.spans import (
+    BY_FORMER_ENTRY,
+    BY_HAND,
+    BY_SENDER,
+    BY_VERIFIER,
+    SPREAD,
+    Category,
+)
 from services.redaction.handlers.documents.deadlines import FOI, is_running
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.web.desk import Desk
@@ -37,6 +44,7 @@ _FOUND = {
     BY_SENDER: "the sender hid it",
     **dict.fromkeys(SPREAD, "redacted elsewhere in the case"),
     "register": "matches the register",
+    BY_FORMER_ENTRY: "used to be on the register",
     BY_VERIFIER: "a second reading of the page found a personal detail here",
     "identifiers": "has the form of a number or contact",
     "codes": "has the form of a reference",

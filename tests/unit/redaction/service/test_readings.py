@@ -584,10 +584,11 @@ def test_what_was_taken_out_stays_taken_out_when_an_entry_goes(room: Room):
     """Removing an entry never puts a value back by itself."""
     room.accept("doc-1", TEXT)
     room.decide_all("doc-1")
+    mothers = {mark.id for mark in room.proposals("doc-1") if mark.label == "Mother"}
     room.register({"case": CASE, "entries": REGISTER["entries"][:1]})
     room.work()
-    labels = {one.label: one.state for one in room.proposals("doc-1")}
-    assert labels["Mother"] is TAKEN
+    marks = {mark.id: mark for mark in room.proposals("doc-1")}
+    assert {(marks[key].label, marks[key].state) for key in mothers} == {("Person", TAKEN)}
 
 
 def test_hand_added_words_survive_a_register_change(room: Room):
