@@ -236,11 +236,16 @@ def prepare(folder: Path, site: tuple[str, ...], group: tuple[str, ...]) -> None
 
 @cli.command(name="make-buckets")
 def make_buckets() -> None:
-    """Make the buckets and folders of the object store and of the keyring that are not there."""
-    from shared.runtime.compose import make_buckets as make
+    """Make the buckets and folders of the object store and of the keyring that are not there.
+
+    A new copy of the keyring is filled from the others. Do not run this while a copy's disk or
+    share is only away: its empty mount point would take its place.
+    """
+    from services.commands.make_buckets import prepare_stores
     from shared.settings import load_settings
 
-    click.echo(f"{make(load_settings())} places of objects and keys are there")
+    places = prepare_stores(load_settings(), warn=lambda text: click.echo(text, err=True))
+    click.echo(f"{places} places of objects and keys are there")
 
 
 @cli.command()

@@ -304,8 +304,16 @@ def _checked(url: str, name: str, *, required_host: bool = False) -> str:
             "setting-secret", f"{PREFIX}{name} holds a password; give it in a file instead."
         )
     if not parts.scheme or (required_host and not parts.hostname):
-        raise ValueError(name)
+        said = f"{PREFIX}{name} cannot be used as it is, because it is not a full address."
+        raise Invalid("setting-invalid", f"{said} {advise_on_address(name.lower())}")
     return url
+
+
+def advise_on_address(name: str) -> str:
+    """Return a sentence on how the address in a setting is written."""
+    if name in ("blobs_url", "keyring_url", "keyring_mirrors"):
+        return "Write a folder as file:///FULL/PATH, and a bucket as s3+https://HOST/BUCKET."
+    return "See docs/settings.md for its form."
 
 
 def _text(default: str) -> Callable[[Env, str], str]:

@@ -61,7 +61,7 @@ def status() -> None:
         click.echo(f"root key  {vault.ring.keys.root_id}")
         click.echo(f"keyring   {', '.join(vault.ring.keyring.copies)}")
         for copy in vault.ring.keyring.away():
-            click.echo(f"          {copy} does not answer")
+            click.echo(f"          {copy} does not answer, or cannot accept a key")
         click.echo(f"          {len(vault.ring.keyring.cases())} cases")
         for case in vault.outstanding():
             click.echo(f"outstanding: {case} is destroyed but not yet erased in every copy")

@@ -30,7 +30,7 @@ def look(tally: Tally, public: tiles.Folder) -> None:
 
 
 def look_at_keyring(keyring: Keyring) -> None:
-    """Set those of the keyring: copies that answer now, and copies that do not."""
+    """Set those of the keyring: copies that accept a key now, and copies that do not."""
     away = len(keyring.away())
     for state, count in (("answers", len(keyring.copies) - away), ("away", away)):
         METRICS.gauge("lockgate_keyring_copies", "Copies of the keyring.", count, state=state)

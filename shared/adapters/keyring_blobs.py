@@ -13,7 +13,9 @@ answers, and ``reconcile`` erases it there. Copies have to be live, and no part 
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping
+import secrets
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from hmac import compare_digest
 from typing import TypeVar
@@ -22,7 +24,7 @@ from shared.adapters import keyring_record as layout
 from shared.adapters.keyring_record import Entry
 from shared.adapters.keyring_stores import ErasableBlobs
 from shared.domain.errors import Corrupt, Invalid, Refused, Unavailable
-from shared.ports.blobs import unreadable
+from shared.ports.blobs import purge, unreadable
 from shared.ports.keyring import Reconciled
 
 Step = Callable[[str], None]
@@ -50,8 +52,33 @@ class BlobKeyring:
         return tuple(self._stores)
 
     def away(self) -> tuple[str, ...]:
-        """The names of the copies that do not answer now."""
-        return tuple(name for name, store in self._stores.items() if not _answers(store))
+        """The names of the copies that cannot accept a key now."""
+        return tuple(self.find_faults())
+
+    def find_faults(self) -> dict[str, Unavailable | Corrupt]:
+        """Try every copy, and return the error of each that cannot accept a key."""
+        faults: dict[str, Unavailable | Corrupt] = {}
+        for name, store in self._stores.items():
+            try:
+                _probe(store)
+            except (Unavailable, Corrupt) as error:
+                faults[name] = error
+        return faults
+
+    def find_empty(self) -> tuple[str, ...]:
+        """Return the copies that show no key and no tombstone, although another copy does."""
+        held = self._list_each_copy()
+        if not any(held.values()):
+            return ()
+        return tuple(name for name in self._stores if not held.get(name))
+
+    def find_incomplete(self) -> tuple[str, ...]:
+        """Return the copies that answer, but lack a key or a tombstone or keep an erased key."""
+        held = self._list_each_copy()
+        places = {place for places_of_copy in held.values() for place in places_of_copy}
+        graves = _graves(places)
+        wanted = {(case, key_id) for case, key_id in places if not key_id or case not in graves}
+        return tuple(name for name in held if held[name] != wanted)
 
     def find(self, case: str, key_id: str) -> bytes | None:
         """The record, from the first copy that has it whole; None: never kept, or erased."""
@@ -64,6 +91,10 @@ class BlobKeyring:
         """Keep a record in every copy and answer the one that counts: the first kept."""
         self._refuse_erased(case)
         first = self._first(case, key_id) or Entry(case, key_id, 0, record)
+        # The primary is written first, and would be left with a key of no case if a mirror refused.
+        for name in self.copies[1:]:
+            with _needing_copy(name):
+                _probe(self._stores[name])
         self._write(first)
         return first.record
 
@@ -154,14 +185,8 @@ class BlobKeyring:
     def _write(self, entry: Entry) -> None:
         for name, store in self._stores.items():
             place = layout.key_place(entry.case, entry.key_id)
-            try:
+            with _needing_copy(name):
                 store.put(place, [entry.to_bytes()])
-            except Unavailable as error:
-                raise Unavailable(
-                    "keyring-unavailable",
-                    "A copy of the keyring does not answer. Try again.",
-                    copy=name,
-                ) from error
             self._step(f"keep:{name}")
         if self.erased(entry.case):
             self.erase(entry.case)
@@ -245,6 +270,17 @@ class BlobKeyring:
         """Case and key id of everything in the copies that answer; Unavailable if none does."""
         return self._read_names(prefix, layout.read_place)
 
+    def _list_each_copy(self) -> dict[str, set[tuple[str, str]]]:
+        """Return, for each copy that answers, the case and key id of everything in it."""
+        held = {}
+        for name, store in self._stores.items():
+            try:
+                places = [layout.read_place(info.key) for info in store.keys(layout.CASES)]
+            except Unavailable:
+                continue  # ``away`` names it
+            held[name] = {place for place in places if place}
+        return held
+
     def _read_names(self, prefix: str, parse: Callable[[str], _Read | None]) -> set[_Read]:
         found: set[_Read] = set()
         away = 0
@@ -263,12 +299,24 @@ def _graves(places: set[tuple[str, str]]) -> set[str]:
     return {case for case, key_id in places if not key_id}
 
 
-def _answers(store: ErasableBlobs) -> bool:
+def _probe(store: ErasableBlobs) -> None:
+    """List, write and delete where the keys lie: a read-only or full copy can still be listed."""
+    any(store.keys(layout.CASES))
+    # Each probe has its own name, because several processes may ask at once.
+    place = f"{layout.CASES}probe-{secrets.token_hex(8)}"
+    store.put(place, [b"probe"])
+    purge(store, place)
+
+
+@contextmanager
+def _needing_copy(name: str) -> Iterator[None]:
+    """Turn one copy's failure into the keyring's, with the name of that copy."""
     try:
-        any(store.keys(layout.CASES))
-    except Unavailable:
-        return False
-    return True
+        yield
+    except Unavailable as error:
+        raise Unavailable(
+            "keyring-unavailable", "A copy of the keyring does not answer. Try again.", copy=name
+        ) from error
 
 
 def _present(store: ErasableBlobs, place: str) -> bool:

@@ -34,7 +34,7 @@ class Keyring(Protocol):
         ...
 
     def away(self) -> tuple[str, ...]:
-        """The names of the copies that do not answer now."""
+        """The names of the copies that cannot accept a key now, such as a read-only one."""
         ...
 
     def find(self, case: str, key_id: str) -> bytes | None:

@@ -46,12 +46,11 @@ from shared.observe.trace import hand_to
 from shared.ports.blobs import Blobs
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
-from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.mail import MailSender
 from shared.ports.panel import Mailbox, Mailboxes
 from shared.ports.scanner import Scanner
-from shared.settings import Settings, read_secret
+from shared.settings import Settings, advise_on_address, read_secret
 
 _Bucket = TypeVar("_Bucket", bound=S3Blobs)
 
@@ -196,7 +195,7 @@ def _s3_place(url: str, access_key: str, secret_key_file: Path | None) -> S3Plac
     )
 
 
-def open_keyring(settings: Settings) -> Keyring:
+def open_keyring(settings: Settings) -> BlobKeyring:
     """The wrapped case keys, in one copy or more.
 
     Raises Invalid ``keyring-place`` when a copy lies in the object store, with the databases, or
@@ -219,11 +218,12 @@ def open_keyring(settings: Settings) -> Keyring:
 
 def keyring_stores(settings: Settings) -> list[ErasableBlobs]:
     """The folder or bucket of each copy of the keyring, the primary first."""
-    urls = (settings.keyring_url, *settings.keyring_mirrors)
-    return [_keyring_store(url, settings) for url in urls]
+    primary = _keyring_store(settings.keyring_url, settings, "keyring_url")
+    mirrors = [_keyring_store(url, settings, "keyring_mirrors") for url in settings.keyring_mirrors]
+    return [primary, *mirrors]
 
 
-def _keyring_store(url: str, settings: Settings) -> ErasableBlobs:
+def _keyring_store(url: str, settings: Settings, setting: str) -> ErasableBlobs:
     scheme = urlsplit(url).scheme
     if scheme in ("", "file"):
         place = _path(url, settings.under_data("keyring"))
@@ -231,7 +231,7 @@ def _keyring_store(url: str, settings: Settings) -> ErasableBlobs:
     if scheme in ("s3+https", "s3+http"):
         key, secret = settings.keyring_access_key, settings.keyring_secret_key_file
         return _bucket(ErasableS3, url, settings, key, secret)
-    raise _unknown("keyring_url")
+    raise _unknown(setting)
 
 
 def _place(url: str, default: Path) -> str:
@@ -426,6 +426,5 @@ def _path(url: str, default: Path) -> Path:
 
 
 def _unknown(name: str) -> Invalid:
-    return Invalid(
-        "setting-scheme", f"LOCKGATE_{name.upper()} begins with a scheme that is not known."
-    )
+    said = f"LOCKGATE_{name.upper()} begins with a scheme that is not known."
+    return Invalid("setting-scheme", f"{said} {advise_on_address(name)}")

@@ -409,7 +409,7 @@ def do_without_the_share(site: Site) -> None:
     site.run("systemctl stop lockgate; umount /srv/lockgate-mirror; systemctl start lockgate")
     site.check(is_upgraded=True)
     said = site.ask_doctor()
-    assert "broken    keyring: mirror-1: does not answer" in said
+    assert "broken    keyring: mirror-1: cannot accept a key" in said
     assert "attention keyring mirror" in said
     assert "not mounted" in site.run_in_shell("! .venv/bin/lockgate make-buckets")
     manager, form = site.story.players["manager"], {"guidance": "WT2026"}

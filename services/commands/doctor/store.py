@@ -16,6 +16,7 @@ from shared.adapters.blobs_s3 import S3Blobs
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.locks_s3 import Lock
 from shared.domain.errors import Corrupt, Refused, Unavailable
+from shared.files.durable import advice
 from shared.ports.blobs import Blobs, purge
 from shared.runtime import compose
 from shared.settings import Settings
@@ -101,25 +102,40 @@ def root_key(settings: Settings) -> Check:
 
 
 def keyring(settings: Settings) -> Check:
-    """Whether every copy answers and is fit for keys, and whether there is more than one."""
+    """Whether every copy accepts keys, is fit for them and has them all, and there is a mirror."""
     found = compose.open_keyring(settings)
-    if away := found.away():
+    if away := found.find_faults():
         return Check(
             "keyring",
             BROKEN,
-            f"{', '.join(away)}: does not answer",
-            "no case can be opened until it does: "
+            " ".join(f"{name}: cannot accept a key. {_explain(away[name])}" for name in away),
+            "no new case can be opened until it can: "
             "docs/runbooks/key-rotation.md#a-copy-of-the-keyring-does-not-answer",
         )
     copies = zip(found.copies, compose.keyring_stores(settings), strict=True)
     faults = {name: _fault(one) for name, one in copies}
     if said := "; ".join(f"{name}: {fault}" for name, fault in faults.items() if fault):
         return Check("keyring", BROKEN, said, f"change the bucket's settings: {_GUIDE}")
+    if incomplete := found.find_incomplete():
+        said = f"{', '.join(incomplete)}: incomplete; keys or destructions have not reached it"
+        return Check("keyring", ATTENTION, said, "run `lockgate make-buckets`, which fills it")
     if len(found.copies) == 1:
         do = "set LOCKGATE_KEYRING_MIRRORS to a place on another machine: docs/formats/keyring.md"
         return Check("keyring", ATTENTION, "one copy, which no backup may hold", do)
     unknown = "; no right to read the buckets' settings" if None in faults.values() else ""
     return Check("keyring", OK, f"{len(found.copies)} copies answer{unknown}")
+
+
+def _explain(error: Unavailable | Corrupt) -> str:
+    """Return what is wrong with a copy of the keyring, and what to do about it."""
+    number, answer = error.facts.get("errno"), error.facts.get("answer")
+    if isinstance(number, int):
+        return f"Its folder cannot be used. {advice(OSError(number, ''))}"
+    if answer == "NoSuchBucket":
+        return "The bucket does not exist. Check its name. If it is new, run lockgate make-buckets."
+    if answer:
+        return f"Its store answered {answer}. Check the access key and its rights: {_GUIDE}."
+    return error.message
 
 
 def _fault(store: Blobs) -> str | None:

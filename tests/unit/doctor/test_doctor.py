@@ -245,7 +245,8 @@ def test_a_copy_of_the_keyring_that_is_away_is_broken(settings: Settings) -> Non
     """It would keep a case from being destroyed."""
     away = f"s3+http://127.0.0.1:{NOBODY}/keyring"
     found = store.keyring(replace(settings, keyring_mirrors=(away,)))
-    assert (found.verdict, found.finding) == (BROKEN, "mirror-1: does not answer")
+    said = "mirror-1: cannot accept a key. The object store does not answer."
+    assert (found.verdict, found.finding) == (BROKEN, said)
 
 
 def witness_key(name: str) -> str:
