@@ -99,7 +99,7 @@ groups:
         for: 10m
         labels: {severity: page}
         annotations:
-          summary: "A copy of the keyring does not answer: no case can be opened, although deadlines run, and no destruction is certified."
+          summary: "A copy of the keyring does not answer: no new case can be opened, although deadlines run, and no destruction is certified."
           runbook: docs/runbooks/key-rotation.md
       - alert: LockgateSandbox
         expr: >-

@@ -9,8 +9,6 @@ from pathlib import Path
 
 import pytest
 
-from services.hosting.composition import Ground, build_storage, system_clock
-from services.hosting.identity import on_one_machine
 from services.storage.metrics import look_at_keyring
 from services.storage.sealing.vault import StorageVault
 from shared.domain.errors import Unavailable
@@ -19,6 +17,7 @@ from shared.ports.vault import Actor, ObjectContext
 from shared.runtime import compose
 from shared.settings import Settings, load_settings
 from tests.builders.deploy.shares import MountTables
+from tests.builders.storage.disks import started, unmount
 
 WHAT = ObjectContext("case-1", "doc-1", 1, "original", "")
 WRITER, READER = Actor("per-1", "upload"), Actor("per-2", "release-read")
@@ -35,23 +34,9 @@ def settings(tmp_path: Path) -> Settings:
     )
 
 
-def started(settings: Settings) -> StorageVault:
-    """Storage as any start composes it."""
-    keys, clock = compose.open_keys(settings), system_clock()
-    identity = on_one_machine(settings.under_data("keys"), keys)
-    ground = Ground(settings, identity, compose.open_bus(settings, clock), clock)
-    return build_storage(ground, ground.units("storage"), keys, lambda _: "")[1]
-
-
 def read(vault: StorageVault) -> bytes:
     """The object that was sealed before."""
     return b"".join(vault.open("obj-1", WHAT, READER).chunks())
-
-
-def unmount(disk: Path) -> None:
-    """Leave the empty mount point."""
-    disk.rename(disk.with_suffix(".away"))
-    disk.mkdir()
 
 
 def mount(disk: Path) -> None:

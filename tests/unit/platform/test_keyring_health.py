@@ -18,7 +18,7 @@ from services.storage.sealing.vault import StorageVault
 from shared.domain.errors import Invalid
 from shared.runtime import compose
 from shared.settings import load_settings
-from tests.unit.platform.test_disk_away import started, unmount
+from tests.builders.storage.disks import started, unmount
 
 PREPARED = "3 places of objects and keys are there\n"
 TRY_A_NEW_KEY = """
