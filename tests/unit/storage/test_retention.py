@@ -457,3 +457,22 @@ def test_an_open_information_request_stops_destruction(full: Room):
     full.repeat(replace(held, id="evt-2", sequence=2))  # an older one comes late
     desk.confirm("case-1", proposed(full)[1], REFERENCE, B)
     assert not opens(full)
+
+
+def test_the_page_does_not_say_that_the_keys_are_gone_while_a_copy_has_them(site: Site):
+    """It says whom to tell, and speaks of backups only once the mirror has been reached."""
+    manager = site.client(A)
+    desk, proposal = proposed(site.room)
+    site.room.copies[1].away = True
+    desk.confirm("case-1", proposal, REFERENCE, B)
+    waiting = manager.get(PAGE).text
+    assert "were destroyed" not in waiting
+    assert "keys are gone" not in waiting
+    assert "The records of this case are being destroyed" in waiting
+    assert "Tell your system administrator" in waiting
+
+    site.room.copies[1].away = False
+    desk.finish()
+    finished = manager.get(PAGE).text
+    assert "Its keys are gone" in finished
+    assert "Tell your system administrator" not in finished
