@@ -7,7 +7,7 @@ import pytest
 from services.storage.domain.records import Job, JobState
 from shared.domain.policy import Role
 from tests.builders.storage.room import ACTOR, Room, context
-from tests.builders.storage.site import Site, post
+from tests.builders.storage.site import HERE, Site, form_token, post
 
 ADMIN = Role.ADMINISTRATOR
 
@@ -86,11 +86,13 @@ def test_one_job_at_a_time_works_on_a_case(site: Site):
 
 def test_a_destroyed_case_and_an_outstanding_copy_are_shown(site: Site):
     """A case whose keys are gone is refused; a copy that was away is warned about."""
+    client = site.client("per-admin", ADMIN)
+    token = form_token(client, "/keys")  # the page has no form while a copy is away
     site.room.copies[1].away = True
     site.vault.destroy_case("case-1", "per-a", "per-b")
-    client = site.client("per-admin", ADMIN)
     assert "has not been reached" in client.get("/keys").text
-    answer = post(client, "/keys", "/keys/jobs", kind="rotate-case", case="case-1")
+    form = {"kind": "rotate-case", "case": "case-1", "csrf_token": token}
+    answer = client.post("/keys/jobs", data=form, headers={"Origin": HERE})
     assert answer.status_code == 403
     assert "was destroyed" in answer.text
 
@@ -104,12 +106,17 @@ def test_a_keyring_without_a_mirror_is_warned_about(room: Room):
 
 
 def test_the_administrator_is_warned_while_a_mirror_does_not_answer(room: Room):
-    """The warning names the copy, and goes when it is back."""
+    """The page names the copy and the steps, and offers no rotation until the copy is back."""
     administrator = Site(room).client("per-admin", ADMIN)
     room.copies[1].away = True
-    assert "does not answer: mirror-1. No case can be opened" in administrator.get("/keys").text
+    warned = administrator.get("/keys").text
+    assert "does not answer: mirror-1. No new case can be opened" in warned
+    assert "docs/runbooks/key-rotation.md" in warned
+    assert "What to do" not in warned
     room.copies[1].away = False
-    assert "does not answer" not in administrator.get("/keys").text
+    mended = administrator.get("/keys").text
+    assert "does not answer" not in mended
+    assert "What to do" in mended
 
 
 def _jobs(site: Site) -> list[Job]:
