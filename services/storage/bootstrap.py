@@ -24,6 +24,7 @@ from services.storage.handlers.questions import on_question_told
 from services.storage.handlers.restore_holds import on_hold_decided
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
+from services.storage.maintenance.keyring_watch import KeyringWatch
 from services.storage.maintenance.scrubbing import RATE, Scrubber
 from services.storage.maintenance.scrubbing import SECONDS as SCRUB_SECONDS
 from services.storage.sealing.custody import no_scrub
@@ -82,6 +83,7 @@ RECORDS = (
 )
 EXPIRY_SECONDS = 60.0
 TENDING_SECONDS = 3600.0
+WATCHING_SECONDS = 60.0
 KEY_JOBS_SECONDS = 5.0
 INDEXING = "storage.index"
 INDEXING_SECONDS = 5.0
@@ -183,6 +185,7 @@ def build(
             Tick("storage.finish-destructions", EXPIRY_SECONDS, vault.finish_destructions),
             Tick("storage.finish-destroying-cases", EXPIRY_SECONDS, retention_desk.finish),
             Tick("storage.tend-keyring", TENDING_SECONDS, vault.tend),
+            Tick("storage.watch-keyring", WATCHING_SECONDS, KeyringWatch(vault).tick),
             Tick("storage.key-jobs", KEY_JOBS_SECONDS, key_jobs.work),
             *((Tick("storage.scrub", SCRUB_SECONDS, scrubber.tick),) if scrub_rate else ()),
             *publishing_ticks(publisher),

@@ -731,6 +731,8 @@ _event(
 _event("deletion.stopped", "storage", ("intake.facts",), document=_id())
 # An export that this person proposed was confirmed.
 _event("export.agreed", "storage", ("intake.facts",), person=_id())
+# A copy of the keyring has not answered for some minutes. It is sent once for each outage.
+_event("keyring.away", "storage", ("intake.facts",))
 # A wrong child's file left live storage.
 _event("document.deleted", "storage", ("redaction.work", "intake.facts"), document=_id())
 # The agencies' files are destroyed, so their word hashes go.

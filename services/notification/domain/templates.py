@@ -540,6 +540,14 @@ _TEMPLATES: dict[str, Words] = {
         "log says who. If you did not expect this, tell your data protection officer now.",
         "/cases",
     ),
+    "keyring-away": Words(
+        "Urgent: a copy of the keyring does not answer",
+        "A copy of Lockgate's keyring has not answered for several minutes. No new case can be "
+        "opened and no referral can be received until it does, but statutory deadlines still run. "
+        "The Keys page shows which copy it is, and where to find the steps that bring it back. "
+        "You will not get another email about this outage.",
+        "/library/keys",
+    ),
     "file-unreadable": Words(
         "A file that you sent cannot be read",
         "We accepted your file, but it cannot be read, so the review cannot use it. Open the "

@@ -149,6 +149,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "deletion.stopped": ("intake.facts",),
     "document.deleted": ("redaction.work", "intake.facts"),
     "export.agreed": ("intake.facts",),
+    "keyring.away": ("intake.facts",),
     "sources.destroyed": ("redaction.work",),
     "deadline.changed": ("redaction.facts",),
     "decision.blocked": ("intake.work", "notification.work"),

@@ -76,6 +76,8 @@ KINDS = {
     "case-key.found-erased": "Case key found erased",
     "case-key.rotated": "Case key rotated",
     "root-key.rotated": "Root key rotated",
+    "keyring.away": "A copy of the keyring stopped answering",
+    "keyring.back": "Every copy of the keyring answers again",
     "key-job.started": "Rotation begun",
     "key-job.finished": "Rotation finished",
     "key-job.stopped": "Rotation stopped",

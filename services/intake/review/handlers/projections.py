@@ -298,3 +298,10 @@ def tell_of_export(event: Event, uow: UnitOfWork) -> None:
     """``export.agreed``: every manager hears of it, without the case's reference."""
     managers = [one.id for one in uow.find(Person, active=True) if Role.MANAGER in one.roles]
     tell("export-agreed", event.body["person"], managers, uow)
+
+
+def tell_of_keyring_outage(event: Event, uow: UnitOfWork) -> None:
+    """Email every administrator that a copy of the keyring does not answer."""
+    people = uow.find(Person, active=True)
+    administrators = [person.id for person in people if Role.ADMINISTRATOR in person.roles]
+    tell("keyring-away", event.aggregate, administrators, uow)
