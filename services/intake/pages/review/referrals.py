@@ -19,7 +19,7 @@ from services.intake.review.handlers.referrals import (
     referrals_of,
     select_questions,
 )
-from shared.domain.errors import Conflict, Invalid
+from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Action
 from shared.web.forms import Form
@@ -66,6 +66,8 @@ def add(pages: Blueprint, front: Front) -> None:
                 uow.commit()
         except WrongFields as error:
             return _page(front, Form({}, typed, error.errors)), 422
+        except Unavailable as error:
+            return _page(front, Form({}, typed, {"": error.message})), 503
         except (Invalid, Conflict) as error:
             if not error.code.startswith("idempotency-key"):
                 raise

@@ -29,7 +29,7 @@ from services.intake.notices import send_notice
 from services.intake.people.records import Person
 from services.intake.review.handlers.opening import found_or_opened
 from services.intake.review.handlers.reading import allow_names
-from shared.domain.errors import Conflict
+from shared.domain.errors import Conflict, Unavailable
 from shared.domain.ids import new_id
 from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
@@ -160,12 +160,22 @@ def refer(
     """Open a case that nobody manages yet, and tell every manager. No clock starts.
 
     The same key again answers the same referral. Raises WrongFields, Invalid ``idempotency-key``,
-    and Conflict ``idempotency-key-reused`` for the same key with other answers.
+    Conflict ``idempotency-key-reused`` for the same key with other answers, and Unavailable while
+    no case can be opened.
     """
     values = check_values(select_questions(untrusted), untrusted, desk.clock.now())
-    case, fresh = found_or_opened(
-        Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk, exact_dates=exact_dates
-    )
+    try:
+        case, fresh = found_or_opened(
+            Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk, exact_dates=exact_dates
+        )
+    except Unavailable as error:
+        # That error speaks to a manager, of her deadlines and her administrator.
+        raise Unavailable(
+            error.code,
+            "Your referral was not received, because Lockgate cannot store it at the moment. "
+            "Ring the partnership now, or try again in a few minutes.",
+            **error.facts,
+        ) from error
     if not fresh:
         return _same(case, values, uow, desk)
     at = Recording(case.id, by, uow, desk)
