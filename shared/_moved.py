@@ -206,6 +206,15 @@ MODULES = {
 
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
+    "services.redaction.domain.decisions": {"Covered": "services.redaction.domain.ranges:Covered"},
+    "services.redaction.domain.records": {"RECORDS": "services.redaction.domain.schema:RECORDS"},
+    "services.redaction.domain.paper_dates": {
+        "is_kept_by_rule": "services.redaction.domain.decisions:is_kept_by_rule"
+    },
+    "services.intake.review.handlers.answers": {
+        name: f"services.intake.review.handlers.checked_texts:{name}"
+        for name in ("on_answer_checked", "on_people_listed", "on_secrets_changed")
+    },
     "shared.text.identifiers": {
         "digits": "_keep_digits",
         "nhs": "passes_nhs_check",
@@ -391,6 +400,7 @@ for _old, _names in _UNUSED.items():
 
 # `import *` from a module with moved names also gave what it imported.
 _IMPORTED_NAMES = {
+    "services.redaction.domain.decisions": ("bisect:bisect_left", "bisect:bisect_right"),
     "services.redaction.handlers.deciding.term_decisions": (
         "services.redaction.domain.records:Edition",
         "services.redaction.handlers.documents.withdrawals:LIVE",
@@ -443,7 +453,11 @@ _IMPORTED_NAMES = {
         "typing:Any",
     ),
     "services.redaction.handlers.rules.name_search": (
+        "collections.abc:Iterator",
+        "contextlib:contextmanager",
         "operator:itemgetter",
+        "shared.domain.errors:Corrupt",
+        "shared.sealed.sealed_text:ignore_destroyed_key",
         "services.redaction.detectors.ner.words:fold_word",
     ),
     "services.redaction.handlers.rules.secret_origins": (

@@ -27,7 +27,7 @@ from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import answers, marks, projections, team_roles
+from services.intake.review.handlers import checked_texts, marks, projections, team_roles
 from services.intake.review.handlers._author_lists import on_author_list_sent
 from services.intake.review.handlers._questioned_copies import on_edition_questioned
 from services.intake.review.handlers.completing import settle_differences
@@ -191,7 +191,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         )
 
     def note_register(event: Event, uow: UnitOfWork) -> None:
-        answers.on_people_listed(event, uow)
+        checked_texts.on_people_listed(event, uow)
         if uow.count(Case, id=event.case, state=CaseState.OPEN):
             settle_differences(event.case, uow, desk)
 
@@ -208,8 +208,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
     return {
         "upload.received": check,
         "register.people-listed": note_register,
-        "secrets.changed": answers.on_secrets_changed,
-        "answer.checked": partial(answers.on_answer_checked, desk=desk),
+        "secrets.changed": checked_texts.on_secrets_changed,
+        "answer.checked": partial(checked_texts.on_answer_checked, desk=desk),
         "schedule.listed": partial(on_schedule_prepared, desk=desk),
         "schedule.prepared": partial(on_schedule_prepared, desk=desk),
         "author-list.sent": on_author_list_sent,

@@ -15,8 +15,8 @@ from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
 from services.redaction.domain.name_choices import RECORDS as NAME_CHOICES
 from services.redaction.domain.papers import UNNAMED, Publisher
 from services.redaction.domain.recipients import RECORDS as RECIPIENTS
-from services.redaction.domain.records import RECORDS as OWN_RECORDS
 from services.redaction.domain.role_records import RECORDS as ROLES
+from services.redaction.domain.schema import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
 from services.redaction.engine import pipeline

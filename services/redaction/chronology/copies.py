@@ -21,11 +21,11 @@ from services.redaction.chronology.when import (
 )
 from services.redaction.domain import sender_marks
 from services.redaction.domain.birth_dates import get_today
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.guesses import join_notes, replace_guesses
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import WITHHELD, is_everything, with_withheld
 from services.redaction.domain.policy import date_style
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.register import DateStyle
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from services.redaction.chronology.when import find_opening_date
 from services.redaction.domain._margins import find_margins
 from services.redaction.domain.crossed_out import list_other_notes
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.senders_words import SendersWords
 

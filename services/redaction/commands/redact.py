@@ -31,11 +31,11 @@ from services.redaction.commands._stop_message import describe_stop, write_messa
 from services.redaction.commands.spool import Spool
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import BY_CASE
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.policy import POLICY_VERSION, date_style
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import EditionKind, PageSource, Reading
 from services.redaction.domain.recognised import (
     list_guesses,

@@ -74,8 +74,8 @@ from services.redaction.detectors.structured.plain_facts import drop_plain_facts
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category, Detect, Findings, Span, stamped
 from shared.system.heap import collector_paused

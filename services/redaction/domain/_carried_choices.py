@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
 from services.redaction.domain._selections import SHOWN, Choice, list_pieces
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 
 

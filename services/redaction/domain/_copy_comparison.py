@@ -16,8 +16,8 @@ from typing import NamedTuple
 
 from services.redaction.domain._approved_copies import CopyContents, Replaced, Shows, WithheldRange
 from services.redaction.domain._same_person import is_same_person
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.policy import Treatment, outdates_dates
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Category
 from shared.domain._closing_reasons import ClosingReason

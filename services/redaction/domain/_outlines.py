@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from services.redaction.domain._record_passages import RecordPassage
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 
 _Box = tuple[float, float, float, float]

@@ -6,8 +6,8 @@ import re
 from collections.abc import Sequence
 
 from services.redaction.domain._paper_days import name_key_day
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.policy import date_style
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import DateStyle, Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk

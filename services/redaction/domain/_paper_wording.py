@@ -16,10 +16,10 @@ from services.redaction.domain._paper_days import gives_day
 from services.redaction.domain.agency_wording import Agency, word_agency_names
 from services.redaction.domain.date_labels import DateLabels
 from services.redaction.domain.day_wording import follows_preposition, write_days
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.labels import without_number
 from services.redaction.domain.policy import date_style
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import list_guesses, overlaps
 from services.redaction.domain.register import DateStyle, Register

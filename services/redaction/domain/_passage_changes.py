@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import (
     EVERY_RELATIVE,
     Passage,
@@ -15,6 +14,7 @@ from services.redaction.domain.passages import (
     is_kept_from,
     names_relative,
 )
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import Register
 from shared.domain.audience import Audience, AudienceKind
 

@@ -19,8 +19,8 @@ from typing import NamedTuple
 from services.redaction.domain._joined_blocks import ENTRY_OPENING, list_joined
 from services.redaction.domain._margins import find_margins
 from services.redaction.domain.anchored import _lies_in, _list_hanging
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_diagrams, list_notes
 from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading, SpotKind
 

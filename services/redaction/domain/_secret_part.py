@@ -7,7 +7,7 @@ notes, which would be withheld or asked about for them. So they are left out, bu
 from __future__ import annotations
 
 from services.redaction.domain._record_passages import RecordPassage
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from shared.text.sentences import split_sentences
 from shared.text.words import LETTER_WORD
 

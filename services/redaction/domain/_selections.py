@@ -9,8 +9,8 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import TO_THE_END
+from services.redaction.domain.ranges import Covered
 
 Range = tuple[int, int]
 SHOWN = "shown"

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 from operator import attrgetter
 
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes, list_pictures
 from services.redaction.domain.reading import Block, BlockKind, Reading, Spot, SpotKind, Word
 

@@ -8,8 +8,7 @@ from dataclasses import dataclass, replace
 from itertools import pairwise
 
 from services.redaction.domain._backdrops import find_words_on_backdrop
-from services.redaction.domain.decisions import Covered
-from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Region
 from services.redaction.domain.spans import Replacement

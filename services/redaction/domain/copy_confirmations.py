@@ -10,8 +10,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from services.redaction.domain.decisions import Covered
-from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.second_reading import CopyConfirmation
 from shared.domain.audience import Audience, AudienceKind
 

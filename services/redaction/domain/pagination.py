@@ -11,7 +11,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading
 
 A4 = (595.0, 842.0)

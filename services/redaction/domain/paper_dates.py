@@ -7,9 +7,10 @@ from dataclasses import replace
 from datetime import date, datetime
 
 from services.redaction.domain._paper_days import gives_day
-from services.redaction.domain.decisions import BY_RULES, Covered, span_of
+from services.redaction.domain.decisions import BY_RULES, span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import replacements
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
@@ -21,11 +22,6 @@ def is_unchosen(mark: Proposal) -> bool:
     """Whether a date or an age has the state that a rule gave it."""
     by_rule = not mark.decided_by and mark.detector not in {BY_HAND, BY_SENDER}
     return mark.category in BY_RULES and by_rule and mark.state is not ProposalState.OPEN
-
-
-def is_kept_by_rule(mark: Proposal) -> bool:
-    """Whether it is a paper's month, age or ordinary word, about which nobody is asked."""
-    return mark.state is ProposalState.REJECTED and not mark.decided_by and bool(mark.decided_at)
 
 
 def is_ordinary_date(mark: Proposal) -> bool:

@@ -18,10 +18,10 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import partial
 
-from services.redaction.domain.decisions import Covered, as_answered, span_of
+from services.redaction.domain.decisions import as_answered, is_kept_by_rule, span_of
 from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.policy import Treatment, date_style, is_own, treatment
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import DateStyle, Register
 from services.redaction.domain.spans import BY_SENDER, Category, Span

@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from services.redaction.domain._margins import mask_page_number
 from services.redaction.domain._selections import list_pieces
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Spot, SpotKind, Word
 from services.redaction.domain.spans import Replacement

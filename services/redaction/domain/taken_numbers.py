@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import BY_HAND, Category
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import is_everything
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement, Span
 from shared.domain.taken_out import TakenOut
 

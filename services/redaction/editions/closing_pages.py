@@ -9,10 +9,10 @@ from itertools import groupby
 
 from PIL import Image
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.page_changes import PageChanges, Written
 from services.redaction.domain.page_remarks import list_comment_places
 from services.redaction.domain.pagination import A4
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Block, BlockKind, EditionKind, Reading
 from services.redaction.domain.spans import Replacement

@@ -6,8 +6,8 @@ from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.formatting import DrawnShape
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_diagrams
 from services.redaction.domain.reading import BlockKind, Reading
 from services.redaction.domain.spans import Replacement

@@ -7,9 +7,9 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby, pairwise
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.formatting import ALL_SIDES, ParagraphStyle
 from services.redaction.domain.passages import WITHHELD
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement

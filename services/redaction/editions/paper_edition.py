@@ -10,8 +10,8 @@ import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.papers import Opening, Paper
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.content import Node

@@ -11,8 +11,8 @@ from dataclasses import replace
 from itertools import groupby
 from operator import attrgetter
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import WITHHELD
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
 from services.redaction.domain.running_margins import RunningMargins
 from services.redaction.domain.spans import Replacement

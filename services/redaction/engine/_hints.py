@@ -12,10 +12,11 @@ from enum import StrEnum
 
 from services.redaction.detectors.tables import topics
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
-from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.decisions import span_of
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.policy import is_own, labelled
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState

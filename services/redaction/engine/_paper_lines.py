@@ -22,13 +22,14 @@ from services.redaction.domain._paper_days import (
     name_key_day,
 )
 from services.redaction.domain.birth_dates import QUESTIONS
-from services.redaction.domain.decisions import Covered, in_doubt, matches_register
+from services.redaction.domain.decisions import in_doubt, matches_register
 from services.redaction.domain.generic import GENERIC
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.kinship import select_kin
 from services.redaction.domain.labels import normal
 from services.redaction.domain.overlap import DETAILS, PEOPLE
 from services.redaction.domain.paper_selections import is_selection
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, Category

@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import Category, Span

@@ -12,8 +12,8 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.pagination import Pagination
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.engine import pipeline

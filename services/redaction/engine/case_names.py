@@ -19,9 +19,9 @@ from services.redaction.detectors.structured._same_numbers import (
     list_open_places,
 )
 from services.redaction.detectors.text.keyword_index import finished
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import BY_CASE
 from services.redaction.domain.overlap import LISTED, PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.recognised import overlaps
 from services.redaction.domain.register import Register

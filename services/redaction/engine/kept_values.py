@@ -10,10 +10,11 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from functools import lru_cache
 
-from services.redaction.domain.decisions import Covered, accepted_spans, matches_register
+from services.redaction.domain.decisions import accepted_spans, matches_register
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import with_withheld
 from services.redaction.domain.policy import may_stay, replacements
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import Register, dump_register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement

@@ -13,11 +13,10 @@ from dataclasses import dataclass
 from itertools import pairwise
 from typing import Literal, NamedTuple
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.guesses import replace_guesses
 from services.redaction.domain.papers import Opening, Paper
 from services.redaction.domain.passages import WITHHELD
-from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reader_notes import list_diagrams, list_notes
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement

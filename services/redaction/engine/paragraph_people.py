@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from services.redaction.detectors.registered.name_fit import describe_entry
 from services.redaction.detectors.tables import cues, heads, topics
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.kinship import name_kin
 from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import EntryKind, Register
 from services.redaction.domain.roles import is_professional
 from services.redaction.domain.spans import Category, Span

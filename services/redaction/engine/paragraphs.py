@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.file_sentences import split_paragraph
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_diagrams
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.residual import BY_PARAGRAPH, Risk, RiskKind

@@ -25,7 +25,7 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.dictionary import load_words
 from services.redaction.detectors.tables.function_words import ADVERBS, ENGLISH, OPENERS
 from services.redaction.detectors.tables.word_names import CARRY_ON
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Reading

@@ -11,7 +11,7 @@ from typing import Any, Self
 
 from PIL import Image
 
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.spans import Replacement

@@ -13,7 +13,7 @@ from heapq import nlargest
 from itertools import chain
 from typing import NamedTuple
 
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.secret_records import Wording
 from services.redaction.engine.secret_matching import list_stems
 from shared.text.sentences import split_sentences

@@ -24,8 +24,8 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
 from services.redaction.detectors.tables.function_words import ENGLISH
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.secret_records import (
     Match,
     PassageHashes,

@@ -14,10 +14,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 
-from services.redaction.domain.decisions import Covered, as_answered, span_of
+from services.redaction.domain.decisions import as_answered, span_of
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.policy import labelled
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register import EntryKind, Register

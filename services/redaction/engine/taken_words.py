@@ -35,8 +35,9 @@ from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.structured._same_numbers import is_identifier, reads_as_quantity
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.domain import earlier_text
-from services.redaction.domain.decisions import Covered, list_covering
+from services.redaction.domain.decisions import list_covering
 from services.redaction.domain.overlap import DETAILS, PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.senders_words import SendersWords
 from services.redaction.domain.spans import BY_EVERYDAY, Span

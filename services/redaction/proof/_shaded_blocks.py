@@ -5,10 +5,9 @@ from __future__ import annotations
 from PIL import Image, ImageOps
 
 from services.redaction.proof import ocr
-from services.redaction.proof.morphology import Box, above, connected_components, opening
+from services.redaction.proof.morphology import Box, above, connected_components, opening, paper_of
 from services.redaction.proof.ocr import _put_on_white
 from services.redaction.proof.placed_words import Cut
-from services.redaction.proof.sameness import paper_of
 
 _SHADED = 24  # levels darker than paper
 _STROKE, _LEAST_HIGH, _LEAST_WIDE = 3, 20, 80  # pixels: half of a bold stroke, and a name

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence  # noqa: F401 - a relea
 from dataclasses import dataclass
 from itertools import pairwise
 
-from PIL import Image, ImageChops  # noqa: F401 - a released name
+from PIL import Image, ImageChops, ImageDraw, ImageFilter  # noqa: F401 - a released name
 
 Box = tuple[int, int, int, int]
 _SMALL = 160  # points: enough to tell a degree
@@ -135,3 +135,13 @@ def _measure_axis(box: Box, moments: dict[str, float]) -> Component:
     apart = math.hypot(xx - yy, 2 * moments["mu11"])
     slant = abs(math.degrees(math.atan2(2 * moments["mu11"], xx - yy))) / 2
     return Component(box, slant, math.sqrt((xx + yy + apart) / (xx + yy - apart)))
+
+
+_PALEST_PAPER = 150
+
+
+def paper_of(shown: Image.Image) -> int | None:
+    """Of a page as it is shown, the commonest shade if that is light. None if it is not paper."""
+    counts = shown.histogram()
+    paper = max(range(256), key=counts.__getitem__)
+    return paper if paper >= _PALEST_PAPER else None

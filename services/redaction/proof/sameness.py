@@ -21,14 +21,13 @@ from dataclasses import dataclass
 from PIL import Image, ImageChops, ImageDraw, ImageFilter
 
 from services.redaction.proof.evidence import Seen
-from services.redaction.proof.morphology import Box, spans
+from services.redaction.proof.morphology import Box, paper_of, spans
 
 _FEW_SHADES = 8  # a page kept in so few is compared exactly, after the source is put in them
 _CODED = 80  # levels: what a lossy coding may change at a point
 _CODED_MEAN = 8  # and on the mean of a block
 _BLOCK = 8
 _BLACK, _WHITE = 40, 240  # nobody tells these from black and white
-_PALEST_PAPER = 150
 _INK = 44  # levels darker or lighter than the paper
 _MARK = 16  # where the page is not the source's: a mask is one shade
 _STROKE, _HALO = 3, 5  # pixels: thicker than twice is an area; its edges, and those of dark ink
@@ -122,13 +121,6 @@ def pale_letters(cut: Image.Image, paper: int) -> Image.Image | None:
     near = ImageChops.lighter(solid, dark).filter(ImageFilter.BoxBlur(_HALO)).point(_ANY)
     strokes = ImageChops.subtract(any_ink, near)
     return ImageChops.invert(strokes) if strokes.histogram()[255] >= _STROKES else None
-
-
-def paper_of(shown: Image.Image) -> int | None:
-    """The commonest shade where that is light; None for a page that is not paper."""
-    counts = shown.histogram()
-    paper = max(range(256), key=counts.__getitem__)
-    return paper if paper >= _PALEST_PAPER else None
 
 
 def _left(word: Seen) -> float:

@@ -25,7 +25,7 @@ from PIL import Image, ImageChops
 from services.redaction.proof import ocr
 from services.redaction.proof.evidence import Evidence, Seen
 from services.redaction.proof.memo import make_key
-from services.redaction.proof.morphology import Box
+from services.redaction.proof.morphology import Box, paper_of
 from services.redaction.proof.pdf_bytes import pdf_bytes
 from services.redaction.proof.pdf_raw import names
 from services.redaction.proof.sameness import (
@@ -34,7 +34,6 @@ from services.redaction.proof.sameness import (
     cut_of,
     lines_of,
     pale_letters,
-    paper_of,
     sample,
 )
 from services.redaction.proof.search import View

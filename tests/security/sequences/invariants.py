@@ -8,7 +8,8 @@ from unittest.mock import patch
 
 from services.redaction._cache import Cache
 from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.records import Edition, Passage, Proposal, Review
+from services.redaction.domain.passages import Passage
+from services.redaction.domain.records import Edition, Proposal, Review
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.reading.outdated_copies import _renew_file
 from services.redaction.handlers.rules.reconciling import reconcile_case

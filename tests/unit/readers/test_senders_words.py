@@ -13,7 +13,7 @@ from click.testing import CliRunner
 from services.cli import cli
 from services.redaction.domain import reading_json
 from services.redaction.domain.copies import PagedWords, match_pages
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.register import Register
 from services.redaction.domain.senders_words import SendersWords

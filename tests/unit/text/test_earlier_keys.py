@@ -8,9 +8,9 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain import reading_json
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.policy import labelled
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.register import Register
 from services.redaction.domain.secret_records import Wording

@@ -10,8 +10,8 @@ from services.redaction.detectors.model.word_classes import AGENCY_WORDS
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span
 
 _WORD = r"[A-Z][A-Za-z'-]{1,30}+"

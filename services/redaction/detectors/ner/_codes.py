@@ -19,9 +19,9 @@ from services.redaction.detectors.cells.rows import Range, rows_of
 from services.redaction.detectors.ner._judging import as_possible_name
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import is_everyday
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DROP_BELOW, LISTED
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Span
 
 _INITIALS = "letters_for_people"

@@ -37,9 +37,9 @@ from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.form_words import FORM_WORDS
 from services.redaction.detectors.tables.heads import FIELDS, PLAIN
 from services.redaction.detectors.text._gaps import Gap, Gaps
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, moved
 from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -29,9 +29,9 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.text.field_names import words_of
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import DETAILS, DROP_BELOW, PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -25,8 +25,8 @@ from services.redaction.detectors.ner.words import is_everyday, is_given_name
 from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.text._gaps import Gaps
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span
 from shared.text.folding import fold_word

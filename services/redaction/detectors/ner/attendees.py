@@ -24,9 +24,9 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.vocabulary import listed
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.name_forms import name_form, shortens
 from services.redaction.domain.overlap import PEOPLE, moved
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import Span, stamped
 

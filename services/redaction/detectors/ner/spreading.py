@@ -36,9 +36,9 @@ from services.redaction.detectors.structured._same_numbers import find_numbers, 
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -13,8 +13,8 @@ import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.overlap import DROP_BELOW, LISTED, READ_BY_SOME
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import BY_HAND, BY_NUMBER, Category, Reason, Span, made_by
 
 IDENTIFIERS = frozenset({

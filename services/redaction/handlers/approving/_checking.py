@@ -14,7 +14,8 @@ from dataclasses import replace
 from services.redaction.domain._selection_records import Selection, SelectionState
 from services.redaction.domain._selections import Choice, list_pieces
 from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.decisions import Covered, require_other_person
+from services.redaction.domain.decisions import require_other_person
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, ReviewState
 from services.redaction.domain.residual import Risk

@@ -17,8 +17,8 @@ from services.redaction.domain._selections import (
     write_choices,
 )
 from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Edition, Review, ReviewState
 from services.redaction.engine._hints import Hint
 from services.redaction.handlers.approving._relatives_record import (

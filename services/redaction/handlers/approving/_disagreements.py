@@ -12,8 +12,8 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from services.redaction.domain.decisions import is_kept_by_rule
 from services.redaction.domain.likeness import Compared, Seen, Visible, visible_elsewhere
-from services.redaction.domain.paper_dates import is_kept_by_rule
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving._opened_readings import OpenedReadings

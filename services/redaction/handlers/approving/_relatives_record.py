@@ -19,9 +19,9 @@ from services.redaction.domain._selections import (
     list_unchosen,
     parse_choices,
 )
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import LEFT_OUT, concerns
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Proposal, Review
 from services.redaction.domain.register import Register

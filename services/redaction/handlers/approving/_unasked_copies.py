@@ -17,14 +17,13 @@ from services.redaction.domain.records import CaseRegister, Edition, Item
 from services.redaction.handlers.approving._told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.allocation import choose_recipients
 from services.redaction.handlers.approving.work_queue import list_case_work
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.reading.destroyed_files import list_destroyed
 from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules._older_selections import find_asked
 from services.redaction.handlers.rules.closing import list_copies, name_copies
-from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience

@@ -14,9 +14,9 @@ from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.agency_wording import Agency
 from services.redaction.domain.anchored import list_anchored
 from services.redaction.domain.boxes import place_boxes
-from services.redaction.domain.decisions import Covered, accepted_spans, span_of
-from services.redaction.domain.paper_dates import is_kept_by_rule
+from services.redaction.domain.decisions import accepted_spans, is_kept_by_rule, span_of
 from services.redaction.domain.passages import concerns
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (

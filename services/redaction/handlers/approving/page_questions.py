@@ -9,9 +9,9 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Collection, Iterator, Sequence
 
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading, SpotKind
 from services.redaction.domain.records import Item, RiskAnswer, Spot, SpotState
 from services.redaction.domain.residual import Risk, RiskKind

@@ -13,7 +13,7 @@ from services.redaction.domain._selections import (
     list_pieces,
     write_choices,
 )
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Edition, Item
 from services.redaction.domain.taking_back import list_approved, list_still_approved
 from services.redaction.engine._repeated_sentences import (
@@ -23,13 +23,12 @@ from services.redaction.engine._repeated_sentences import (
 )
 from services.redaction.handlers.approving._relatives_record import RelativesRecord
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.case_files import open_text, pass_over
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.documents.stored_register import open_salt
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._copy_records import record_older_copies
 from services.redaction.handlers.rules._left_out import list_labels
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

@@ -12,9 +12,9 @@ from functools import cached_property
 
 from services.redaction.domain import copy_confirmations
 from services.redaction.domain.copy_confirmations import PageContents, is_read_as_copy
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import WITHHELD
 from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Page as PrintedPage
 from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.domain.second_reading import CopyConfirmation

@@ -6,10 +6,11 @@ It is noted when the edition is built, because a schedule opens no document.
 from __future__ import annotations
 
 from services.redaction.domain.comparison import under_boxes
-from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain.decisions import accepted_spans
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import TO_THE_END, WITHHELD, concerns
 from services.redaction.domain.policy import Treatment, replacements, treatment
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Edition, Item, Proposal, Region, Review
 from services.redaction.domain.register import Register

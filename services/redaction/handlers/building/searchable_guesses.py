@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from services.redaction.domain.boxes import find_moved_marks
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.passages import is_everything
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_notes
 from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.recognised import Range, list_guesses, overlaps

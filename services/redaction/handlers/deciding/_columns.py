@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from services.redaction.domain.decisions import Covered, by_hand, relabelled
+from services.redaction.domain.decisions import by_hand, relabelled
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.spans import BY_SENDER, Category
 from services.redaction.engine._table_columns import list_column_cells

@@ -10,8 +10,9 @@ from services.redaction.detectors.base import _without_judge
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain._paper_records import REWORDING, Rewording, name_rewording
 from services.redaction.domain._paper_wording import find_start
-from services.redaction.domain.decisions import Covered, by_hand, proposed, relabelled
+from services.redaction.domain.decisions import by_hand, proposed, relabelled
 from services.redaction.domain.paper_selections import SELECTION_LABEL, Range, widen_selection
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.spans import BY_SENDER, Category, Detect
 from services.redaction.engine._paper_lines import LineKind, PaperFile

@@ -9,8 +9,9 @@ from functools import partial
 from itertools import islice
 from typing import Any
 
-from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.decisions import places_of
 from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     Edition,
     Item,

@@ -17,9 +17,9 @@ from services.redaction.detectors.registered.index import initials_of
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.registered.variants import forms_of
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.linked import LinkedRegister
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -34,7 +34,7 @@ from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.taken_words import Taken, TakenWords
 from services.redaction.engine.verifier_matches import with_disputed
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.case_files import find_files
+from services.redaction.handlers.documents.case_files import find_files, pass_over
 from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.reviews import open_reading
@@ -44,7 +44,6 @@ from services.redaction.handlers.reading.destroyed_files import try_surviving_co
 from services.redaction.handlers.reading.readings import READER, ReadFile, ReadItem, propose
 from services.redaction.handlers.reading.registers import list_readers, save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
-from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from services.redaction.handlers.rules.taken_words import find_index_key
 from shared.ports.unit_of_work import UnitOfWorkFactory

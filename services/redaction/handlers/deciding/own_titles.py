@@ -22,8 +22,8 @@ from services.redaction.chronology.when import (
     read_when,
 )
 from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.file_titles import MAX_TITLE
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import Range
 from services.redaction.domain.reading import Block, BlockKind, Reading
 from services.redaction.domain.recognised import list_guesses, overlaps

@@ -12,10 +12,11 @@ from dataclasses import dataclass
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES
 from services.redaction.domain.case_table import Row
-from services.redaction.domain.decisions import Covered, fingerprint
+from services.redaction.domain.decisions import fingerprint
 from services.redaction.domain.found_names import BY_CASE, FileFindings, derive_key, split_listed
 from services.redaction.domain.name_forms import name_form
 from services.redaction.domain.person_labels import Mention, label_people
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Item, Proposal
 from services.redaction.domain.spans import BY_HAND, SPREAD, Category
 from services.redaction.domain.term_records import WordDecision

@@ -17,8 +17,8 @@ from services.redaction.domain._selections import (
     list_unchosen,
     parse_choices,
 )
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import Passage, add_unchosen, is_asked_afresh
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Review, RiskAnswer

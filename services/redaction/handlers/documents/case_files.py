@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from functools import partial
 
 from services.redaction.domain.reader_notes import Range
@@ -22,6 +23,7 @@ from services.redaction.handlers.documents.by_document import (
 )
 from services.redaction.handlers.documents.reviews import reading_context
 from shared.domain.document_names import name_key_set
+from shared.domain.errors import Corrupt
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
@@ -98,3 +100,17 @@ def list_undecided(case: str, uow: UnitOfWork) -> set[str]:
 def is_source(item: Item) -> bool:
     """Whether a file is destroyed with the case's source documents; a review's paper is not."""
     return name_key_set(item.case, item.document) != item.case
+
+
+@contextmanager
+def pass_over(item: Item, document: str = "") -> Iterator[None]:
+    """Skip the work on a file that is destroyed or damaged, so that the case's other files go on.
+
+    Raises Corrupt for a damaged file of ``document``, the one that somebody has asked for.
+    """
+    try:
+        with ignore_destroyed_key():
+            yield
+    except Corrupt:
+        if item.document == document:
+            raise

@@ -14,7 +14,8 @@ from datetime import datetime
 from secrets import token_hex
 from typing import Any, NamedTuple, cast
 
-from services.redaction.domain.records import RECORDS, CaseRegister, Edition, EditionState
+from services.redaction.domain.records import CaseRegister, Edition, EditionState
+from services.redaction.domain.schema import RECORDS
 from shared.observe.changes import expecting_no_change
 from shared.ports.clock import Clock
 from shared.ports.records import ChangeToken

@@ -11,10 +11,10 @@ from services.redaction.domain._selections import Choice, parse_choices, write_c
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.taking_back import list_still_approved
 from services.redaction.handlers.documents._selections import list_passages, start_selection
+from services.redaction.handlers.documents.case_files import pass_over
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading._file_tree import READER, ReadItem
 from services.redaction.handlers.reading._version_before import find_earlier_items
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key

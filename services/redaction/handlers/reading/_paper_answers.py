@@ -12,18 +12,18 @@ from services.redaction.domain._paper_records import Rewording, name_rewording
 from services.redaction.domain.agency_wording import find_agency_names
 from services.redaction.domain.authorship import PARTNERSHIP
 from services.redaction.domain.birth_dates import UNCLEAR, UNCLEAR_IN_PAPER
-from services.redaction.domain.decisions import Covered, places_of
+from services.redaction.domain.decisions import places_of
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.paper_selections import is_selection, list_whole_places
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Item, Proposal, ProposalState, Review
 from services.redaction.domain.register import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Detect, Findings, Span
 from services.redaction.domain.term_records import FOR_CASE
 from services.redaction.handlers.documents.asked_agencies import open_asked_agencies
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.case_files import open_text, pass_over
 from services.redaction.handlers.documents.own_papers import is_paper_file
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.text.sentences import Layout, find_sentence

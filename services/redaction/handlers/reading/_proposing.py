@@ -6,8 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial
 
-from services.redaction.domain.decisions import Covered, fingerprint, proposed
+from services.redaction.domain.decisions import fingerprint, proposed
 from services.redaction.domain.likeness import page_marks, sketch
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_headings import list_reader_headings
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import ItemPrint, Proposal, Spot, SpotState

@@ -20,7 +20,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.secret_records import SecretSearch
 from services.redaction.domain.workbench_records import PageCopy
-from services.redaction.handlers.documents.case_files import list_files
+from services.redaction.handlers.documents.case_files import list_files, pass_over
 from services.redaction.handlers.documents.own_papers import list_altered_papers, reopen_unchosen
 from services.redaction.handlers.documents.stored_register import open_register, own_part
 from services.redaction.handlers.documents.withdrawals import (
@@ -31,7 +31,7 @@ from services.redaction.handlers.reading.ended_versions import supersede
 from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.checked_pages import reopen_unseen
 from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
-from services.redaction.handlers.rules.name_search import index_file, pass_over
+from services.redaction.handlers.rules.name_search import index_file
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry

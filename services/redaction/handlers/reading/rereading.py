@@ -10,12 +10,13 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.decisions import Covered, carry_forward, span_of
+from services.redaction.domain.decisions import carry_forward, span_of
 from services.redaction.domain.former_entries import unregister_unmatched
 from services.redaction.domain.found_names import BY_CASE, FileFindings
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.person_labels import owned
 from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     UNDER_REVIEW,

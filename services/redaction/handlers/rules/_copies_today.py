@@ -25,7 +25,6 @@ from services.redaction.domain._copy_comparison import Question
 from services.redaction.domain._selections import list_pieces
 from services.redaction.domain.boxes import get_label
 from services.redaction.domain.decisions import (
-    Covered,
     accepted_spans,
     in_doubt,
     is_identified,
@@ -42,6 +41,7 @@ from services.redaction.domain.passages import (
     is_asked_afresh,
 )
 from services.redaction.domain.policy import Treatment, is_own, treatment
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     Item,
@@ -67,7 +67,7 @@ from services.redaction.handlers.documents._selections import (
     list_passages,
 )
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.reviews import current_items, open_reading
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withheld_passages import passages_of
@@ -76,7 +76,6 @@ from services.redaction.handlers.rules._passage_questions import find_hints
 from services.redaction.handlers.rules._typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.case_rules import load_kept_marks
 from services.redaction.handlers.rules.found_names import list_late_names
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._wrong_child import TWIN_REASONS
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork

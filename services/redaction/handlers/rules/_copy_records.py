@@ -9,7 +9,7 @@ from dataclasses import replace
 from services.redaction.domain._approved_copies import ApprovedCopy, CopyContents
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.records import CaseRegister, Edition, Item, Review
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.decision_hashes import is_as_approved, is_requesters_copy
 from services.redaction.handlers.documents.kept_values import shows_unexplained_value
 from services.redaction.handlers.documents.labels import open_labels, with_labels
@@ -19,7 +19,6 @@ from services.redaction.handlers.rules._copies_today import CopyToday, DocumentT
 from services.redaction.handlers.rules._copy_stamps import stamp_case, stamp_documents
 from services.redaction.handlers.rules._older_selections import count_as_chosen
 from services.redaction.handlers.rules.left_out_labels import add_new_labels
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain._closing_reasons import ClosingReason
 from shared.domain.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork

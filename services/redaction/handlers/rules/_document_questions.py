@@ -15,8 +15,8 @@ from services.redaction.domain._selections import (
     list_pieces,
     parse_choices,
 )
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.domain.register import Register

@@ -14,8 +14,9 @@ from typing import NamedTuple
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain._selection_records import LeftOutSentences, Selection, SelectionState
 from services.redaction.domain._selections import FileChoices, list_pieces, parse_choices
-from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.decisions import span_of
 from services.redaction.domain.policy import replacements
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import (
     CaseRegister,

@@ -15,7 +15,7 @@ from services.redaction.domain._selections import (
     parse_choices,
     write_choices,
 )
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.handlers.documents._selections import (
@@ -24,13 +24,12 @@ from services.redaction.handlers.documents._selections import (
     start_selection,
     store_selection,
 )
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.rules._copies_today import OpenedCase
 from services.redaction.handlers.rules._document_questions import list_older_answers
 from services.redaction.handlers.rules._passage_questions import list_older_questions
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.domain.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key

@@ -11,16 +11,13 @@ from dataclasses import dataclass, replace
 
 from services.redaction.domain._paper_days import name_key_day
 from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import Covered, span_of
+from services.redaction.domain.decisions import is_kept_by_rule, span_of
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.paper_dates import (
-    is_kept_by_rule,
-    is_ordinary_date,
-    select_as_written,
-)
+from services.redaction.domain.paper_dates import is_ordinary_date, select_as_written
 from services.redaction.domain.papers import Opening, Paper
 from services.redaction.domain.policy import Treatment, may_stay, treatment
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import EditionKind, Reading
 from services.redaction.domain.records import (
     CaseRegister,
@@ -40,7 +37,7 @@ from services.redaction.engine._paper_lines import DATES, HiddenName, PaperFile
 from services.redaction.handlers.documents._record_dates import apply_to_file
 from services.redaction.handlers.documents.authorship import addressee_of
 from services.redaction.handlers.documents.by_document import find_proposals
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.recipients import PROFESSIONALS, CaseRecipients
 from services.redaction.handlers.documents.reviews import current_items, open_reading
@@ -49,7 +46,6 @@ from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.rules._record_names import select_named_in_records
 from services.redaction.handlers.rules.case_rules import OF_WORK, CaseRules
-from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.audience import Audience, AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, REPORT

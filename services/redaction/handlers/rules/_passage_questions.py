@@ -14,10 +14,11 @@ from dataclasses import dataclass, replace
 from services.redaction.domain._carried_choices import describe_passage
 from services.redaction.domain._record_passages import PassageKind, RecordPassage
 from services.redaction.domain._selections import list_pieces
-from services.redaction.domain.decisions import Covered, accepted_spans
+from services.redaction.domain.decisions import accepted_spans
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.pagination import Pagination
 from services.redaction.domain.passages import TO_THE_END
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import PageSource, Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register import Register

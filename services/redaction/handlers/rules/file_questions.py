@@ -12,9 +12,9 @@ from typing import cast
 
 from services.redaction.domain._paper_questions import ask_about_paper
 from services.redaction.domain.comparison import under_boxes
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.labels import Labeller
 from services.redaction.domain.paper_dates import is_unasked_date, select_as_written
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Proposal, Region
 from services.redaction.domain.register import Register

@@ -16,7 +16,7 @@ from itertools import chain
 from typing import NamedTuple
 
 from services.redaction.detectors.structured._same_numbers import IDENTIFIERS
-from services.redaction.domain.decisions import Covered, list_covering
+from services.redaction.domain.decisions import list_covering
 from services.redaction.domain.found_names import (
     BY_CASE,
     FileFindings,
@@ -25,6 +25,7 @@ from services.redaction.domain.found_names import (
 )
 from services.redaction.domain.overlap import PEOPLE
 from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,

@@ -9,10 +9,9 @@ from services.redaction.domain._selections import parse_choices
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Review, ReviewState
 from services.redaction.engine._repeated_sentences import split_entries
-from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.rules._left_out import hash_selection, stamp_labels
-from services.redaction.handlers.rules.name_search import pass_over
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

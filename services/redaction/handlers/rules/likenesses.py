@@ -16,19 +16,23 @@ from typing import NamedTuple
 from PIL import Image
 
 from services.redaction._cache import MINUTE, Cache
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import SpotKind
 from services.redaction.domain.records import Item, Spot
 from services.redaction.domain.secret_records import Likeness, Secret, SecretHit, SecretKind
 from services.redaction.domain.senders_words import blank_notes
 from services.redaction.domain.terms import derive_id
 from services.redaction.engine.retellings import Ranking, Sentence, Stemmed, stem_sentences
-from services.redaction.handlers.documents.case_files import SEARCHER, list_files, open_noted_text
+from services.redaction.handlers.documents.case_files import (
+    SEARCHER,
+    list_files,
+    open_noted_text,
+    pass_over,
+)
 from services.redaction.handlers.documents.own_papers import is_paper_file
 from services.redaction.handlers.documents.reviews import open_reading, source_context
 from services.redaction.handlers.rules.case_secrets import open_wordings
-from services.redaction.handlers.rules.name_search import pass_over
 from services.redaction.handlers.rules.secret_files import WHOLE_FILE
 from services.redaction.handlers.rules.secret_origins import list_withheld
 from services.redaction.handlers.rules.secret_search import list_unsearched

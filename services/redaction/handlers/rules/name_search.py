@@ -7,8 +7,7 @@ such a document: its file is noted as ``waiting``, and ``found_names`` asks the 
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
-from contextlib import contextmanager
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, partial
 from itertools import chain
@@ -60,6 +59,7 @@ from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import (
     is_source,
     list_files,
+    pass_over,
 )
 from services.redaction.handlers.documents.parsed_readings import compute_once
 from services.redaction.handlers.documents.reviews import open_reading
@@ -71,11 +71,9 @@ from services.redaction.handlers.rules.due_files import hash_search, is_derived,
 from services.redaction.handlers.rules.found_names import CaseNames
 from services.redaction.handlers.rules.taken_words import find_index_key, open_index_key
 from services.redaction.handlers.rules.word_rules import WordRules
-from shared.domain.errors import Corrupt
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
-from shared.sealed.sealed_text import ignore_destroyed_key
 
 SEARCHER = Actor("redaction", "find-names")
 _OUTDATED = "outdated"
@@ -310,20 +308,6 @@ def describe_older_files(
         with pass_over(item, document):
             uow = units()
             commit_with_retry(partial(index_file, item, uow, vault), uow)
-
-
-@contextmanager
-def pass_over(item: Item, document: str = "") -> Iterator[None]:
-    """Skip the work on a file that is destroyed or damaged, so that the case's other files go on.
-
-    Raises Corrupt for a damaged file of ``document``, the one that somebody has asked for.
-    """
-    try:
-        with ignore_destroyed_key():
-            yield
-    except Corrupt:
-        if item.document == document:
-            raise
 
 
 def index_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:

@@ -39,12 +39,13 @@ from services.redaction.handlers.documents.by_document import (
     find_proposals,
     keep_with_case,
 )
+from services.redaction.handlers.documents.case_files import pass_over
 from services.redaction.handlers.documents.labels import open_labels, proposal_labels, with_labels
 from services.redaction.handlers.documents.reopenings import note_reopening
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import open_register, open_salt
 from services.redaction.handlers.rules.case_terms import NotedFile, load_files, store_words
-from services.redaction.handlers.rules.name_search import SEARCHER, pass_over
+from services.redaction.handlers.rules.name_search import SEARCHER
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

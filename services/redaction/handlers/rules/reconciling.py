@@ -40,6 +40,7 @@ from services.redaction.handlers.documents.case_files import (
     list_documents,
     list_files,
     list_undecided,
+    pass_over,
 )
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.stored_register import open_salt
@@ -70,7 +71,7 @@ from services.redaction.handlers.rules.following import follow_rules
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
 from services.redaction.handlers.rules.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.name_changes import note_name_changes
-from services.redaction.handlers.rules.name_search import index_file, pass_over, search_file
+from services.redaction.handlers.rules.name_search import index_file, search_file
 from services.redaction.handlers.rules.namesakes import follow_namesakes
 from services.redaction.handlers.rules.older_decisions import (
     adopt_older_decisions,

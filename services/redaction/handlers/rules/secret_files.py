@@ -10,9 +10,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 
 from services.redaction.domain.anchored import list_anchored
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.parts import Range, find_parts_inside
 from services.redaction.domain.passages import TO_THE_END, Passage
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Item, Review
 from services.redaction.domain.secret_records import Secret, SecretPlace

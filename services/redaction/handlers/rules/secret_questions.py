@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction.domain import earlier_text
-from services.redaction.domain.decisions import BY_RULES, Covered, accepted_spans
+from services.redaction.domain.decisions import BY_RULES, accepted_spans
 from services.redaction.domain.found_names import FileFindings
 from services.redaction.domain.overlap import resolve
 from services.redaction.domain.passages import (
@@ -20,6 +20,7 @@ from services.redaction.domain.passages import (
     is_everything,
 )
 from services.redaction.domain.policy import Treatment, is_own, treatment
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Item, Proposal, ProposalState, RiskAnswer
 from services.redaction.domain.register import Register
 from services.redaction.domain.residual import Risk, RiskKind, make_risk

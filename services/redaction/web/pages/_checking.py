@@ -12,8 +12,8 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
 from services.redaction.domain._selections import Choice
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import LEFT_OUT
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Page
 from services.redaction.domain.residual import DOUBTS, Answer, Risk, RiskKind, residual_risks
 from services.redaction.handlers.approving import _checking as checking

@@ -24,8 +24,8 @@ from services.redaction.domain._selections import (
     list_pieces,
     parse_choices,
 )
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.passages import EVERY_RELATIVE, LEFT_OUT, REASONS
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import ReviewState
 from services.redaction.handlers.approving import _choosing as choosing
 from services.redaction.handlers.approving._checking import find_what_reader_left_out, open_note

@@ -13,12 +13,12 @@ from services.redaction.domain._paper_days import may_be_coming
 from services.redaction.domain._paper_wording import find_start
 from services.redaction.domain.birth_dates import DATE_AND_AGE
 from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.decisions import Covered, in_doubt, span_of
+from services.redaction.domain.decisions import in_doubt, span_of
 from services.redaction.domain.file_sentences import split_paragraph
 from services.redaction.domain.groups import NAMED
 from services.redaction.domain.paper_dates import is_unasked_date
 from services.redaction.domain.paper_selections import is_selection
-from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading import Block, BlockKind
 from services.redaction.domain.records import CaseRegister, Item, Proposal, ProposalState, Review
 from services.redaction.domain.spans import BY_SENDER, Replacement

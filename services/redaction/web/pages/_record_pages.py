@@ -12,9 +12,9 @@ from flask import request, url_for
 from services.redaction.domain._outlines import Outline, list_outlines, list_word_boxes
 from services.redaction.domain._record_passages import PassageKind
 from services.redaction.domain._selections import list_pieces
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.formatting import DrawnShape
 from services.redaction.domain.passages import REASONS
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_diagrams, list_pictures
 from services.redaction.domain.reading import Page
 from services.redaction.domain.records import Item

@@ -8,8 +8,8 @@ from urllib.parse import urlencode
 from flask import Blueprint, render_template, request
 
 from services.redaction.domain._approved_copies import ApprovedCopy, CopyContents
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.guesses import replace_guesses
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Reading
 from services.redaction.domain.records import Edition, EditionState, Item
 from services.redaction.domain.spans import Replacement

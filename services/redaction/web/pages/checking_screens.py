@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from services.redaction.domain._outlines import list_outlines
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.handlers.approving._checking import IN_COPY, Checking
 from services.redaction.handlers.approving._relatives_record import Position
 from services.redaction.handlers.building.copy_reading import CopyToRead

@@ -8,8 +8,8 @@ from typing import NamedTuple
 from flask import request
 
 from services.redaction.domain._paper_wording import find_start
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.paper_selections import Range, find_at, list_whole_places
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reader_notes import list_pictures
 from services.redaction.domain.records import Proposal
 from services.redaction.handlers.deciding._rewording import Typed, WordingChecker, mark_selection

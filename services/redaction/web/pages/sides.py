@@ -8,10 +8,9 @@ from typing import Any
 
 from services.redaction.domain.boxes import find_moved_marks
 from services.redaction.domain.comparison import Piece, Sides, differences, under_boxes
-from services.redaction.domain.decisions import Covered
 from services.redaction.domain.looks import Look
 from services.redaction.domain.pagination import Pagination, ShownPage
-from services.redaction.domain.ranges import merge_ranges
+from services.redaction.domain.ranges import Covered, merge_ranges
 from services.redaction.domain.reading import Block, Reading
 from services.redaction.domain.records import Item, ProposalState, Region, SpotState
 from services.redaction.domain.spans import Category, Replacement

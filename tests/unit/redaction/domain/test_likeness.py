@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.decisions import Covered, proposed
+from services.redaction.domain.decisions import proposed
 from services.redaction.domain.likeness import (
     NEAR,
     Compared,
@@ -19,6 +19,7 @@ from services.redaction.domain.likeness import (
     sketch,
     visible_elsewhere,
 )
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Page, PageSource, Reading, Word
 from services.redaction.domain.records import Item, ProposalState
 from services.redaction.domain.spans import Category, Reason, Span

@@ -7,7 +7,7 @@ import pytest
 from services.redaction.domain._record_passages import PassageKind, split_passages
 from services.redaction.domain._secret_part import list_secret_ranges
 from services.redaction.domain._selections import EVERYTHING, FileChoices, list_unchosen
-from services.redaction.domain.decisions import Covered
+from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading
 
 _KINDS = {"#": BlockKind.HEADING, "*": BlockKind.LIST_ITEM, "@": BlockKind.PART}
