@@ -204,6 +204,11 @@ MODULES = {
     ),
 }
 
+# A module whose name is now a package's: the module that has its names today. One that begins with
+# a dot lies in that package.
+PACKAGES = {
+}
+
 # Module, by its name of today: {old name: "new name" there, or "module:name" elsewhere}.
 NAMES = {
     "services.redaction.domain.decisions": {"Covered": "services.redaction.domain.ranges:Covered"},

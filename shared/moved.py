@@ -1,7 +1,8 @@
 """Modules and names that moved can still be imported as a release called them.
 
 An old module name gives the very module that has the new one. An old name in a module is looked
-up when it is first asked for, so it costs nothing to those who use the new one.
+up when it is first asked for, so it costs nothing to those who use the new one. A package that has
+taken a module's name gives that module's names in the same way.
 """
 
 from __future__ import annotations
@@ -21,7 +22,8 @@ MODULES = {
     for one in modules.split()
 }
 """The next name of each module that moved."""
-_PARENTS = frozenset(old for old, _ in _moved.MODULES)
+_FORWARDING = frozenset((*(old for old, _ in _moved.MODULES), *_moved.NAMES, *_moved.PACKAGES))
+"""The modules and packages of today that answer to old names."""
 
 
 def present_name(module: str) -> str:
@@ -42,6 +44,10 @@ def _forward(module: ModuleType, names: Mapping[str, str]) -> None:
             return getattr(importlib.import_module(home) if home else module, now)
         if f"{module.__name__}.{name}" in MODULES:
             return importlib.import_module(f"{module.__name__}.{name}")
+        if former := _find_former_module(module, name):
+            if name == "__all__" and not hasattr(former, name):
+                return [public for public in vars(former) if not public.startswith("_")]
+            return getattr(former, name)
         if name == "__all__" and names:  # for `import *`
             return [*(one for one in vars(module) if not one.startswith("_")), *names]
         if own:
@@ -49,6 +55,18 @@ def _forward(module: ModuleType, names: Mapping[str, str]) -> None:
         raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
 
     vars(module)["__getattr__"] = old_name
+
+
+def _find_former_module(package: ModuleType, name: str) -> ModuleType | None:
+    """Return the module that had this package's name, unless ``name`` is the package's own."""
+    former = _moved.PACKAGES.get(package.__name__)
+    if former is None or (name.startswith("__") and name != "__all__"):
+        return None
+    # Python asks for the attribute before it imports a module of the package. Loading the former
+    # module for that could start a circle of imports.
+    if PathFinder.find_spec(f"{package.__name__}.{name}", package.__path__):
+        return None
+    return importlib.import_module(former, package.__name__)
 
 
 class _Alias:
@@ -85,9 +103,7 @@ class _Finder:
             package = sys.modules.get(now.rpartition(".")[0])
             if name in MODULES or (package and PathFinder.find_spec(now, package.__path__)):
                 return ModuleSpec(name, _Alias())  # type: ignore[arg-type]
-        elif (name in _moved.NAMES or name in _PARENTS) and (
-            spec := PathFinder.find_spec(name, path)
-        ):
+        elif name in _FORWARDING and (spec := PathFinder.find_spec(name, path)):
             spec.loader = _Forwarding(spec.loader)  # type: ignore[assignment]
             return spec
         return None
