@@ -27,7 +27,7 @@ from benchmarks.case.papers import Paper
 from benchmarks.case.review import Review
 from benchmarks.page import PAGE, PROJECT, describe_run, write_section
 from benchmarks.speed.report import Row, table
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 
 _PAUSE = 0.2  # seconds between two requests
 _IDLE_ROUNDS, _QUICK_ROUNDS = 60, 10

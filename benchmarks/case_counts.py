@@ -28,7 +28,7 @@ from benchmarks.case.server import UNBUILT
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed.report import format_cells
 from services.commands.demo.command import players
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from tests.chromium import CHROMIUM
 
 CASES: dict[str, Callable[[], tuple[Register, Sequence[Paper]]]] = {

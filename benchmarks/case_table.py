@@ -22,8 +22,8 @@ from benchmarks.case.measure import make_case, read_case, serve_folder, wait_unt
 from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
 from benchmarks.speed.cost import spent
 from benchmarks.speed.report import Row, table
-from services.commands.demo.client import Player, StoryError
 from services.commands.demo.command import players
+from services.commands.demo.stories.client import Player, StoryError
 
 _LOTS, _RUNS = 10, 5
 _AS_TEXT = " The words of each file were sent as a text file, which costs less to read."

@@ -24,9 +24,9 @@ from pathlib import Path
 
 from benchmarks.page import PAGE, describe_run, write_section
 from benchmarks.speed.report import Row, table
-from services.commands.demo import cast, client
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories import cast, client
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import Story
 from services.redaction.chronology import tables
 from services.redaction.chronology.copies import copy_of
 from services.redaction.chronology.dating import Dating
@@ -35,13 +35,13 @@ from services.redaction.chronology.lines import lines_of
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import rows_of
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import load_register
-from services.redaction.engine import pipeline
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.readers.host.client import read_document
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.domain.audience import Audience
+from shared.adapters.sandbox.process import ProcessSandbox
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.installations import Lockgate, fresh_settings
 

@@ -23,10 +23,10 @@ from benchmarks.uk_cases.gold import Case, Document, Group, Mark
 from benchmarks.uk_cases.stock import more_stocks
 from services.redaction.detectors.base import unresolved
 from services.redaction.detectors.entities import proper
-from services.redaction.domain.overlap import DROP_BELOW, resolve
-from services.redaction.domain.register import Register
+from services.redaction.domain.detection.overlap import DROP_BELOW, resolve
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Span, stamped
-from services.redaction.engine.verifier_matches import with_disputed
+from services.redaction.engine.detection.verifier_matches import with_disputed
 
 SETS = (*(name for name in HALVES if name != "sealed"), "written", *more_stocks())
 

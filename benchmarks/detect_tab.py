@@ -26,9 +26,9 @@ from benchmarks.speed.cost import cost_of
 from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.model.detector import LearnedDetector
 from services.redaction.detectors.model.weights import decode
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Span
-from services.redaction.engine.verifier_matches import with_disputed
+from services.redaction.engine.detection.verifier_matches import with_disputed
 
 PUBLISHED = """published on the test split, which is neither of these parts:
     fine-tuned Longformer  recall .919  precision .836

@@ -33,12 +33,12 @@ from benchmarks.uk_cases.stock import (
 )
 from benchmarks.uk_cases.written import written_cases
 from services.redaction.detectors.ner.scores import Model
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Span
-from services.redaction.engine.detection import detection
-from shared.domain.audience import Audience, AudienceKind
+from services.redaction.engine.detection.detectors import detection
+from shared.domain.copies.audience import Audience, AudienceKind
 
 TARGETS = {Group.REGISTER: 1.0, Group.DIRECT: 0.98, Group.KEEP: 0.97}
 NAMES = {

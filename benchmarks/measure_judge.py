@@ -28,11 +28,11 @@ from benchmarks.uk_cases.written import written_cases
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.detectors.ner.words import is_given_name
-from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.register import Register
+from services.redaction.domain.detection.overlap import READ_BY_SOME
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category
 from services.redaction.readers.host.client import read_document
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.ports.source import BytesSource
 
 NAMES = {

@@ -28,9 +28,9 @@ from benchmarks.speed import material
 from benchmarks.speed.report import Row, table
 from benchmarks.vault.stores import room_with
 from services.storage.domain.reader_records import IndexState, SearchIndex
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.web.server import make_server
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.sandbox.process import ProcessSandbox
+from shared.web.server.serving import make_server
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import Site, release_of
 
@@ -59,7 +59,7 @@ peak, indexing included, without the sandbox.
 
 def _edition() -> bytes:
     """In a process of its own, whose memory is not the server's."""
-    from services.redaction.editions.text_edition import build_text_edition  # noqa: PLC0415
+    from services.redaction.editions.typeset.text_edition import build_text_edition  # noqa: PLC0415
     from tests.builders.redaction.room import paragraphs  # noqa: PLC0415
 
     lines = list(islice(material.lines(), _LINES))

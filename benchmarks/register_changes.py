@@ -27,7 +27,7 @@ import structlog
 
 from benchmarks.page import PROJECT, describe_run
 from benchmarks.speed.report import Row, format_cells, table
-from services.redaction._cache import Cache
+from services.redaction.cache import Cache
 from services.redaction.domain.records import Edition, EditionState
 from shared.domain.ids import new_id
 from tests.security.sequences.exchange import Exchange

@@ -15,7 +15,7 @@ from pathlib import Path
 
 import pikepdf
 
-from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
+from services.storage.web.downloads.single_pdf import BoundCopy, stream_bound_copies
 from shared.pdf.typesetting import section, typeset
 
 PAGES = 2000

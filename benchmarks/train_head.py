@@ -22,9 +22,9 @@ from benchmarks.uk_cases.gold import Case
 from benchmarks.uk_cases.written import written_cases
 from services.redaction.detectors.ner.scores import BELIEVED
 from services.redaction.ner import published
-from services.redaction.ner._judge import LAYER
 from services.redaction.ner.head import WEIGHTS
 from services.redaction.ner.installed import Installed, find_installed
+from services.redaction.ner.judge import LAYER
 from services.redaction.ner.program import KINDS, apply_softmax, map_labels_to_kinds, open_session
 from services.redaction.ner.scoring import Scorer, _list_first_tokens
 from services.redaction.ner.wordpiece import Vocabulary

@@ -31,8 +31,8 @@ from services.redaction.detectors.ner.words import (
     is_shouted,
 )
 from services.redaction.ner import published
-from services.redaction.ner._judge import LAYER, WEIGHTS, describe_shape
 from services.redaction.ner.installed import find_installed
+from services.redaction.ner.judge import LAYER, WEIGHTS, describe_shape
 from services.redaction.ner.program import open_session
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary

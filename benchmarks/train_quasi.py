@@ -45,7 +45,7 @@ from services.redaction.detectors.model.features import (
 )
 from services.redaction.detectors.model.weights import JUDGMENTS, KINDS, WIDTH, Model, encode
 from services.redaction.detectors.model.weights import NOTES as WRITTEN
-from services.redaction.domain.overlap import resolve
+from services.redaction.domain.detection.overlap import resolve
 from services.redaction.domain.spans import Span
 from shared.text.folding import fold
 

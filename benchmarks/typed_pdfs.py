@@ -24,7 +24,7 @@ from benchmarks.speed import release
 from benchmarks.speed.cost import costing
 from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import format_cells
-from services.redaction.domain.register import dump_register
+from services.redaction.domain.register.entries import dump_register
 
 _RUNS = 3
 _CHILD_SUBREAPER = 36  # of prctl

@@ -24,11 +24,11 @@ from playwright.sync_api import Page, sync_playwright
 from benchmarks.page import PAGE, describe_run, write_section
 from benchmarks.speed import files, material
 from benchmarks.speed.report import Row, table
-from services.commands.demo import cast
-from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import wait_until_up
-from services.commands.demo.story import Story
-from services.redaction.domain.register import dump_register
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import Story
+from services.redaction.domain.register.entries import dump_register
 from tests.chromium import CHROMIUM
 from tests.installations import Lockgate, fresh_settings
 

@@ -1,4 +1,7 @@
-"""The four services, the panel gateway reference receiver, and the one command that runs them."""
+"""The four services, the panel gateway reference receiver, and the one command that runs them.
+
+Start with ``cli.py``.
+"""
 
 from shared.moved import keep_importable
 

@@ -74,9 +74,9 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     from urllib.parse import urlsplit
 
     from services.commands.demo.free_port import free_port
-    from services.commands.demo.people import demo_people, sign_in_lines
-    from services.commands.demo.trial_link import KEY, require_link
-    from services.commands.demo.trial_pages import open_trial
+    from services.commands.demo.stories.people import demo_people, sign_in_lines
+    from services.commands.demo.trial.link import KEY, require_link
+    from services.commands.demo.trial.pages import open_trial
     from services.hosting.embedded import serve
     from shared.settings import load_settings
 
@@ -141,8 +141,8 @@ def setup(
     """
     from services.commands.answers_file import read_answers
     from services.commands.backup.cli import _unlocked
-    from services.commands.setup._restoring import Restore
     from services.commands.setup.command import set_up_site
+    from services.commands.setup.restoring import Restore
 
     given = None
     if restores:
@@ -166,11 +166,11 @@ def upgrade(archive: Path | None, *, back: bool, yes: bool) -> None:
     if back == (archive is not None):
         raise click.UsageError("Give either a release's source archive or --back.")
     if archive is None:
-        from services.commands.upgrade._going_back import go_back
+        from services.commands.upgrade.going_back import go_back
 
         go_back(asks=not yes)
     else:
-        from services.commands.upgrade._command import upgrade_site
+        from services.commands.upgrade.command import upgrade_site
 
         upgrade_site(archive)
 
@@ -279,7 +279,7 @@ def demo(url: str, out: Path, data: Path | None, story: str = "rapid-review") ->
 @click.argument("email")
 def code(email: str) -> None:
     """Print the present sign-in code of a demo person."""
-    from services.commands.demo.people import present_code
+    from services.commands.demo.stories.people import present_code
     from shared.settings import load_settings
 
     click.echo(present_code(load_settings(), email))
@@ -315,7 +315,7 @@ def bring_in(
     """
     from services.commands.answers_file import read_answers
     from services.commands.bring_in import bring_in as send
-    from services.intake.domain.documents import OWN_RECORDS
+    from services.intake.domain.documents.accepted import OWN_RECORDS
 
     if bool(dates) == bool(case):
         raise click.UsageError("Give either --dates or --case.")
@@ -328,7 +328,7 @@ def bring_in(
 def add_demo_people() -> None:
     """Add the people of the demo story and print how they sign in; never where records are real."""
     from services.commands.add_administrator import front_desk
-    from services.commands.demo.people import demo_people, sign_in_lines
+    from services.commands.demo.stories.people import demo_people, sign_in_lines
     from shared.settings import load_settings
 
     settings = load_settings()
@@ -417,7 +417,7 @@ def _password_file_option(command: Any) -> Any:
 
 
 def _sandbox() -> Any:
-    from shared.adapters.sandbox_process import ProcessSandbox
+    from shared.adapters.sandbox.process import ProcessSandbox
     from shared.settings import load_settings
 
     return ProcessSandbox(require_landlock=load_settings().require_landlock)
@@ -431,8 +431,8 @@ def detect(register: Path, file: Any, *, as_json: bool) -> None:
     """Find what identifies somebody in plain text."""
     from services.hosting.name_model import open_name_model
     from services.redaction.detectors.base import spans_to_json
-    from services.redaction.engine.detection import detection
-    from services.redaction.engine.register_import import register_in
+    from services.redaction.engine.detection.detectors import detection
+    from services.redaction.engine.register.importing import register_in
     from shared.settings import load_settings
 
     settings = load_settings()
@@ -450,8 +450,8 @@ def detect(register: Path, file: Any, *, as_json: bool) -> None:
 
 def _text_of(data: bytes) -> str:
     """Text in any encoding that ``redact`` reads, with line feeds as line ends."""
-    from shared.domain.encodings import decode_text
-    from shared.domain.filetypes import text_encoding
+    from shared.domain.file_types.filetypes import text_encoding
+    from shared.domain.file_types.text_encodings import decode_text
 
     encoding = text_encoding(data)
     try:
@@ -543,19 +543,19 @@ def _offline(
 ) -> Run:
     from services.hosting.name_model import open_name_model
     from services.redaction.commands.redact import Run
-    from services.redaction.engine.detection import detection
-    from services.redaction.engine.register_import import register_in
-    from shared.adapters import sandbox_landlock
+    from services.redaction.engine.detection.detectors import detection
+    from services.redaction.engine.register.importing import register_in
     from shared.adapters.clock_system import SystemClock
-    from shared.domain.audience import Audience
-    from shared.domain.encodings import decode_text
+    from shared.adapters.sandbox import landlock
+    from shared.domain.copies.audience import Audience
+    from shared.domain.file_types.text_encodings import decode_text
     from shared.settings import load_settings
 
     settings = load_settings()
     passwords = decode_text(password_file.read_bytes()).splitlines() if password_file else []
     if password_file and not any(passwords):
         raise Invalid("password-file-empty", "The password file is empty. Put one on each line.")
-    if not sandbox_landlock.version():
+    if not landlock.version():
         click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
     jobs = jobs or count_cores()
     return Run(
@@ -579,14 +579,14 @@ def _offline(
 @click.argument("files", nargs=-1, required=True, type=_FILE)
 def verify(register: Path, audience: str | None, files: tuple[Path, ...], *, show: bool) -> None:
     """Look for the register's values in files; exit 1 with the places when any can be recovered."""
-    from services.redaction.engine.register_import import register_json
+    from services.redaction.engine.register.importing import register_json
     from services.redaction.proof.command import verify_command
 
     text = register_json(register.read_bytes(), _sandbox)
     if audience is not None:
-        from services.redaction.domain.register import load_register
-        from services.redaction.engine.pipeline import proof_register
-        from shared.domain.audience import Audience
+        from services.redaction.domain.register.entries import load_register
+        from services.redaction.engine.copies.pipeline import proof_register
+        from shared.domain.copies.audience import Audience
 
         text = proof_register(load_register(text), Audience.parse(audience))
     status, lines = verify_command(text, files, audience=audience, show=show)

@@ -1,4 +1,7 @@
-"""What every service stands on. Never imports a service."""
+"""What every service stands on.
+
+It never imports a service. Start with ``settings.py``, which has every setting.
+"""
 
 from shared.moved import keep_importable
 

@@ -18,7 +18,7 @@ from marshmallow.fields import Field
 from werkzeug.routing import Rule
 
 from services.intake.api.review import case_records
-from shared.web import layout
+from shared.web.pages import layout
 from tests.builders.sandbox import LastingSandbox
 
 SANDBOX = LastingSandbox()

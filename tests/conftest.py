@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from shared.adapters.db import open_engine
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.engines import open_engine
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.observe import trace
 from shared.ports.records import Record
 from tests.databases import make_tables

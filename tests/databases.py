@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlalchemy import Engine, MetaData, event
 
-from shared.adapters.db import create_all
+from shared.adapters.database.engines import create_all
 
 _EMPTY: dict[MetaData, bytes] = {}
 

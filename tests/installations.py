@@ -20,12 +20,12 @@ from urllib.parse import unquote, urlsplit
 
 import requests
 
-from services.commands.demo.client import Player
 from services.commands.demo.command import answers, players, start, wait_until_up
 from services.commands.demo.free_port import free_port
-from services.commands.demo.people import sign_ins
+from services.commands.demo.stories.client import Player
+from services.commands.demo.stories.people import sign_ins
 from services.hosting.identity import issue
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.contracts.events import SERVICES
 from shared.settings import Settings, load_settings
 from tests.environment import clear_settings, get_model_settings

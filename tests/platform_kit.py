@@ -17,12 +17,12 @@ from itertools import count
 
 from flask import Flask
 
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.contracts.envelope import Event, Sign, signed, to_bytes
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Message
 from shared.ports.records import Record
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 
 _THREADS = 10
 START = datetime(2026, 3, 2, 9, 0, tzinfo=UTC)

@@ -23,7 +23,7 @@ from urllib.parse import unquote, urlsplit
 import pytest
 from sqlalchemy import create_engine, make_url, text
 
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from tests.server_processes import containers
 from tests.server_processes.postgres import Postgres, PostgresPair
 from tests.server_processes.process import NotInstalled

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any, Self
 
 from services.commands.demo.free_port import free_port
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 from tests.server_processes.nginx import Nginx
 from tests.servers import started
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import Any
 from unittest.mock import patch
 
-from services.redaction._cache import Cache
-from services.redaction.handlers.approving.clearance import Clearance, look
+from services.redaction.cache import Cache
+from services.redaction.handlers.approving.questions.clearance import Clearance, look
 
 
 def look_both_ways(*arguments: Any, **named: Any) -> Clearance:

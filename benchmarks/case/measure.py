@@ -22,7 +22,7 @@ from benchmarks.speed.cost import list_descendants, spent
 from benchmarks.speed.release import choose_model, choose_rules_alone
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from shared.settings import Settings, load_settings
 
 WAIT = "wait for "

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher
 from typing import Any
 
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 
 _WORD = re.compile(r"\w+")
 _PAGE = re.compile(r" page (\d+)$")

@@ -30,7 +30,7 @@ from benchmarks.speed.material import SEED, prose
 from benchmarks.uk_cases.generate import Teller, cases
 from benchmarks.uk_cases.people import cast, register
 from benchmarks.uk_cases.stock import more_stock, more_stocks, open_stock
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 
 LOT_PAGES = 200
 SCAN_DPI = 200

@@ -11,8 +11,8 @@ from typing import Any
 
 from playwright.sync_api import Error, Page
 
-from services.commands.demo.client import Player
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.commands.demo.stories.client import Player
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 
 _MOST_STEPS = 5000
 _WAIT = """async () => {{

@@ -23,10 +23,10 @@ from benchmarks.case.mending import Change, cover_stopped_pages, name_place, sel
 from benchmarks.case.papers import AGENCIES, Paper
 from benchmarks.case.server import FURTHER, LIKE, RELATIVE
 from benchmarks.case.waiting import TimedPlayer
-from services.commands.demo.client import Player, StoryError, wait_for
 from services.commands.demo.command import players
-from services.commands.demo.story import PIECE, Story
-from services.redaction.domain.register import Register, dump_register
+from services.commands.demo.stories.client import Player, StoryError, wait_for
+from services.commands.demo.stories.story import PIECE, Story
+from services.redaction.domain.register.entries import Register, dump_register
 from shared.settings import Settings
 
 RECIPIENTS = {

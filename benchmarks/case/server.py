@@ -5,11 +5,12 @@ from __future__ import annotations
 import sys
 
 from services.commands.demo.people import demo_people, sign_ins
+from shared.domain.policy import Role
+
 from services.hosting.composition import Site
 from services.hosting.embedded import serve
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from services.redaction import bootstrap
-from shared.domain.policy import Role
 from shared.settings import load_settings
 
 FURTHER = ("gp", "social-care", "probation", "nursery")

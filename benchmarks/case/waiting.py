@@ -9,7 +9,7 @@ from typing import Any
 
 import requests
 
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 
 _ID = re.compile(r"(?<=/)(?!v1/)[^/]*\d[^/]*")
 

@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from benchmarks.load.estate import Estate
 from benchmarks.load.people import as_service
 from services.hosting.standalone import Apart, compose_apart
-from services.intake.domain.documents import DocumentProgress
+from services.intake.domain.documents.accepted import DocumentProgress
 from shared.runtime.relay import Relay
 
 QUEUE = "intake.facts"

@@ -12,12 +12,17 @@ from benchmarks.load.people import as_service
 from services.hosting.standalone import open_people
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, Guidance
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.documents import Document, DocumentName, DocumentProgress, WorkStage
-from services.intake.domain.requests import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
-from services.intake.handlers.uploads import FILE_NAME
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.documents.accepted import (
+    Document,
+    DocumentName,
+    DocumentProgress,
+    WorkStage,
+)
+from services.intake.domain.requests.asking import LEGAL_BASIS_VERSION, AgencyRequest, RequestState
+from services.intake.handlers.documents.uploads import FILE_NAME
 from services.intake.people.records import Agency
-from services.intake.review.handlers import learning
+from services.intake.review.handlers.learning import recommendations_and_themes as learning
 from shared.domain.calendar import local_date
 from shared.domain.document_names import PURPOSES
 from shared.ports.unit_of_work import UnitOfWorkFactory

@@ -16,12 +16,12 @@ import pyotp
 import requests
 from requests.adapters import HTTPAdapter
 
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 from services.hosting.standalone import open_people
 from services.intake.domain.cases import Case
 from services.intake.people.handlers import directory
 from services.intake.people.seed import SeedPerson, seed_people
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.settings import Settings, load_settings
 from tests.installations import Apart
 

@@ -21,7 +21,7 @@ from benchmarks.load.arrivals import Done, failures, open_loop, poisson
 from benchmarks.load.estate import Estate
 from benchmarks.load.figures import percentile
 from benchmarks.load.people import FromAddress
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 
 SIZE = 500_000
 _OFFICERS = ("police-officer", "hospital-officer", "school-officer", "housing-officer")

@@ -16,15 +16,15 @@ from functools import partial
 from pathlib import Path
 
 from services.redaction.disputed import DETECT
+from services.redaction.domain.labels import Labeller
 from services.redaction.readers.client import read_document, render_pages
+from shared.adapters.sandbox_process import ProcessSandbox
+from shared.domain.audience import Audience, AudienceKind
 
 from benchmarks.speed.cost import cost_of, peak_bytes
 from services.redaction import offline as redact
 from services.redaction import pipeline
-from services.redaction.domain.labels import Labeller
 from services.redaction.domain.register import load_register
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.domain.audience import Audience, AudienceKind
 from shared.ports.source import BytesSource
 
 _RECIPIENTS = ("PANEL", "REVIEWER", "PARTNER", "PUBLIC")

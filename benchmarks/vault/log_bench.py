@@ -28,8 +28,8 @@ from services.storage.transparency.log import Log, index_id
 from services.storage.transparency.publishing import publish
 from services.storage.transparency.tiles import Folder
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import create_all, open_engine
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.engines import create_all, open_engine
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.crypto.merkle import Frontier, verify_inclusion
 from shared.crypto.notes import Checkpoint, NoteSigner, sign_checkpoint
 from shared.ports.vault import LogEntry

@@ -25,12 +25,12 @@ from services.storage.domain.records import CaseKey, Job, JobKind, StoredObject
 from services.storage.maintenance.key_jobs import KeyJobs
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.db import create_all, open_engine
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableFolder
-from shared.adapters.keys_file import FileKeys
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.database.engines import create_all, open_engine
+from shared.adapters.database.unit_of_work import sql_unit_of_work
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableFolder
+from shared.adapters.keys.file import FileKeys
 from shared.crypto.keys import new_signing_key
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import LockgateError

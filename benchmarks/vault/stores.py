@@ -21,8 +21,8 @@ from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.ports.blobs import Blobs
 from tests.builders.storage.room import ACTOR, Room, context, sqlite_url
 

@@ -17,11 +17,11 @@ from benchmarks.vault.memory import quickest_of
 from benchmarks.vault.peers import copied
 from benchmarks.vault.stores import in_bucket, pieces, room_with
 from services.storage.bootstrap import build
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.vault_http import HttpVault
-from shared.web.server import make_server
+from shared.adapters.between_services.vault import HttpVault
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.web.access.tokens import service_token
+from shared.web.server.serving import make_server
 from shared.web.settings import WebSettings
-from shared.web.tokens import service_token
 from tests.builders.storage.room import ACTOR, ORIGIN, Room, StillClock, context
 
 _THREADS = 4

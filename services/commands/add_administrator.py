@@ -12,8 +12,8 @@ from services.intake.people.domain import OPERATOR, index_form
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 from shared.settings import Settings
 
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import tomllib
 from pathlib import Path
 
-from shared.domain.encodings import decode_text
 from shared.domain.errors import Invalid
+from shared.domain.file_types.text_encodings import decode_text
 
 
 def read_answers(file: Path | None) -> dict[str, str]:

@@ -15,15 +15,15 @@ from typing import Any
 
 import click
 
-from services.commands.demo.client import NotNow, Player, StoryError
-from services.commands.demo.sending import send_to_folder
+from services.commands.demo.stories.client import NotNow, Player, StoryError
+from services.commands.demo.stories.sending import send_to_folder
 from services.commands.manager_session import ManagerSession, parse_origin
 from services.intake.domain.case_records import WrongFields, check_values
-from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME
-from services.intake.domain.earlier_steps import check_steps
-from services.intake.handlers.folders import FileState
+from services.intake.domain.documents.accepted import OWN_RECORDS, OWN_RECORDS_NAME
+from services.intake.domain.start.earlier_steps import check_steps
+from services.intake.handlers.documents.folders import FileState
 from services.intake.people.records import AgencyKind
-from services.intake.review.handlers.existing_cases import EXISTING_FIELDS
+from services.intake.review.handlers.start.existing_cases import EXISTING_FIELDS
 
 
 def bring_in(

@@ -15,7 +15,7 @@ from services.hosting.embedded import alone
 from services.hosting.identity import rewrap_secrets
 from services.storage.maintenance.key_jobs import KeyJobs
 from services.storage.sealing.vault import StorageVault
-from shared.adapters.keys_file import read_passphrase
+from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import migrate
 from shared.crypto.root import protect_root, root_key_id
 from shared.crypto.shares import Share, combine, split

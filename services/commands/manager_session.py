@@ -11,9 +11,9 @@ from urllib.parse import urlsplit
 import click
 import requests
 
-from services.commands.demo.client import NotNow, Player, StoryError
+from services.commands.demo.stories.client import NotNow, Player, StoryError
 from shared.domain.loopback import is_loopback
-from shared.web.paths import REFRESH
+from shared.web.access.paths import REFRESH
 
 _USUAL_PORTS = {"https": 443, "http": 80}
 _CODE_TRIES = 3

@@ -23,7 +23,7 @@ import click
 from flask import Flask, Response, request
 
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.keys_file import load_or_create_signing_key
+from shared.adapters.keys.file import load_or_create_signing_key
 from shared.crypto.merkle import EMPTY_ROOT, HASH_SIZE, verify_consistency
 from shared.crypto.notes import (
     Checkpoint,
@@ -37,7 +37,7 @@ from shared.crypto.notes import (
 from shared.domain.errors import Corrupt, Unavailable
 from shared.files.durable import write_whole
 from shared.ports.clock import Clock
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 
 THREADS = 4
 MOST_BYTES = 64 * 1024

@@ -38,60 +38,61 @@ from services.hosting.identity import (
 from services.hosting.name_model import open_name_model
 from services.hosting.statements import load_statements
 from services.intake import queue_names
-from services.intake.api._client_description import Describe, describe_nothing
-from services.intake.domain.due_dates import LocalPractice
+from services.intake.api.client_description import Describe, describe_nothing
+from services.intake.domain.deadlines.due_dates import LocalPractice
 from services.intake.handlers.desk import Partnership, Viewers, Viewing
-from services.intake.pages._page_answers import get_answers
+from services.intake.pages.page_answers import get_answers
 from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.pages.work_account import RETURN
 from services.intake.people.ports import Desk as PeopleDesk
-from services.intake.review.handlers import _shown_mailings
-from services.intake.review.handlers.sections_file import load_sections
+from services.intake.review.handlers.correspondence import shown_mailings
+from services.intake.review.handlers.rapid_review.sections_file import load_sections
 from services.notification.domain.packs import receipt_id
-from services.redaction.domain.papers import Publisher
-from services.redaction.engine.detection import make_detections
-from services.redaction.engine.logo import load_logo
-from services.redaction.engine.signing import signed_pdf
-from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
+from services.redaction.domain.papers.publications import Publisher
+from services.redaction.engine.copies.signing import signed_pdf
+from services.redaction.engine.detection.detectors import make_detections
+from services.redaction.engine.papers.logo import load_logo
+from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
 from services.storage.domain.records import CaseKey, UnmovedKey
 from services.storage.domain.retention import Rules
-from services.storage.handlers import released, viewings
+from services.storage.handlers.audit import viewings
+from services.storage.handlers.reader import released
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publishing
 from services.storage.transparency.witnessing import Witness
-from services.storage.web._access import list_access
-from shared.adapters import sandbox_landlock
+from services.storage.web.releases.access import list_access
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import scrub
+from shared.adapters.database.engines import scrub
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.adapters.holidays_govuk import england_and_wales, uk_wide
 from shared.adapters.migrate import migrate
 from shared.adapters.panel_http import HttpPanelGateway
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox import landlock
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.adapters.texts_notify import open_texter
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.adapters.witness_http import ask_witness
 from shared.contracts.events import SERVICES
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.crypto.keys import public_key_from_pem, public_key_to_pem
 from shared.crypto.notes import NoteSigner
 from shared.crypto.recipients import Recipient
+from shared.domain.access.policy import Target
 from shared.domain.errors import Invalid
-from shared.domain.policy import Target
 from shared.observe import trace
 from shared.observe.log import logger
 from shared.observe.sandbox import CountedSandbox
-from shared.ports._mailings import ReadMailings, refuse_mailings
-from shared.ports._page_facts import FindReturns, FindSender, Returns, ask_nobody
-from shared.ports._reviewer_tokens import FindTokenHolder, TokenHolder, find_no_holder
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
 from shared.ports.keys import Keys
+from shared.ports.mailings import ReadMailings, refuse_mailings
+from shared.ports.page_facts import FindReturns, FindSender, Returns, ask_nobody
 from shared.ports.queue_names import QueueNames, find_no_names
 from shared.ports.records import Record
 from shared.ports.releases import Releases, nothing_released
+from shared.ports.reviewer_tokens import FindTokenHolder, TokenHolder, find_no_holder
 from shared.ports.sandbox import Sandbox
 from shared.ports.vault import Vault
 from shared.runtime import compose
@@ -99,7 +100,7 @@ from shared.runtime.runner import Lanes, Running, run_service
 from shared.service import Service
 from shared.settings import Settings, read_secret
 from shared.system.cores import count_cores
-from shared.web._descriptions import read_description
+from shared.web.descriptions import read_description
 from shared.web.settings import WebSettings
 
 RECORDS: dict[str, Sequence[Record]] = {
@@ -189,7 +190,7 @@ def open_sandbox(settings: Settings) -> Sandbox:
 
 def warn_without_landlock(settings: Settings) -> None:
     """Log it where the kernel has no Landlock; for the start of a process that reads files."""
-    if not sandbox_landlock.version():
+    if not landlock.version():
         logger().warning(
             "landlock-missing",
             state="files-held-back" if settings.require_landlock else "files-read",
@@ -255,7 +256,7 @@ def compose_site(settings: Settings, panel: notification.Panel, clock: Clock) ->
             units["notification"],
             vault,
             panel,
-            partial(_shown_mailings.read_mailings, units["intake"], vault),
+            partial(shown_mailings.read_mailings, units["intake"], vault),
         ),
     )
     return Site(ground, together, vault, people)

@@ -41,7 +41,7 @@ from shared.runtime.compose import _refuse_lost_root_file
 from shared.runtime.runner import Running
 from shared.settings import WEB_THREADS, Settings
 from shared.system.heap import stand
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 
 THREADS = WEB_THREADS
 """Unless LOCKGATE_WEB_THREADS says otherwise."""

@@ -20,7 +20,7 @@ from pathlib import Path
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey, Ed25519PublicKey
 
-from shared.adapters.keys_file import load_or_create_signing_key, read_key_file
+from shared.adapters.keys.file import load_or_create_signing_key, read_key_file
 from shared.contracts.events import SERVICES
 from shared.crypto.framing import KEY_SIZE
 from shared.crypto.keys import (

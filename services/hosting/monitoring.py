@@ -15,8 +15,8 @@ import services.redaction.metrics as redaction
 import services.storage.metrics as storage
 from services.storage.transparency.tiles import Folder
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.tally_sql import tally_of
-from shared.adapters.uow_sql import SqlUnits
+from shared.adapters.database.tally import tally_of
+from shared.adapters.database.unit_of_work import SqlUnits
 from shared.ports.bus import Bus
 from shared.ports.tally import Tally
 from shared.runtime import compose

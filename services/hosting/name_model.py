@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from services.redaction.ner._judge import load_judge
 from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import find_installed
+from services.redaction.ner.judge import load_judge
 from services.redaction.ner.processes import ModelProcesses
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.settings import Settings
 from shared.system.cores import count_cores
 

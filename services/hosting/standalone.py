@@ -29,13 +29,14 @@ from services.hosting.identity import of_service
 from services.hosting.monitoring import list_pack_figures, loops_ready, of_worker, watched
 from services.hosting.restore_marker import check_ready
 from services.intake.people.ports import Desk as PeopleDesk
-from services.redaction.web.pages._other_services import OtherServices
-from shared.adapters import _page_facts_http, questions_http
-from shared.adapters.db import reading
-from shared.adapters.service_http import ServiceClient
-from shared.adapters.turn_sql import in_turn
-from shared.adapters.uow_sql import SqlUnits
-from shared.adapters.vault_http import HttpVault
+from services.redaction.web.other_services import OtherServices
+from shared.adapters.between_services import page_facts
+from shared.adapters.between_services import questions as questions_http
+from shared.adapters.between_services.client import ServiceClient
+from shared.adapters.between_services.vault import HttpVault
+from shared.adapters.database.engines import reading
+from shared.adapters.database.turn import in_turn
+from shared.adapters.database.unit_of_work import SqlUnits
 from shared.contracts.inner_wire import RELAYED_RETURNS, RETURNS
 from shared.domain.errors import Invalid
 from shared.observe.log import configure, logger
@@ -49,8 +50,8 @@ from shared.settings import WEB_THREADS, Settings, variable
 from shared.system.heap import stand
 from shared.system.priority import GIVES_WAY as GIVES_WAY  # noqa: PLC0414 - a released name
 from shared.system.priority import lower_priority
-from shared.web.server import make_server
-from shared.web.tokens import service_token
+from shared.web.access.tokens import service_token
+from shared.web.server.serving import make_server
 
 THREADS = WEB_THREADS
 """Unless LOCKGATE_WEB_THREADS says otherwise."""
@@ -119,8 +120,8 @@ def _storage(ground: Ground, units: SqlUnits) -> Service:
         keys,
         called,
         serve_vault=True,
-        find_returns=partial(_page_facts_http.find_returns, asked, RETURNS),
-        find_sender=partial(_page_facts_http.find_sender, asked),
+        find_returns=partial(page_facts.find_returns, asked, RETURNS),
+        find_sender=partial(page_facts.find_sender, asked),
         find_token_holder=partial(questions_http.find_token_holder, asked),
     )
     return service
@@ -148,8 +149,8 @@ def _redaction(ground: Ground, units: SqlUnits) -> Service:
     asked = _client(ground, redaction.NAME, storage.NAME)
     releases = partial(questions_http.released, asked)
     others = OtherServices(
-        find_returns=partial(_page_facts_http.find_returns, asked, RELAYED_RETURNS),
-        list_access=partial(_page_facts_http.list_access, asked),
+        find_returns=partial(page_facts.find_returns, asked, RELAYED_RETURNS),
+        list_access=partial(page_facts.list_access, asked),
     )
     return composition.build_redaction(ground, units, vault, sandbox, releases, others=others)
 

@@ -26,8 +26,8 @@ from services.hosting import composition
 from services.hosting.composition import Ground, Site
 from services.hosting.identity import on_one_machine
 from services.storage.sealing.vault import StorageVault
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.uow_sql import SqlUnits
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.database.unit_of_work import SqlUnits
 from shared.domain.errors import Unavailable
 from shared.observe.metrics import METRICS
 from shared.runtime import compose

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from services.intake.domain.decisions import CaseSeat, Seat, Signature, unsigned
+from services.intake.domain.decision.decisions import CaseSeat, Seat, Signature, unsigned
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers import projections
 from shared.contracts.envelope import Event

@@ -7,48 +7,51 @@ from functools import partial
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake import api, inner_api, pages, queue_names
-from services.intake.api import _client_description
+from services.intake.api import client_description
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.documents import ReleaseNote
+from services.intake.domain.documents.accepted import ReleaseNote
+from services.intake.domain.documents.uploads import MAX_SIZE
 from services.intake.domain.records import RECORDS as OWN_RECORDS
-from services.intake.domain.uploads import MAX_SIZE
 from services.intake.front import Front
-from services.intake.handlers import case_records, checking, deadlines, naming, uploads, wrong_files
-from services.intake.handlers._twins import close_older_twins, on_file_access_changed
-from services.intake.handlers.checking import Checkers, Inspection
-from services.intake.handlers.chronologies import on_chronology_read
+from services.intake.handlers import case_records, deadlines
 from services.intake.handlers.desk import Desk, Partnership, Viewers
+from services.intake.handlers.documents import checking, naming, uploads, wrong_files
+from services.intake.handlers.documents.checking import Checkers, Inspection
+from services.intake.handlers.documents.twins import close_older_twins, on_file_access_changed
 from services.intake.handlers.doubted_children import list_offered_labels
-from services.intake.handlers.recipients import on_request_emailed
+from services.intake.handlers.requests.chronologies import on_chronology_read
+from services.intake.handlers.requests.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
-from services.intake.pages import _page_answers
+from services.intake.pages import page_answers
 from services.intake.people.desk import front_desk
 from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
 from services.intake.people.records import RECORDS as PEOPLE_RECORDS
-from services.intake.review.handlers import checked_texts, marks, projections, team_roles
-from services.intake.review.handlers._author_lists import on_author_list_sent
-from services.intake.review.handlers._questioned_copies import on_edition_questioned
-from services.intake.review.handlers.completing import settle_differences
-from services.intake.review.handlers.copies_clock import reconcile_copies
-from services.intake.review.handlers.dispatch import on_dispatch_changed
-from services.intake.review.handlers.information_requesters import (
+from services.intake.review.handlers import checked_texts, projections
+from services.intake.review.handlers.correspondence.dispatch import on_dispatch_changed
+from services.intake.review.handlers.decision import marks
+from services.intake.review.handlers.decision.completing import settle_differences
+from services.intake.review.handlers.information_requests.on_record import on_schedule_prepared
+from services.intake.review.handlers.information_requests.requesters import (
     announce_after_move,
     announce_requests,
 )
-from services.intake.review.handlers.information_requests import on_schedule_prepared
-from services.intake.review.handlers.owners import remind_owners
-from services.intake.review.handlers.panel import on_pack_rehearsed, on_pack_sent
-from services.intake.review.handlers.pool import check_pool
-from services.intake.review.handlers.publication import take_down_withdrawn
-from services.intake.review.handlers.unsent_packs import PackResumer
+from services.intake.review.handlers.learning.owners import remind_owners
+from services.intake.review.handlers.national_review.pool import check_pool
+from services.intake.review.handlers.panel.pack_sent import on_pack_rehearsed, on_pack_sent
+from services.intake.review.handlers.panel.unsent_packs import PackResumer
+from services.intake.review.handlers.papers.author_lists import on_author_list_sent
+from services.intake.review.handlers.publication.copies_clock import reconcile_copies
+from services.intake.review.handlers.publication.publishing import take_down_withdrawn
+from services.intake.review.handlers.publication.questioned_copies import on_edition_questioned
+from services.intake.review.handlers.team import roles as team_roles
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
 from services.intake.stored_texts import submit_stored_texts
 from services.intake.views.read_log import log_readings, watch_readings
 from shared.contracts.envelope import Event
-from shared.domain.access_tokens import Verify
+from shared.domain.access.access_tokens import Verify
 from shared.domain.calendar import Calendar
 from shared.ports.clock import Clock
 from shared.ports.identity_provider import IdentityProvider
@@ -90,7 +93,7 @@ def build(
     texter: CodeTexter | None = None,
     identity_provider: IdentityProvider | None = None,
     uk_wide: Calendar | None = None,
-    describe_storage: _client_description.Describe = _client_description.describe_nothing,
+    describe_storage: client_description.Describe = client_description.describe_nothing,
 ) -> Service:
     """The service, ready to be run.
 
@@ -129,17 +132,17 @@ def build(
     front = Front(units, desk, staff, people, viewers, unlock, sandbox)
     entrance = front_desk(people, identity_provider)
     names = queue_names.blueprint(people)
-    answers = _page_answers.PageAnswers(front)
+    answers = page_answers.PageAnswers(front)
     inner = []
     if serve_inner:
-        inner = [inner_api.blueprint(people), _page_answers.make_blueprint(answers)]
+        inner = [inner_api.blueprint(people), page_answers.make_blueprint(answers)]
     application = create_app(
         NAME,
         blueprints=[
             *entrance.blueprints,
             pages.blueprint(front),
             api.blueprint(front),
-            _client_description.blueprint(describe_storage),
+            client_description.blueprint(describe_storage),
             names,
             *inner,
         ],
@@ -150,7 +153,7 @@ def build(
         api_tokens=entrance.api_tokens,
     )
     log_readings(application, vault)
-    application.extensions[_page_answers.EXTENSION] = answers
+    application.extensions[page_answers.EXTENSION] = answers
     reports_skips = scanner.reports_skips if isinstance(scanner, SkippingScanner) else None
     checkers = Checkers(scanner.scan, inspector(sandbox), reports_skips, unlock)
     return Service(

@@ -7,23 +7,23 @@ from dataclasses import dataclass, field
 from typing import Any, TypeVar
 
 from services.intake.domain.cases import Case
-from services.intake.domain.decisions import Decision
-from services.intake.domain.documents import Document
+from services.intake.domain.decision.decisions import Decision
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.messages import Message
-from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
-from services.intake.handlers.checking import Unlock, refuse_unlocking
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.deadlines import find_submitted
 from services.intake.handlers.desk import Desk, Viewers
+from services.intake.handlers.documents.checking import Unlock, refuse_unlocking
 from services.intake.handlers.snapshot_cache import SnapshotCache
-from services.intake.people.handlers.sign_in import confirm_presence
+from services.intake.people.handlers.signing_in.sign_in import confirm_presence
 from services.intake.people.ports import Desk as PeopleDesk
-from services.intake.review.handlers.own_recommendations import owner_of
+from services.intake.review.handlers.learning.own_recommendations import owner_of
 from services.intake.staffing import PeopleStaff
-from shared.domain.policy import Action, Role, Target
+from shared.domain.access.policy import Action, Role, Target
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.web.guard import identity, may, subject
+from shared.web.access.guard import identity, may, subject
 
 _File = TypeVar("_File", Upload, Document)
 

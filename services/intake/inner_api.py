@@ -9,12 +9,12 @@ from flask import Blueprint, Response, request
 
 from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.ports import Desk
-from services.intake.review.handlers._shown_mailings import read_mailings
+from services.intake.review.handlers.correspondence.shown_mailings import read_mailings
 from shared.contracts.inner_wire import MAILINGS, NAMES, TOKEN_HOLDER
+from shared.domain.access.policy import Action
 from shared.domain.errors import Refused
-from shared.domain.policy import Action
-from shared.ports._mailings import ShownMailing
-from shared.web.guard import guarded, subject
+from shared.ports.mailings import ShownMailing
+from shared.web.access.guard import guarded, subject
 from shared.web.inner import answering, json_answer
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from services.intake.domain.clocks import ClockCode, ClockState
-from services.intake.domain.standing import Reminder, Standing
-from services.intake.domain.uploads import Upload, UploadState
-from services.intake.review.handlers.unsent_packs import find_unsent_packs
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState
+from services.intake.domain.deadlines.standing import Reminder, Standing
+from services.intake.domain.documents.uploads import Upload, UploadState
+from services.intake.review.handlers.panel.unsent_packs import find_unsent_packs
 from shared.observe.metrics import METRICS
 from shared.ports.clock import Clock
 from shared.ports.tally import Tally

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
 

@@ -5,17 +5,22 @@ from __future__ import annotations
 import flask_smorest
 from marshmallow import Schema, fields
 
-from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME, Document, DocumentState
-from services.intake.handlers.checking import NOT_SCANNED, PARTLY_SCANNED
-from services.intake.handlers.uploads import FILE_NAME
+from services.intake.domain.documents.accepted import (
+    OWN_RECORDS,
+    OWN_RECORDS_NAME,
+    Document,
+    DocumentState,
+)
+from services.intake.handlers.documents.checking import NOT_SCANNED, PARTLY_SCANNED
+from services.intake.handlers.documents.uploads import FILE_NAME
 from services.intake.people.handlers import directory
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.errors import Refused
-from shared.domain.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
 
 _NOTES = {
     NOT_SCANNED: ", no antivirus check",

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import dataclass
 
-from services.intake.domain.decisions import Seat
-from services.intake.domain.documents import OWN_RECORDS, OWN_RECORDS_NAME, PARTNERSHIP
+from services.intake.domain.decision.decisions import Seat
+from services.intake.domain.documents.accepted import OWN_RECORDS, OWN_RECORDS_NAME, PARTNERSHIP
 from services.intake.people.handlers import directory
 from services.intake.people.records import Agency, CaseMembership, Person
-from services.intake.review.handlers.signing import appointment_of
-from shared.domain.policy import Role
+from services.intake.review.handlers.decision.signing import appointment_of
+from shared.domain.access.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault

@@ -7,16 +7,16 @@ from dataclasses import replace
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import HASHED, Case, CaseState, hash_key
-from services.intake.domain.decisions import Appointment, CaseSeat
-from services.intake.domain.facts import ClockFact, FactKind
-from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
+from services.intake.domain.decision.decisions import Appointment, CaseSeat
+from services.intake.domain.documents.uploads import Upload
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers import deadlines, text_checks
 from services.intake.handlers.case_records import Recording, begin_checks, holding, values_of
 from services.intake.handlers.desk import SERVICE, Desk
-from services.intake.handlers.requests import read_letter
+from services.intake.handlers.requests.asking import read_letter
 from services.intake.review.handlers import seats
-from services.intake.review.handlers.completing import settle_cover
+from services.intake.review.handlers.decision.completing import settle_cover
 from services.intake.review.kinds import declared
 from services.intake.review.kinds.contact import CONTACT
 from shared.domain import typed_text

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from types import MappingProxyType
 
-from services.intake.domain.uploads import (
+from services.intake.domain.documents.uploads import (
     LATE_HELP,
     LEFT_LOCKED,
     LEFT_OUT,

@@ -35,19 +35,19 @@ from shared.contracts.events import QUEUES
 from shared.crypto.packages import seal_package
 from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.crypto.recipients import Recipient
-from shared.domain.access_tokens import Verify
+from shared.domain.access.access_tokens import Verify
 from shared.domain.errors import Invalid
-from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports.bus import Bus
 from shared.ports.clock import Clock
 from shared.ports.mail import MailSender
+from shared.ports.mailings import ReadMailings, refuse_mailings
 from shared.ports.panel import Mailbox, Mailboxes, PanelGateway
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.records import restore_holds
 from shared.service import Consumer, Service, Tick
 from shared.settings import PANEL_NAME
-from shared.web import projection
+from shared.web.access import projection
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 

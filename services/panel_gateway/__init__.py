@@ -1,1 +1,4 @@
-"""Reference receiver for Panel packs: verifies, decrypts, deduplicates, signs a receipt."""
+"""Reference receiver for Panel packs: verifies, decrypts, deduplicates, signs a receipt.
+
+Start with ``app.py``.
+"""

@@ -20,7 +20,7 @@ from services.panel_gateway.keys import load_or_create
 from services.panel_gateway.store import Receiver
 from shared.adapters.clock_system import SystemClock
 from shared.crypto.keys import public_key_from_pem, public_key_to_pem
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 
 THREADS = 16  # a quarter of them may wait for packs that come slowly
 

@@ -1,1 +1,5 @@
-"""Child identifiers come out, and the service proves it."""
+"""Takes identifiers out of documents, lets people check that, and proves each copy.
+
+Rules are in ``domain``, work on files in ``engine``, actions in ``handlers`` and screens in
+``web``; the same subject has the same folder name in each. Start with ``bootstrap.py``.
+"""

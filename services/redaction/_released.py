@@ -14,18 +14,22 @@ from typing import Any
 from PIL import Image
 
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.detectors.ner._guess_ends import end_at_gaps
-from services.redaction.domain.boxes import get_label
-from services.redaction.domain.decisions import _WITHIN, accepted_spans, by_hand, places_of, reaches
-from services.redaction.domain.labels import EARLIER, Labeller
-from services.redaction.domain.passages import (
-    Passage,
-    concerns,
-    is_everything,
-    with_withheld,
-    withheld_in,
+from services.redaction.detectors.ner.guess_ends import end_at_gaps
+from services.redaction.domain.case_table.terms import MarkKey, Term, Terms
+from services.redaction.domain.copies.boxes import get_label
+from services.redaction.domain.marks.decisions import (
+    _WITHIN,
+    accepted_spans,
+    by_hand,
+    places_of,
+    reaches,
 )
-from services.redaction.domain.policy import (
+from services.redaction.domain.marks.term_records import TermDecision
+from services.redaction.domain.marks.workbench_records import CaseDecision
+from services.redaction.domain.names.labels import EARLIER, Labeller
+from services.redaction.domain.reading.model import Page, Reading
+from services.redaction.domain.reading.reader_notes import _NOTE, Range, _guess_notes
+from services.redaction.domain.recipients.policy import (
     PACK_READERS,
     TABLE,
     Treatment,
@@ -34,8 +38,6 @@ from services.redaction.domain.policy import (
     reads_as_written,
     replacements,
 )
-from services.redaction.domain.reader_notes import _NOTE, Range, _guess_notes
-from services.redaction.domain.reading import Page, Reading
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -47,21 +49,25 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.residual import BY_PARAGRAPH, RiskKind
-from services.redaction.domain.second_reading import Approval
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.records import Approval
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, RiskKind
 from services.redaction.domain.spans import BY_HAND, Category, Span
-from services.redaction.domain.term_records import TermDecision
-from services.redaction.domain.terms import MarkKey, Term, Terms
-from services.redaction.domain.workbench_records import CaseDecision
-from services.redaction.editions.content import bracketed
-from services.redaction.engine.page_cache import PageCache, _in_use
-from services.redaction.handlers.approving.clearance import Clearance
-from services.redaction.handlers.approving.work_queue import Progress, measure_progress
-from services.redaction.handlers.deciding.case_decisions import _take_out
-from services.redaction.handlers.deciding.file_titles import CheckTitle, choose_file_title
-from services.redaction.handlers.deciding.own_titles import OwnTitle
-from services.redaction.handlers.deciding.proposals import (
+from services.redaction.domain.withholding.withheld import (
+    Passage,
+    concerns,
+    is_everything,
+    with_withheld,
+    withheld_in,
+)
+from services.redaction.editions.typeset.content import bracketed
+from services.redaction.engine.copies.page_cache import PageCache, _in_use
+from services.redaction.handlers.approving.board.work_queue import Progress, measure_progress
+from services.redaction.handlers.approving.questions.clearance import Clearance
+from services.redaction.handlers.deciding.copies.file_titles import CheckTitle, choose_file_title
+from services.redaction.handlers.deciding.copies.own_titles import OwnTitle
+from services.redaction.handlers.deciding.marks.case_decisions import _take_out
+from services.redaction.handlers.deciding.marks.proposals import (
     decide_marks,
     find_labelled,
     find_named,
@@ -69,35 +75,35 @@ from services.redaction.handlers.deciding.proposals import (
     open_review,
     select_reached,
 )
-from services.redaction.handlers.documents._record_dates import apply_to_file
-from services.redaction.handlers.documents.labels import open_labels
-from services.redaction.handlers.documents.recipients import list_written_for
-from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.documents.withdrawals import (
+from services.redaction.handlers.documents.copies.withdrawals import (
     LIVE,
     SHOWS_LESS,
     _relabel_boxes,
     announce_submitted,
     withdraw_edition,
 )
-from services.redaction.handlers.rules._passage_questions import PassageReader, ask_about_passages
-from services.redaction.handlers.rules.case_terms import CaseTerms
+from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.recipients.choices import list_written_for
+from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
+from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.rules.case_table.case_terms import CaseTerms
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions, load_word_rules
 from services.redaction.handlers.rules.older_decisions import WORDS
+from services.redaction.handlers.rules.passages.questions import PassageReader, ask_about_passages
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.secret_origins import announce_secrets
-from services.redaction.handlers.rules.word_rules import load_decisions, load_word_rules
-from services.redaction.proof.rotated_and_faint import find_astray
+from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
+from services.redaction.proof.recognition.rotated_and_faint import find_astray
 from services.redaction.readers.base.assemble import MERGED_COLUMNS
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.turning import Turn
 from services.redaction.readers.marks.mark import get_box, is_within
-from services.redaction.readers.office.cell_values import _SIGNIFICANT
-from services.redaction.readers.office.sheet_parts import find_merges
+from services.redaction.readers.office.cell_formats.cell_values import _SIGNIFICANT
+from services.redaction.readers.office.spreadsheets.parts import find_merges
 from services.redaction.readers.recognition.ocr import GreyImage, recognise
-from services.redaction.readers.recognition.scans import read_ringed_scan
+from services.redaction.readers.recognition.scans.page import read_ringed_scan
 from services.redaction.web.desk import Desk
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault

@@ -8,72 +8,74 @@ from typing import cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.redaction.domain._closed_items import RECORDS as CLOSED_ITEMS
 from services.redaction.domain.chronology_records import RECORDS as CHRONOLOGY
-from services.redaction.domain.decisions import CERTAIN
-from services.redaction.domain.file_titles import RECORDS as FILE_TITLES
-from services.redaction.domain.name_choices import RECORDS as NAME_CHOICES
-from services.redaction.domain.papers import UNNAMED, Publisher
-from services.redaction.domain.recipients import RECORDS as RECIPIENTS
-from services.redaction.domain.role_records import RECORDS as ROLES
+from services.redaction.domain.closed_items import RECORDS as CLOSED_ITEMS
+from services.redaction.domain.copies.file_titles import RECORDS as FILE_TITLES
+from services.redaction.domain.marks.decisions import CERTAIN
+from services.redaction.domain.papers.publications import UNNAMED, Publisher
+from services.redaction.domain.recipients.choices import RECORDS as RECIPIENTS
+from services.redaction.domain.recipients.name_choices import RECORDS as NAME_CHOICES
+from services.redaction.domain.recipients.role_records import RECORDS as ROLES
 from services.redaction.domain.schema import RECORDS as OWN_RECORDS
-from services.redaction.domain.second_reading import RECORDS as SECOND_READING
+from services.redaction.domain.second_reading.records import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
-from services.redaction.engine import pipeline
-from services.redaction.engine.signing import SignPdf
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.approving import (
-    answer_texts,
-    decision_texts,
-    role_lists,
-    waiting_work,
-)
-from services.redaction.handlers.approving._unasked_copies import announce_older_cases
-from services.redaction.handlers.approving.text_checker import Prove
-from services.redaction.handlers.approving.title_checker import TitleChecker
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.signing import SignPdf
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.handlers.approving.board import waiting_work
+from services.redaction.handlers.approving.names_and_roles import role_lists
+from services.redaction.handlers.approving.passages.unasked_copies import announce_older_cases
+from services.redaction.handlers.approving.typed_text import answer_texts, decision_texts
+from services.redaction.handlers.approving.typed_text.text_checker import Prove
+from services.redaction.handlers.approving.typed_text.title_checker import TitleChecker
 from services.redaction.handlers.building import case_reading, editions
-from services.redaction.handlers.chronology import chronology_copies, chronology_files
-from services.redaction.handlers.documents import authorship, deadlines, requesters
-from services.redaction.handlers.documents.asked_agencies import on_agencies_listed
+from services.redaction.handlers.chronology import copies as chronology_copies
+from services.redaction.handlers.chronology import files as chronology_files
+from services.redaction.handlers.documents import deadlines
 from services.redaction.handlers.documents.case_files import open_text
-from services.redaction.handlers.documents.recipients import on_annexes_chosen, on_report_finished
-from services.redaction.handlers.documents.searching import look_at_searches
+from services.redaction.handlers.documents.papers import authorship
+from services.redaction.handlers.documents.papers.asked_agencies import on_agencies_listed
+from services.redaction.handlers.documents.recipients import requesters
+from services.redaction.handlers.documents.recipients.choices import (
+    on_annexes_chosen,
+    on_report_finished,
+)
+from services.redaction.handlers.documents.register.searching import look_at_searches
 from services.redaction.handlers.reading import (
-    _stored_passages,
     destroyed_files,
-    ended_versions,
     outdated_copies,
     readings,
-    registers,
     rereading,
+    stored_passages,
 )
-from services.redaction.handlers.reading._twins import on_document_withdrawn, on_wrong_file_decided
-from services.redaction.handlers.reading.registers import _copy_older_incidents
-from services.redaction.handlers.reading.verifier_readings import VerifierReadings
-from services.redaction.handlers.rules import likenesses, secret_origins
-from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.reading.detection.verifier_readings import VerifierReadings
+from services.redaction.handlers.reading.register import registers
+from services.redaction.handlers.reading.register.registers import _copy_older_incidents
+from services.redaction.handlers.reading.twins import on_document_withdrawn, on_wrong_file_decided
+from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.name_changes import follow_names
 from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages
+from services.redaction.handlers.rules.withholding import likenesses, secret_origins
+from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
-from services.redaction.web import (
-    api,
-    board_api,
-    chronology_api,
-    labels_api,
-    pages,
-    second_reading_api,
-    table_api,
-    workbench_api,
-)
+from services.redaction.web import api, pages
+from services.redaction.web.board import api as board_api
+from services.redaction.web.case_table import api as table_api
+from services.redaction.web.chronology import api as chronology_api
+from services.redaction.web.chronology import page as chronology
+from services.redaction.web.copies import file_titles
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import _paper_check, chronology, file_titles
-from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
+from services.redaction.web.marks import api as workbench_api
+from services.redaction.web.names import labels_api
+from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
+from services.redaction.web.papers import check
+from services.redaction.web.second_reading import api as second_reading_api
 from services.redaction.web.wrong_child import close_wrong_files
 from shared.contracts.envelope import Event
 from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
-from shared.domain.access_tokens import Verify
+from shared.domain.access.access_tokens import Verify
 from shared.ports.clock import Clock
 from shared.ports.queue_names import QueueNames, find_no_names
 from shared.ports.releases import Releases, nothing_released
@@ -85,7 +87,8 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.service import Consumer, Service, Tick
 from shared.settings import load_settings
 from shared.system.cores import count_cores
-from shared.web import projection, titles
+from shared.web import titles
+from shared.web.access import projection
 from shared.web.app import create_app
 from shared.web.retry import READS_FIRST
 from shared.web.settings import WebSettings
@@ -155,7 +158,7 @@ def build(
             file_titles.blueprint(
                 desk, TitleChecker(units, vault, detect_in_requests or detect, prove)
             ),
-            _paper_check.blueprint(desk, detect_in_requests or detect),
+            check.blueprint(desk, detect_in_requests or detect),
             api.blueprint(desk),
             workbench_api.blueprint(desk),
             labels_api.blueprint(desk),
@@ -198,7 +201,7 @@ def build(
             Tick(
                 "redaction.hash-passages",
                 60.0,
-                partial(_stored_passages.hash_older_passages, units, vault),
+                partial(stored_passages.hash_older_passages, units, vault),
             ),
         ),
         consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
@@ -243,7 +246,7 @@ def _consumers(
                 )
             if destroyed:
                 uow = units()
-                commit_with_retry(partial(_stored_passages.forget_wordings, case, uow, vault), uow)
+                commit_with_retry(partial(stored_passages.forget_wordings, case, uow, vault), uow)
             catch_up(case, units, vault, workshop.clock.now())
             if destroyed and event.type != "names.changed":
                 read_text = partial(read, ocr=False)

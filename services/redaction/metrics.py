@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Edition, EditionState, Review, ReviewState
 from shared.observe.metrics import METRICS
 from shared.ports.tally import Tally

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from services.storage.domain.records import ReleaseItem
-from services.storage.handlers.edition_titles import copy_entry
-from services.storage.handlers.reading import edition_context, readable_release
-from shared.domain.policy import Subject
+from services.storage.handlers.reader.edition_titles import copy_entry
+from services.storage.handlers.reader.reading import edition_context, readable_release
+from shared.domain.access.policy import Subject
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ObjectContext, Vault

@@ -13,15 +13,24 @@ from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.domain.role_records import RECORDS as ROLE_RECORDS
-from services.storage.handlers import advocates, facts, guest_contacts, released, viewings
-from services.storage.handlers.copy_searches import on_copies_searched, on_copies_unsearched
-from services.storage.handlers.deletion import on_deletion_agreed
-from services.storage.handlers.family_holds import on_family_hold_changed, on_health_hold_changed
-from services.storage.handlers.label_key import on_roles_changed
-from services.storage.handlers.packs import on_pack_readable
-from services.storage.handlers.publications import on_review_published
-from services.storage.handlers.questions import on_question_told
-from services.storage.handlers.restore_holds import on_hold_decided
+from services.storage.handlers import facts, guest_contacts
+from services.storage.handlers.audit import viewings
+from services.storage.handlers.reader import released
+from services.storage.handlers.reader.label_key import on_roles_changed
+from services.storage.handlers.reader.questions import on_question_told
+from services.storage.handlers.releases import advocate_limits
+from services.storage.handlers.releases.copy_searches import (
+    on_copies_searched,
+    on_copies_unsearched,
+)
+from services.storage.handlers.releases.family_holds import (
+    on_family_hold_changed,
+    on_health_hold_changed,
+)
+from services.storage.handlers.releases.packs import on_pack_readable
+from services.storage.handlers.releases.restore_holds import on_hold_decided
+from services.storage.handlers.retention.deletion import on_deletion_agreed
+from services.storage.handlers.retention.publications import on_review_published
 from services.storage.handlers.search_index import Indexer
 from services.storage.maintenance.key_jobs import KeyJobs, nothing_else
 from services.storage.maintenance.keyring_watch import KeyringWatch
@@ -32,40 +41,32 @@ from services.storage.sealing.request_holds import on_request_hold_changed
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publisher, Publishing
-from services.storage.web import (
-    _access,
-    api,
-    contact,
-    export_pages,
-    key_pages,
-    package_api,
-    package_pages,
-    pages,
-    public_log,
-    retention_api,
-    retention_pages,
-    scrub_pages,
-    seen_pages,
-    vault_api,
-)
+from services.storage.web import api, export_pages, pages, vault_api
+from services.storage.web.audit import public_log, seen_pages
+from services.storage.web.audit.seen_desk import SeenDesk
 from services.storage.web.desk import Desk
-from services.storage.web.key_desk import KeyDesk
-from services.storage.web.packaging import Packaging
-from services.storage.web.retention_desk import RetentionDesk
-from services.storage.web.seen_desk import SeenDesk
+from services.storage.web.downloads.packaging import Packaging
+from services.storage.web.maintenance import key_pages, scrub_pages
+from services.storage.web.maintenance.key_desk import KeyDesk
+from services.storage.web.reader import contact
+from services.storage.web.releases import access, package_api, package_pages
+from services.storage.web.retention import api as retention_api
+from services.storage.web.retention import pages as retention_pages
+from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.notes import NoteSigner
-from shared.domain.access_tokens import Verify
-from shared.ports._page_facts import FindReturns, FindSender, ask_nobody
-from shared.ports._reviewer_tokens import FindTokenHolder, find_no_holder
+from shared.domain.access.access_tokens import Verify
 from shared.ports.blobs import Blobs
 from shared.ports.clock import Clock
 from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
+from shared.ports.page_facts import FindReturns, FindSender, ask_nobody
+from shared.ports.reviewer_tokens import FindTokenHolder, find_no_holder
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.records import chronologies, restore_holds
 from shared.service import Consumer, Service, Tick
-from shared.web import projection, titles
+from shared.web import titles
+from shared.web.access import projection
 from shared.web.app import create_app
 from shared.web.settings import WebSettings
 
@@ -158,8 +159,8 @@ def build(
         blueprints.append(
             vault_api.blueprint(vault, viewings.over(units), released.over(units, clock, called))
         )
-        list_access = partial(_access.list_access, units, clock, called)
-        blueprints.append(_access.make_blueprint(list_access, find_returns))
+        list_access = partial(access.list_access, units, clock, called)
+        blueprints.append(access.make_blueprint(list_access, find_returns))
     if publisher:
         blueprints.append(public_log.blueprint(publisher))
     application = create_app(
@@ -224,7 +225,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         **projection.consumers(),
         **{name: partial(consumer, log=log, clock=clock) for name, consumer in settling.items()},
         "edition.proved": partial(facts.on_edition_proved, log=log, clock=clock, vault=vault),
-        "advocate.admitted": advocates.on_advocate_admitted,
+        "advocate.admitted": advocate_limits.on_advocate_admitted,
         "request-hold.changed": partial(on_request_hold_changed, log=log),
         "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,

@@ -25,9 +25,9 @@ from authlib.integrations.base_client import (
 from authlib.integrations.requests_client import OAuth2Session
 
 from shared.adapters.http_client import open_session, unreachable
+from shared.domain.access.oauth_errors import translate_oauth_error
 from shared.domain.errors import Invalid, Refused, Unavailable
 from shared.domain.loopback import is_loopback
-from shared.domain.oauth_errors import translate_oauth_error
 from shared.ports.identity_provider import Authenticated, Authorization
 
 TIMEOUT = 10

@@ -30,7 +30,7 @@ from alembic.util.exc import CommandError
 from sqlalchemy import Connection, Engine, MetaData
 
 from shared.adapters.columns import TEXT, Bytes
-from shared.adapters.db import (
+from shared.adapters.database.engines import (
     act_as_owner,
     create_room,
     open_engine,

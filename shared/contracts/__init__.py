@@ -1,1 +1,4 @@
-"""The one place the services agree: event envelope, event schemas, routing table."""
+"""The one place the services agree: event envelope, event schemas, routing table.
+
+Start with ``events.py``.
+"""

@@ -18,7 +18,7 @@ from marshmallow import RAISE, Schema, ValidationError, fields, validate
 from shared.contracts.queues import QUEUES as QUEUES  # noqa: PLC0414
 from shared.contracts.queues import QUICK_LANE
 from shared.contracts.queues import SERVICES as SERVICES  # noqa: PLC0414
-from shared.domain.audience import RELATIVE_LABEL
+from shared.domain.copies.audience import RELATIVE_LABEL
 from shared.domain.errors import Invalid
 
 

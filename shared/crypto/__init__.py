@@ -1,4 +1,6 @@
-"""Everything sealed, signed or proved. Pure: bytes in, bytes out; no files, no network.
+"""Everything sealed, signed or proved.
+
+Pure: bytes in, bytes out; no files, no network. Start with ``sealed.py``.
 
     framing     contexts, keys, canonical JSON: bytes that cannot be read two ways
     stream      Cobblestone-256: streams and random access

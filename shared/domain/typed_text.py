@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from shared.domain.audience import AudienceKind
-from shared.domain.policy import TABLE, Action, Role
+from shared.domain.access.policy import TABLE, Action, Role
+from shared.domain.copies.audience import AudienceKind
 
 AGENCY = AudienceKind.OWN.value
 """An agency may read names, which it searches by, and none of the case's other secrets."""

@@ -1,1 +1,1 @@
-"""Structured logs and metrics with an allow-list of fields."""
+"""Structured logs, metrics and traces, with an allow-list of fields. Start with ``log.py``."""

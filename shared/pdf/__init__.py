@@ -1,1 +1,4 @@
-"""Making Lockgate's own PDFs: the fonts, the typesetter, and joining what it has set."""
+"""Making Lockgate's own PDFs: the fonts, the typesetter, and joining what it has set.
+
+Start with ``typesetting.py``.
+"""

@@ -6,7 +6,7 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Protocol
 
-from shared.domain.bodies import Body
+from shared.domain.organisations.bodies import Body
 from shared.ports.source import Source
 
 

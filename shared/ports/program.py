@@ -62,7 +62,8 @@ class MemorySource(BytesSource):
 class ProgramRefusal(Exception):
     """The program will not go on with this file.
 
-    ``code`` is one of ``shared.domain.refusals.REFUSALS``; nothing else leaves the process.
+    ``code`` is one of ``shared.domain.file_types.refusals.REFUSALS``; nothing else leaves the
+    process.
     """
 
     def __init__(self, code: str) -> None:

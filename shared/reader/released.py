@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from shared.domain.errors import Invalid
-from shared.domain.refusals import refusal_message
+from shared.domain.file_types.refusals import refusal_message
 from shared.ports.sandbox import Limits, Sandbox
 from shared.ports.source import Source
 from shared.reader.html_publication import HtmlPublication, parse_publication

@@ -1,1 +1,4 @@
-"""Rows that several services keep in the same way, each in its own database."""
+"""Rows that several services keep in the same way, each in its own database.
+
+Start with ``newest.py``.
+"""

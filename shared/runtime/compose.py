@@ -17,30 +17,30 @@ from urllib.parse import parse_qs, quote, unquote, urlsplit
 
 from sqlalchemy import Engine, make_url
 
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
-from shared.adapters.bus_rabbit import RabbitBus
-from shared.adapters.bus_sql import ROOM, SqlBus
-from shared.adapters.db import open_engine
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableBlobs, ErasableFolder, ErasableS3
-from shared.adapters.keys_file import FileKeys, RootFiles, read_passphrase
-from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
-from shared.adapters.keys_transit import TransitKeys, TransitPlace
-from shared.adapters.mail_folder import FolderMail
-from shared.adapters.mail_message import is_address
-from shared.adapters.mail_none import NO_MAIL, DiscardedMail
-from shared.adapters.mail_smime import read_certificate
-from shared.adapters.mail_smtp import SmtpMail, smtp_place
-from shared.adapters.mail_token import MailToken
-from shared.adapters.rabbit_nodes import Limits, Nodes
-from shared.adapters.rabbit_rights import excess_and_lack
-from shared.adapters.role_s3 import RoleCredentials
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3_role import RoleCredentials
+from shared.adapters.bus.rabbit import RabbitBus
+from shared.adapters.bus.rabbit_nodes import Limits, Nodes
+from shared.adapters.bus.rabbit_rights import excess_and_lack
+from shared.adapters.bus.sql import ROOM, SqlBus
+from shared.adapters.database.engines import open_engine
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableBlobs, ErasableFolder, ErasableS3
+from shared.adapters.keys.file import FileKeys, RootFiles, read_passphrase
+from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
+from shared.adapters.keys.transit import TransitKeys, TransitPlace
+from shared.adapters.mail.folder import FolderMail
+from shared.adapters.mail.message import is_address
+from shared.adapters.mail.microsoft_token import MailToken
+from shared.adapters.mail.none import NO_MAIL, DiscardedMail
+from shared.adapters.mail.smime import read_certificate
+from shared.adapters.mail.smtp import SmtpMail, smtp_place
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address
 from shared.adapters.scanner_none import NoScanner
 from shared.adapters.spans_otlp import OtlpSpans
-from shared.domain.bodies import Body
 from shared.domain.errors import Conflict, Invalid
+from shared.domain.organisations.bodies import Body
 from shared.files.durable import data_folder, keep_first
 from shared.observe.trace import hand_to
 from shared.ports.blobs import Blobs

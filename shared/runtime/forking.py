@@ -17,7 +17,7 @@ from functools import partial
 from pathlib import Path
 from typing import NoReturn
 
-from shared.adapters.sandbox_isolation import die_with_caller
+from shared.adapters.sandbox.isolation import die_with_caller
 from shared.observe.log import logger
 from shared.system.priority import lower_priority, pass_on_priority
 

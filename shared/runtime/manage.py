@@ -18,7 +18,7 @@ from shared.domain.errors import LockgateError
 from shared.observe.log import logger
 from shared.observe.metrics import METRICS
 from shared.runtime.metrics import Figures
-from shared.web.server import make_server
+from shared.web.server.serving import make_server
 
 Part = Callable[[], str]
 """Looks at one part: empty when it is well, else a code."""

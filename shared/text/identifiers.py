@@ -1,6 +1,6 @@
 """The one table of identifiers: the numbers and codes that Lockgate takes out of records.
 
-A kind of identifier is one row of ``KINDS``, at the end of this file, and ``_identifier_fields``
+A kind of identifier is one row of ``KINDS``, at the end of this file, and ``identifier_fields``
 explains a row's fields. The check digits and the tests for look-alikes that rows name come first.
 The detectors, the matching of a register's numbers and intake's pages all follow from the table.
 The verifier does not read it.
@@ -12,8 +12,8 @@ from __future__ import annotations
 
 import re
 
-from shared.text._identifier_fields import Cue, Kind, Shape
 from shared.text.date_names import SHORT_MONTHS
+from shared.text.identifier_fields import Cue, Kind, Shape
 
 # -- Check digits
 

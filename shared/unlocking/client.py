@@ -11,7 +11,7 @@ from collections.abc import Collection, Mapping, Sequence
 from hashlib import sha256
 
 from shared.domain.errors import Invalid
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.sandbox import Limits, Sandbox
 from shared.ports.source import BytesSource, Source
 from shared.ports.vault import ObjectContext

@@ -11,9 +11,9 @@ from contextlib import suppress
 from types import SimpleNamespace
 from typing import Any
 
-from shared.domain.filetypes import identify
-from shared.domain.office_files import fault_of, has_password_record
-from shared.domain.ziptable import bomb_reason, read_table
+from shared.domain.file_types.filetypes import identify
+from shared.domain.file_types.office_files import fault_of, has_password_record
+from shared.domain.file_types.ziptable import bomb_reason, read_table
 from shared.ports.program import MemorySource, ProgramRefusal, ProgramSource
 from shared.unlocking.client import MAX_BYTES
 

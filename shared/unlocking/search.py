@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from itertools import islice
 from typing import IO, cast
 
-from shared.domain.filetypes import identify
+from shared.domain.file_types.filetypes import identify
 from shared.ports.program import MemorySource, ProgramSource
 from shared.unlocking.client import MAX_BYTES, MAX_FILES
 from shared.unlocking.formats import is_protected

@@ -1,5 +1,7 @@
 """The front door every service shares: app factory, guard, sign-in verification, layout.
 
+Security headers and error pages are here too. Start with ``app.py``.
+
 How a service adds an API route (``services/<name>/api.py``)::
 
     blueprint = flask_smorest.Blueprint("cases_api", __name__, url_prefix="/api/v1")
@@ -30,7 +32,8 @@ The bootstrap makes the application::
         settings=WebSettings(secret_key=..., mount="/redaction"), verify=..., clock=...,
     )
 
-and adds ``shared.web.projection.RECORDS`` to its records and ``consumers()`` to its consumers.
+and adds ``shared.web.access.projection.RECORDS`` to its records and ``consumers()`` to its
+consumers.
 
 Rules: every endpoint and method carries ``@guarded``, or the application does not start. A view
 that takes a large body says so: ``@guarded(..., max_body=2 << 30, streamed=True)``; a streamed

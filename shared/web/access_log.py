@@ -15,7 +15,7 @@ from shared.domain.ids import is_id
 from shared.observe import trace
 from shared.observe.metrics import METRICS
 from shared.observe.trace import Kind, Step
-from shared.web.guard import identity
+from shared.web.access.guard import identity
 
 log = structlog.get_logger()
 _METHODS = frozenset({"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"})

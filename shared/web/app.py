@@ -16,18 +16,21 @@ from flask_wtf.csrf import CSRFProtect
 from marshmallow import Schema
 from werkzeug.middleware.proxy_fix import ProxyFix
 
-from shared.domain.access_tokens import Verify
-from shared.domain.policy import Action
-from shared.ports._reviewer_tokens import FindTokenHolder, find_no_holder
+from shared.domain.access.access_tokens import Verify
+from shared.domain.access.policy import Action
 from shared.ports.clock import Clock
-from shared.web import access_log, admission, assets, guard, headers, layout, problems
-from shared.web._descriptions import DESCRIBE, read_description
-from shared.web.access import AccessReader, ApiTokens, Door
-from shared.web.counts import COUNTS_URI
-from shared.web.guard import guarded
+from shared.ports.reviewer_tokens import FindTokenHolder, find_no_holder
+from shared.web import access_log, headers, problems
+from shared.web.access import guard
+from shared.web.access.counts import COUNTS_URI
+from shared.web.access.guard import guarded
+from shared.web.access.identity import AccessReader, ApiTokens, Door
+from shared.web.access.tokens import form_cookie
+from shared.web.descriptions import DESCRIBE, read_description
+from shared.web.pages import assets, layout
 from shared.web.retry import PatientFlask
+from shared.web.server import admission
 from shared.web.settings import WebSettings
-from shared.web.tokens import form_cookie
 
 
 class _Api(flask_smorest.Api):  # type: ignore[misc]  # flask-smorest has no types
@@ -99,7 +102,7 @@ def _configure(app: Flask, service: str, settings: WebSettings) -> None:
         PROPAGATE_EXCEPTIONS=False,
         WTF_CSRF_CHECK_DEFAULT=False,  # the guard calls it, after the policy
         WTF_CSRF_TIME_LIMIT=None,  # as long as the sign-in it is bound to
-        WTF_CSRF_SSL_STRICT=False,  # pages send no referrer; shared.web.origin does this check
+        WTF_CSRF_SSL_STRICT=False,  # pages send no referrer; access.origin does this check
         API_TITLE=f"Lockgate {service}",
         API_VERSION="v1",
         OPENAPI_VERSION="3.1.0",

@@ -12,10 +12,10 @@ import click
 import pytest
 
 from services.cli import cli
-from services.redaction.domain.register import _ENTRY_KEYS, EntryKind
+from services.redaction.domain.register.entries import _ENTRY_KEYS, EntryKind
 from services.storage.fsck.books import Class
 from shared.contracts import events
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 from shared.settings import Settings, variable
 
 PROJECT = Path(__file__).resolve().parents[2]

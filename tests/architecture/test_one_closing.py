@@ -18,17 +18,17 @@ WITHDRAWERS = {
 }
 FOR_A_CHANGE_OF_RULES = "handlers/rules/reconciling.py:_close_outdated_copies"
 EXPLICIT_ACTS = {
-    "handlers/approving/_unasked_copies.py:close_unasked_copies": "the manager closes older copies",
-    "handlers/approving/allocation.py:choose_recipients": "a recipient is taken off a document",
+    "handlers/approving/passages/unasked_copies.py:close_unasked_copies": "the manager closes older copies",
+    "handlers/approving/board/allocation.py:choose_recipients": "a recipient is taken off a document",
     "handlers/approving/approvals.py:retire_earlier": "a new approval replaces the copy",
     "handlers/approving/approvals.py:send_back": "an approval is taken back before it is built",
-    "handlers/approving/picture_editions.py:withdraw_for_new_pictures": "a new approval does too",
+    "handlers/approving/copies/picture_editions.py:withdraw_for_new_pictures": "a new approval does too",
     "handlers/building/editions.py:_block": "its document ended before it was built",
-    "handlers/documents/withdrawals.py:withdraw_edition": "it is the act itself",
-    "handlers/documents/withdrawals.py:withdraw_editions": "it is the act, for a whole document",
-    "handlers/reading/_twins.py:_close_item": "the same file is withdrawn as the wrong child's",
-    "handlers/reading/ended_versions.py:on_document_withdrawn": "the document is withdrawn",
-    "handlers/reading/ended_versions.py:supersede": "the document is replaced",
+    "handlers/documents/copies/withdrawals.py:withdraw_edition": "it is the act itself",
+    "handlers/documents/copies/withdrawals.py:withdraw_editions": "it is the act, for a whole document",
+    "handlers/reading/twins.py:_close_item": "the same file is withdrawn as the wrong child's",
+    "handlers/reading/versions/ended_versions.py:on_document_withdrawn": "the document is withdrawn",
+    "handlers/reading/versions/ended_versions.py:supersede": "the document is replaced",
     "handlers/reading/readings.py:_replace_earlier": "a new version of the document has arrived",
 }
 """The functions that may withdraw a copy for something that a person did to it, and for what."""

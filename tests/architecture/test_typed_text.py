@@ -2,7 +2,7 @@
 
 from marshmallow import Schema, fields
 
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 from shared.domain.typed_text import BY_INPUT, find_audiences
 from tests.typed_inputs import find_controls, find_inputs, find_text_fields
 

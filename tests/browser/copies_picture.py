@@ -16,11 +16,11 @@ from PIL import Image
 from playwright.sync_api import sync_playwright
 
 from benchmarks.case.measure import serve_folder
-from services.commands.demo import files
-from services.commands.demo._exhibits import cut_blank_space
 from services.commands.demo.command import players
+from services.commands.demo.exhibits import cut_blank_space
 from services.commands.demo.pack import unzipped
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.story import Story
 from tests.builders.files import pdf_text
 from tests.chromium import CHROMIUM
 

@@ -6,8 +6,8 @@ import json
 from collections.abc import Iterable
 from datetime import datetime, timedelta
 
-from services.commands.demo import cast
-from services.commands.demo.people import AGENCIES, PLAYERS
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.people import AGENCIES, PLAYERS
 from shared.domain.calendar import LONDON
 from tests.browser.task_steps import do_task, open_tab
 from tests.browser.visitor import Visitor

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from services.commands.demo import files
+from services.commands.demo.stories import files
 from tests.browser.visitor import Visitor
 
 SENT = (

@@ -15,9 +15,9 @@ from playwright.sync_api import sync_playwright
 from benchmarks.case.measure import serve_folder
 from benchmarks.case.papers import Paper
 from benchmarks.case.review import Review
-from services.commands.demo import files
-from services.commands.demo.cast import REGISTER
-from services.redaction.domain.register import load_register
+from services.commands.demo.stories import files
+from services.commands.demo.stories.cast import REGISTER
+from services.redaction.domain.register.entries import load_register
 from tests.browser import copies_picture
 from tests.browser.workbench_steps import settle
 from tests.builders.files import pdf_text

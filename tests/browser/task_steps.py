@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from services.intake.domain.clocks import ClockCode
-from services.intake.pages._deadline_words import name_deadline
+from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.pages.deadline_words import name_deadline
 from tests.browser.visitor import Visitor
 
 _STATES = {

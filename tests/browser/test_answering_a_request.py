@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from services.storage.fsck.account import account
 from services.storage.fsck.books import Class
 from services.storage.fsck.stores import Receivers, folder_blobs

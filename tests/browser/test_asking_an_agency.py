@@ -7,9 +7,9 @@ import re
 import pytest
 from playwright.sync_api import expect
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser.cast import Cast
 from tests.browser.visitor import Visitor
 from tests.builders.files import pdf_text

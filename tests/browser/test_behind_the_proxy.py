@@ -10,8 +10,8 @@ from urllib.parse import urlsplit
 import flask
 import pytest
 
-from services.intake.domain.uploads import PART_SIZE, Upload, UploadState
-from shared.domain.policy import Role
+from services.intake.domain.documents.uploads import PART_SIZE, Upload, UploadState
+from shared.domain.access.policy import Role
 from tests.builders.browser.uploads import open_page, send
 from tests.builders.intake.room import START
 from tests.builders.intake.site import Site

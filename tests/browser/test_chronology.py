@@ -11,10 +11,10 @@ import pytest
 from docx import Document
 from openpyxl import load_workbook
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser.cast import Cast
 from tests.builders.notification.mailbox import pages
 

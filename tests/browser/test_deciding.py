@@ -2,12 +2,12 @@
 
 import pytest
 
-from services.commands.demo.cast import REGISTER
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
-from services.intake.domain.decisions import Criterion
-from services.intake.domain.sections import SECTIONS
+from services.commands.demo.stories.cast import REGISTER
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
+from services.intake.domain.decision.decisions import Criterion
+from services.intake.domain.rapid_review.sections import SECTIONS
 from tests.browser.visitor import Visitor, arrive
 from tests.builders.journeys.own_documents import approve, proposed, submit
 

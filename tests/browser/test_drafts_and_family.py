@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
-from services.intake.review.handlers.word_files import Passage, word_file
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
+from services.intake.review.handlers.papers.word_files import Passage, word_file
 from tests.browser.visitor import Visitor, arrive
 from tests.builders.browser.emailed_links import NO_ACCOUNT, mails_to
 from tests.builders.journeys.own_documents import approve, proposed, submit, text_of

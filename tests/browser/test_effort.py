@@ -14,7 +14,7 @@ import pytest
 from docx import Document
 
 from services.redaction.domain.records import EditionState, ReviewState
-from services.redaction.handlers.deciding.page_views import unseen
+from services.redaction.handlers.deciding.marks.page_views import unseen
 from tests.browser import approval_steps
 from tests.browser.review_steps import give_all
 from tests.browser.visitor import Visitor

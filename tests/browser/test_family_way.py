@@ -6,9 +6,9 @@ import re
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser.guest_steps import come_in, invite_relative
 from tests.browser.visitor import Visitor, arrive
 from tests.builders.browser.emailed_links import NO_ACCOUNT, RELATIVE, emailed_link, mails_to

@@ -14,9 +14,9 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.intake.domain.decisions import Outcome
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.intake.domain.decision.decisions import Outcome
 from shared.domain.calendar import LONDON
 from tests.browser import (
     desk_steps,

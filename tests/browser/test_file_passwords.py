@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.people import sign_ins
+from services.commands.demo.stories.people import sign_ins
 from tests.browser import file_steps
 from tests.browser.visitor import arrive
 from tests.builders import files

@@ -9,9 +9,9 @@ from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from services.cli import cli
-from services.commands.demo import files
-from services.commands.demo.people import present_code, sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.people import present_code, sign_ins
+from services.commands.demo.stories.story import Story
 from shared.web.settings import WebSettings
 from tests.browser.task_steps import open_tab
 from tests.browser.visitor import arrive

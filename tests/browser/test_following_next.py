@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import DECISION
-from services.intake.domain.decisions import Outcome
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import DECISION
+from services.intake.domain.decision.decisions import Outcome
 from shared.domain.calendar import LONDON
 from tests.browser import desk_steps, file_steps, paper_steps, start_steps, writing_steps
 from tests.browser.cast import Cast

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Page, expect
 
-from services.commands.demo import files
+from services.commands.demo.stories import files
 from tests.browser import approval_steps
 from tests.browser.visitor import PHONE, Visitor
 from tests.builders.browser.redaction import Served, served

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser.visitor import Visitor, arrive
 from tests.builders.browser.emailed_links import (
     COLLEAGUE,

@@ -9,11 +9,11 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.review_story import RECOMMENDATION, TERMS, ReviewStory
-from services.commands.demo.story import SEATS
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.review_story import RECOMMENDATION, TERMS, ReviewStory
+from services.commands.demo.stories.story import SEATS
 from shared.domain.calendar import LONDON
 from tests.browser.cast import Cast
 from tests.browser.visitor import Visitor

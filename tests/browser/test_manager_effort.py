@@ -18,9 +18,9 @@ import lxml.html
 import pytest
 import requests
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import AGENCIES, sign_ins
-from services.commands.demo.story import DECISION, SEATS, Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import AGENCIES, sign_ins
+from services.commands.demo.stories.story import DECISION, SEATS, Story
 from shared.domain.calendar import LONDON
 from tests.browser.counted_visitor import CountedVisitor, split_date
 from tests.browser.visitor import arrive

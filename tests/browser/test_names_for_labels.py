@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, Route, expect
 
 from shared.sealed.label_roles import seal_roles
-from shared.web import assets
+from shared.web.pages import assets
 from tests.build_once import SANDBOX
 from tests.builders.storage.reader import Recipient, edition_of
 from tests.builders.storage.room import ACTOR, Room, sqlite_url

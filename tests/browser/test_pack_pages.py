@@ -8,8 +8,8 @@ from dataclasses import replace
 
 import pytest
 
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 from tests.browser.visitor import Visitor
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site

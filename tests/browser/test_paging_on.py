@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.records import ReviewState
-from services.redaction.domain.second_reading import NamedPlace
+from services.redaction.domain.second_reading.records import NamedPlace
 from services.redaction.handlers.approving import approvals
 from tests.browser.workbench_steps import decide_all, offered, saved, send_on, settle
 from tests.builders.browser.redaction import served

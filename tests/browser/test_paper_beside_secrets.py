@@ -7,9 +7,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from shared.domain.ids import new_id
 from tests.browser import paper_steps
 from tests.browser.visitor import arrive

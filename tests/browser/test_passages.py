@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from services.redaction.domain._selection_records import Selection
-from services.redaction.domain._selections import SHOWN, parse_choices
+from services.redaction.domain.passages.selection_records import Selection
+from services.redaction.domain.passages.selections import SHOWN, parse_choices
 from services.redaction.domain.records import Edition
 from tests.builders import files, word_report
 from tests.builders.browser.redaction import served

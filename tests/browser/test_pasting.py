@@ -7,8 +7,8 @@ import pypdf
 import pytest
 
 from services.commands.demo.pack import arrivals
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import DECISION, Story
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import DECISION, Story
 from tests.browser.visitor import arrive
 from tests.builders.browser.writing import site, visitor  # noqa: F401 - a fixture
 from tests.builders.intake.writers import OpenPage

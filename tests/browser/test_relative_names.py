@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser.guest_steps import invite_relative
 from tests.browser.visitor import arrive
 from tests.builders.browser.emailed_links import RELATIVE

@@ -7,8 +7,8 @@ import pytest
 from openpyxl import Workbook
 from playwright.sync_api import expect
 
-from services.commands.demo import files
-from services.redaction.domain.second_reading import Reopening
+from services.commands.demo.stories import files
+from services.redaction.domain.second_reading.records import Reopening
 from tests.browser import approval_steps
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import offered, open_list, saved, settle, use_menu

@@ -7,7 +7,7 @@ import os
 import pytest
 from playwright.sync_api import expect
 
-from services.intake.domain.uploads import PART_SIZE, Upload, UploadState
+from services.intake.domain.documents.uploads import PART_SIZE, Upload, UploadState
 from shared.ports.scanner import ScanResult
 from tests.browser.visitor import Visitor
 from tests.builders.browser.uploads import open_page, send

@@ -4,7 +4,7 @@ from datetime import datetime
 
 import pytest
 
-from services.commands.demo.people import PLAYERS, sign_ins
+from services.commands.demo.stories.people import PLAYERS, sign_ins
 from shared.domain.calendar import LONDON
 from tests.browser.visitor import arrive
 from tests.builders.intake.case_start import REFERRAL, THRESHOLD

@@ -11,10 +11,10 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import cast, files
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import DECISION
-from services.intake.domain.decisions import Outcome
+from services.commands.demo.stories import cast, files
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import DECISION
+from services.intake.domain.decision.decisions import Outcome
 from services.redaction.proof.verify import verify_files
 from tests.browser import (
     desk_steps,

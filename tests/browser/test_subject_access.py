@@ -7,8 +7,8 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.commands.demo.people import sign_ins
-from services.commands.demo.story import Story
+from services.commands.demo.stories.people import sign_ins
+from services.commands.demo.stories.story import Story
 from tests.browser import paper_steps, passage_steps, workbench_steps
 from tests.browser.guest_steps import come_in
 from tests.browser.review_steps import open_board

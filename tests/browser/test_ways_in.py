@@ -13,7 +13,7 @@ import pytest
 import requests
 
 from services.commands.demo import command
-from services.commands.demo.people import sign_ins
+from services.commands.demo.stories.people import sign_ins
 from shared.settings import Settings
 from tests.browser.visitor import Visitor, arrive
 from tests.installations import PROJECT, Lockgate, fresh_settings

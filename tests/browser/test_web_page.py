@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.browser.visitor import DESKTOP, PHONE, Visitor
 from tests.builders import word_report
 from tests.builders.editions.papers import build, read

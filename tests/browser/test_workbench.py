@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo import files
-from services.commands.demo.cast import REGISTER
-from services.redaction.domain.passages import Passage
+from services.commands.demo.stories import files
+from services.commands.demo.stories.cast import REGISTER
 from services.redaction.domain.records import ProposalState, Region, Review, ReviewState
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.web.desk import Desk
 from tests.browser.workbench_steps import (
     decide_all,

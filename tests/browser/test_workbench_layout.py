@@ -10,7 +10,7 @@ import pytest
 from docx import Document
 from playwright.sync_api import Page, expect
 
-from services.commands.demo import files
+from services.commands.demo.stories import files
 from tests.browser import approval_steps
 from tests.browser.workbench_steps import offered, saved, settle
 from tests.builders.browser.redaction import Served, served

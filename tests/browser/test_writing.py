@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import expect
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.browser.writing import site, visitor
 from tests.builders.intake.family import FATHER
 from tests.builders.intake.rapid_review import ACTION

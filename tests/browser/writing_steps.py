@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.commands.demo.story import DECISION
-from services.intake.domain.decisions import Outcome
-from services.intake.domain.letters import TELEPHONE
+from services.commands.demo.stories.story import DECISION
+from services.intake.domain.decision.decisions import Outcome
+from services.intake.domain.family_letters import TELEPHONE
 from shared.domain.calendar import LONDON
 from tests.browser.visitor import Visitor
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
+from shared.domain.access.policy import Target
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Target
-from shared.web.access import Standing
+from shared.web.access.identity import Standing
 
 
 class Access:

@@ -16,7 +16,7 @@ from click.testing import CliRunner, Result
 from sqlalchemy import select
 
 from services.cli import cli
-from services.commands.demo.people import demo_people
+from services.commands.demo.stories.people import demo_people
 from services.commands.key_operations import open_vault
 from services.hosting.composition import Ground, people_desk
 from services.hosting.identity import on_one_machine

@@ -12,7 +12,7 @@ import re
 from docx import Document
 from openpyxl import Workbook
 
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 
 REGISTER = {
     "case": "case-1",

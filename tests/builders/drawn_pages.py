@@ -10,9 +10,9 @@ from PIL import Image, ImageDraw, ImageFont
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import SpotKind
+from services.redaction.domain.reading.model import SpotKind
 from services.redaction.readers.base.lines import RawWord
-from services.redaction.readers.recognition.unread_regions import find_spots
+from services.redaction.readers.recognition.regions.unread_regions import find_spots
 
 LINES = [
     "Amelia Okafor came to school late again on Monday without breakfast.",

@@ -8,8 +8,8 @@ from collections import Counter, deque
 from itertools import product
 from pathlib import Path
 
-from services.commands.demo.client import StoryError
-from shared.adapters.routes import DELIVERY_LIMIT
+from services.commands.demo.stories.client import StoryError
+from shared.adapters.bus.routes import DELIVERY_LIMIT
 from tests.faults.frame import SEED, Outcome
 from tests.faults.syscalls import GROUPS, Injection, Strace
 from tests.faults.world import DEAD_LETTERS, World

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 
 
 def texts(reading: Reading, kind: BlockKind | None = None) -> list[str]:

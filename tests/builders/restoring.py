@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from services.commands.demo.client import Player
+from services.commands.demo.stories.client import Player
 
 PAGE = "/after-restore"
 

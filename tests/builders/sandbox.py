@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox.process import ProcessSandbox
 
 
 class LastingSandbox(ProcessSandbox):

@@ -25,8 +25,8 @@ from minio import Minio
 from minio.error import S3Error
 from pika.exceptions import ChannelClosedByBroker, NackError, UnroutableError
 
-from shared.adapters import rabbit_topology as topology
-from shared.adapters.routes import DELIVERY_LIMIT, routing_table
+from shared.adapters.bus import rabbit_topology as topology
+from shared.adapters.bus.routes import DELIVERY_LIMIT, routing_table
 from shared.contracts import events
 
 PLAN = topology.plan(routing_table(), DELIVERY_LIMIT)
@@ -231,7 +231,7 @@ def process() -> dict[str, Any]:
 
 def main() -> None:
     """Try everything with the service's own settings and print what succeeded."""
-    from shared.adapters.sandbox_process import isolation_report
+    from shared.adapters.sandbox.process import isolation_report
     from shared.runtime.compose import database_url
     from shared.settings import load_settings, read_secret
 

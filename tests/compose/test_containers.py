@@ -138,7 +138,7 @@ def test_without_its_walls_nothing_is_read(tmp_path):
     profile = tmp_path / "profile.json"
     profile.write_text(json.dumps({"defaultAction": "SCMP_ACT_ALLOW", "syscalls": forbidden}))
     program = (
-        "import json; from shared.adapters.sandbox_process import isolation_report; "
+        "import json; from shared.adapters.sandbox.process import isolation_report; "
         "print(json.dumps(isolation_report()))"
     )
     said = subprocess.run(

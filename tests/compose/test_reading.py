@@ -10,8 +10,8 @@ import pypdfium2
 import pytest
 from PIL import Image
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for
 from tests.builders.formats import heic, saved_as
 from tests.journeys.sending import begun, send
 

@@ -39,9 +39,9 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Any
 
-from shared.adapters.bus_sql import SqlBus
+from shared.adapters.bus.routes import DELIVERY_LIMIT
+from shared.adapters.bus.sql import SqlBus
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.routes import DELIVERY_LIMIT
 from shared.ports.bus import Received
 from shared.runtime.consumer import ConsumerLoop
 from tests.environment import RULES_ALONE

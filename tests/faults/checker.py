@@ -25,7 +25,7 @@ from pathlib import Path
 from typing import Any
 
 from services.commands.audit import own_log_key
-from services.commands.demo.client import NotNow, Player, StoryError
+from services.commands.demo.stories.client import NotNow, Player, StoryError
 from services.hosting.composition import LOG_ORIGIN, RECORDS
 from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.fsck import layout
@@ -37,7 +37,7 @@ from services.storage.fsck.tables import UnreadableError, open_tables
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import LockgateError
 from shared.ports.vault import Actor, ObjectContext

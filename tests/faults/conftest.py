@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import client
+from services.commands.demo.stories import client
 from tests.faults.frame import WIDE
 from tests.faults.kept import KeptApart, KeptLockgate
 from tests.faults.world import World

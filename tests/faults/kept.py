@@ -13,8 +13,8 @@ from typing import Any
 
 import requests
 
-from services.commands.demo.client import Player
 from services.commands.demo.command import answers, players
+from services.commands.demo.stories.client import Player
 from services.hosting.composition import write_sender_key
 from services.hosting.worker import NAME as WORKER
 from shared.contracts.events import SERVICES

@@ -9,7 +9,7 @@ from __future__ import annotations
 import itertools
 from dataclasses import dataclass, field
 
-from services.commands.demo.story import Story
+from services.commands.demo.stories.story import Story
 from tests.faults.checker import Ledger
 
 _NUMBERS = itertools.count(1)

@@ -25,7 +25,7 @@ import pika.adapters.blocking_connection
 import shared.adapters
 import shared.ports
 from services.storage.sealing.vault import StorageVault
-from shared.adapters.bus_sql import SqlBus
+from shared.adapters.bus.sql import SqlBus
 
 Reach = Callable[[str], None]
 
@@ -100,8 +100,8 @@ def _maker(kind: type, method: str) -> type:
 
 
 def _modules(package: Any) -> Iterator[Any]:
-    for found in pkgutil.iter_modules(package.__path__):
-        yield importlib.import_module(f"{package.__name__}.{found.name}")
+    for found in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
+        yield importlib.import_module(found.name)
 
 
 @functools.cache

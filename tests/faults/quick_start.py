@@ -23,7 +23,7 @@ from tests.faults import points
 
 _MODULES = (
     "services.cli",
-    "services.commands.demo.trial_pages",
+    "services.commands.demo.trial.pages",
     "services.hosting.embedded",
     "services.hosting.standalone",
 )

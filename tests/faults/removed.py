@@ -12,11 +12,12 @@ from dataclasses import replace
 from typing import Any
 
 from services.intake.domain.case_records import CaseRecord
-from shared.adapters import db, rabbit_publisher
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.mail_smtp import SmtpMail
-from shared.adapters.outbox_sql import SqlOutbox
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.bus import rabbit_publisher
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.database import engines
+from shared.adapters.database.outbox import SqlOutbox
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
+from shared.adapters.mail.smtp import SmtpMail
 from shared.contracts.envelope import to_bytes
 from shared.ports.bus import Message
 
@@ -68,7 +69,7 @@ def _confirms() -> None:
 def _sync() -> None:
     """Nothing is made durable: neither files nor the database's journal."""
     os.fsync = os.fdatasync = lambda _file: None
-    db._PRAGMAS = tuple(pragma.replace("=FULL", "=OFF") for pragma in db._PRAGMAS)
+    engines._PRAGMAS = tuple(pragma.replace("=FULL", "=OFF") for pragma in engines._PRAGMAS)
 
 
 def _vary_message_id() -> None:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.review_story import RECOMMENDATION, ReviewStory, day
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import RECOMMENDATION, ReviewStory, day
 from tests.faults.checker_review import Published, TypedRecord
 from tests.faults.lap import Lap
 

@@ -31,8 +31,8 @@ from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
 from services.storage.transparency.log import Log
 from services.storage.transparency.publishing import Publisher, Publishing
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.adapters.migrate import migrate
-from shared.adapters.uow_sql import sql_unit_of_work
 from shared.contracts.events import SERVICES
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import Unavailable

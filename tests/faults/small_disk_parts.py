@@ -14,7 +14,7 @@ from pathlib import Path
 
 from services.storage.domain.records import LogLeaf, StoredObject
 from services.storage.maintenance.scrubbing import Scrubber
-from shared.adapters.blobs_folder import FolderBlobs
+from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.sealed_files import open_file, seal_file
 from shared.ports.vault import LogEntry
 from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url

@@ -23,14 +23,14 @@ from pyotp import random_base32
 
 from services.commands.add_administrator import front_desk
 from services.commands.audit import own_log_key
-from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import wait_until_up
+from services.commands.demo.stories.client import Player, wait_for
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.runtime.compose import database_url
 from shared.settings import Settings
 from tests.faults.small_disk import PROJECT, full, mounted, read_only

@@ -14,8 +14,8 @@ from pathlib import Path
 import pika
 import pytest
 
-from shared.adapters import rabbit_topology as topology
-from shared.adapters.bus_rabbit import Limits, RabbitBus
+from shared.adapters.bus import rabbit_topology as topology
+from shared.adapters.bus.rabbit import Limits, RabbitBus
 from shared.adapters.clock_system import SystemClock
 from shared.domain.errors import Unavailable
 from shared.runtime import relay

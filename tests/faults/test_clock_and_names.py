@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 
 from services.notification.domain.backoff import is_due
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
-from shared.adapters.bus_rabbit import Limits, RabbitBus
-from shared.adapters.bus_sql import SqlBus
+from shared.adapters.between_services.client import ServiceClient
+from shared.adapters.between_services.vault import HttpVault
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
+from shared.adapters.bus.rabbit import Limits, RabbitBus
+from shared.adapters.bus.sql import SqlBus
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import open_engine, reading
-from shared.adapters.mail_smtp import SmtpMail, smtp_place
+from shared.adapters.database.engines import open_engine, reading
+from shared.adapters.mail.smtp import SmtpMail, smtp_place
 from shared.adapters.panel_http import HttpPanelGateway
-from shared.adapters.service_http import ServiceClient
-from shared.adapters.vault_http import HttpVault
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Message
 from shared.ports.mail import Mail

@@ -9,9 +9,9 @@ from collections.abc import Iterator
 import pytest
 
 from services.hosting.identity import signing_key
-from shared.adapters.bus_sql import ROOM, SqlBus
+from shared.adapters.bus.sql import ROOM, SqlBus
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import open_engine, reading
+from shared.adapters.database.engines import open_engine, reading
 from shared.adapters.tables import service_tables
 from shared.contracts.events import QUEUES, SERVICES
 from shared.ports.bus import Message

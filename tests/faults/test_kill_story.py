@@ -15,7 +15,7 @@ import pytest
 
 from services.commands.demo.checks import check_promises
 from services.commands.demo.command import wait_until_up, write_received
-from services.commands.demo.story import Story
+from services.commands.demo.stories.story import Story
 from tests.faults.frame import SEED, WIDE, Outcome, Report
 from tests.faults.world import DEAD_LETTERS, send_again
 from tests.installations import Lockgate, fresh_settings

@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from shared.adapters.bus_sql import ROOM, SqlBus
+from shared.adapters.bus.sql import ROOM, SqlBus
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import open_engine
+from shared.adapters.database.engines import open_engine
 from shared.runtime import compose
 from tests.faults.frame import WIDE, Outcome, Report
 from tests.faults.kept import Keeper

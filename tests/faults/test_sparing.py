@@ -8,8 +8,8 @@ from types import SimpleNamespace
 import pika
 import pytest
 
-from shared.adapters.rabbit_message import delivery
-from shared.adapters.routes import DELIVERY_LIMIT
+from shared.adapters.bus.rabbit_message import delivery
+from shared.adapters.bus.routes import DELIVERY_LIMIT
 from tests.faults.armed import Armed
 
 

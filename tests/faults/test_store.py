@@ -12,7 +12,7 @@ import pytest
 
 from services.commands.audit import _store_blobs
 from services.notification.domain.backoff import STEPS
-from shared.adapters.blobs_s3 import S3Place
+from shared.adapters.blobs.s3 import S3Place
 from shared.runtime import compose
 from tests.builders.kills import Traffic
 from tests.faults.checker import Place

@@ -7,13 +7,13 @@ import signal
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 
-from services.commands.demo.client import Player, wait_for
+from services.commands.demo.stories.client import Player, wait_for
 from services.hosting.composition import RECORDS
 from services.hosting.identity import signing_key
 from services.storage.fsck import layout
 from services.storage.fsck.tables import open_tables
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.contracts.events import QUEUES
 from shared.ports.bus import Bus
 from shared.runtime import compose

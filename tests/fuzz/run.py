@@ -21,7 +21,7 @@ from typing import Any
 from services.redaction.readers.host.client import read_document, render_pages
 from services.redaction.readers.program import RENDERERS
 from shared.domain.errors import Invalid
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.sandbox import Frame, Limits, Sandbox
 from shared.ports.source import BytesSource, Source
 from tests.builders.sandbox import LastingSandbox

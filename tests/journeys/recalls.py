@@ -5,8 +5,8 @@ from __future__ import annotations
 import time
 from datetime import UTC, datetime, timedelta
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 
 TURNS = 3
 """The quickest counts: a machine that is busy with something else proves nothing."""

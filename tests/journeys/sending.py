@@ -11,8 +11,8 @@ from typing import Any, Self
 
 import requests
 
-from services.commands.demo.client import NotNow, Player, wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import NotNow, Player, wait_for
+from services.commands.demo.stories.story import Story
 from services.hosting.worker import NAME
 from tests.server_processes.process_tree import list_family, read_name
 

@@ -21,9 +21,9 @@ import pytest
 import requests
 from openapi_schema_validator import OAS31Validator
 
-from services.commands.demo import files
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import Story
 from services.intake.people.domain import TOKEN_SCOPES
 from tests.installations import PROJECT, Apart, Lockgate, fresh_settings
 

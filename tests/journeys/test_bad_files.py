@@ -10,9 +10,9 @@ from dataclasses import dataclass
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
-from services.intake.domain.uploads import MAX_SIZE
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
+from services.intake.domain.documents.uploads import MAX_SIZE
 from services.storage.fsck.account import account
 from services.storage.fsck.books import Class
 from services.storage.fsck.stores import Receivers, folder_blobs

@@ -4,9 +4,9 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from services.intake.domain.decisions import Seat, Signature
+from services.intake.domain.decision.decisions import Seat, Signature
 from services.intake.handlers import deadlines
-from services.intake.review.handlers import signing
+from services.intake.review.handlers.decision import signing
 from tests.builders.intake.case_start import Manager, boxes
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, MANAGER

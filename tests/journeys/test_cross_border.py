@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.intake.domain.decisions import DecisionState
+from services.intake.domain.decision.decisions import DecisionState
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, POLICE
 from tests.builders.intake.site import Site

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.commands.demo import cast
+from services.commands.demo.stories import cast
 from services.redaction.proof.verify import verify_files
 from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.installations import PROJECT, Lockgate, fresh_settings

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.whole_story import WholeStory
+from services.commands.demo.stories.whole_story import WholeStory
 from services.commands.export import command
 from shared.ports.vault import LogEntry
 from tests.builders import exports as kit

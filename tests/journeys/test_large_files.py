@@ -15,7 +15,7 @@ import pytest
 from reportlab.lib.pagesizes import A4
 from reportlab.pdfgen.canvas import Canvas
 
-from services.commands.demo.client import wait_for
+from services.commands.demo.stories.client import wait_for
 from tests.builders import files
 from tests.journeys.sending import (
     Stream,

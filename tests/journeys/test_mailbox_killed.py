@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import cast
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
-from services.commands.demo.story import Story
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from services.redaction.proof.verify import verify_files
 from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.environment import clear_settings

@@ -6,8 +6,8 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from shared.domain.calendar import add_months
 from tests.builders import files
 from tests.builders.intake.case_start import Manager, boxes, summary

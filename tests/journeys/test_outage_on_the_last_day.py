@@ -8,11 +8,11 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.documents import DeliveryNote
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.documents.accepted import DeliveryNote
 from services.notification.domain.records import DeliveryState
 from shared.contracts.envelope import from_bytes
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.builders.intake.site import Site
 from tests.builders.notification.mailbox import MailSite, pages, parsed, smtp, to_panel

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 
 import pytest
 
-from services.commands.demo import cast
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import Story
-from services.intake.domain.sections import SECTIONS
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import Story
+from services.intake.domain.rapid_review.sections import SECTIONS
 from tests.builders.journeys.own_documents import (
     CONTACT,
     PARTNERSHIP,

@@ -19,11 +19,12 @@ import pytest
 import requests
 from packaging.requirements import Requirement
 
-from services.commands.demo import cast, extra, files
+from services.commands.demo import extra
 from services.commands.demo.free_port import free_port
+from services.commands.demo.stories import cast, files
 from shared.contracts.events import SERVICES
 from shared.version import __version__
-from shared.web import assets
+from shared.web.pages import assets
 from tests.environment import clear_settings
 from tests.installations import PROJECT
 from tests.servers import absent, program

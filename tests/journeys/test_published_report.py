@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import requests
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
 from tests.builders import word_report
 from tests.builders.editions.papers import NAME, list_pages, list_tags

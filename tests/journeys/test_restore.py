@@ -13,11 +13,11 @@ import pytest
 import requests
 from sqlalchemy import create_engine
 
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
-from services.commands.demo.review_story import ReviewStory
-from services.commands.demo.whole_story import WholeStory
-from shared.adapters.blobs_s3 import S3Blobs
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import ReviewStory
+from services.commands.demo.stories.whole_story import WholeStory
+from shared.adapters.blobs.s3 import S3Blobs
 from shared.contracts.events import SERVICES
 from shared.settings import Settings
 from tests.builders.backups import Installation, killed

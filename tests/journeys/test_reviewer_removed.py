@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import SEATS
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import SEATS
 from tests.builders.intake.reviews import TERMS
 from tests.builders.journeys.own_documents import text_of
 from tests.builders.journeys.reviewers import SECOND, commissioned

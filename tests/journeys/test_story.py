@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo._page import write_page
 from services.commands.demo.checks import check_promises, scan
 from services.commands.demo.command import write_received
-from services.commands.demo.story import Story
+from services.commands.demo.page import write_page
+from services.commands.demo.stories.story import Story
 from tests.builders.demo_page import DemoPage
 from tests.installations import KINDS, Apart
 from tests.journeys.recalls import seconds_to_recall

@@ -6,9 +6,9 @@ from datetime import UTC, datetime, timedelta
 import pytest
 import requests
 
-from services.commands.demo import cast
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
 from tests.builders.intake.publications import BLOG, BY_EMAIL, CHECKS, FIRST, Publishing
 from tests.builders.intake.room import POLICE

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo import cast
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import READERS, Story
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import READERS, Story
 from services.redaction.domain.records import EditionState
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from tests.builders import files
 from tests.builders.journeys.fathers import DISCLOSURE, OWN, B, read_by
 from tests.builders.redaction.site import make_site

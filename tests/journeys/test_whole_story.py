@@ -6,7 +6,7 @@ import pytest
 
 from services.commands.demo.checks import check_promises
 from services.commands.demo.command import write_received
-from services.commands.demo.whole_story import WholeStory
+from services.commands.demo.stories.whole_story import WholeStory
 from tests.builders.notification.mailbox import pages
 
 pytestmark = [pytest.mark.slow, pytest.mark.long]

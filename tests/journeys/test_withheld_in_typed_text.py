@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.commands.demo import story as stories
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import READERS, Story
+from services.commands.demo.stories import story as stories
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import READERS, Story
 from tests.builders import files
 
 PASSAGE = "A neighbour reported shouting and breaking glass on most weekends."

@@ -4,8 +4,8 @@ import secrets
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import READERS, Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import READERS, Story
 from tests.builders.journeys.fathers import DISCLOSURE, B, read_by
 from tests.builders.redaction.withholding import words_of
 

@@ -12,10 +12,10 @@ from pathlib import Path
 import pytest
 import requests
 
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.free_port import free_port
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from services.hosting.worker import NAME
 from shared.system.priority import GIVES_WAY
 from tests.installations import Lockgate, fresh_settings

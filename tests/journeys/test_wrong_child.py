@@ -11,9 +11,9 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo import files
-from services.commands.demo.client import wait_for as patiently
-from services.commands.demo.story import Story
+from services.commands.demo.stories import files
+from services.commands.demo.stories.client import wait_for as patiently
+from services.commands.demo.stories.story import Story
 from shared.domain.calendar import LONDON, in_words
 from tests.builders.intake.case_start import boxes
 from tests.builders.upgrade.releases import lockgate as run_command

@@ -12,17 +12,17 @@ from pathlib import Path
 import numpy as np
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from services.hosting.name_model import open_name_model
 from services.redaction.ner import processes
-from services.redaction.ner._judge import LAYER, load_judge
 from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import RECIPE, find_installed
+from services.redaction.ner.judge import LAYER, load_judge
 from services.redaction.ner.program import open_first_layers, open_session
 from services.redaction.ner.published import DEFAULT, STAND_IN, WEIGHTS
 from services.redaction.ner.recall import recall_answers
-from shared.adapters import sandbox_landlock
+from shared.adapters.sandbox import landlock
 from shared.domain.errors import Unavailable
 from shared.settings import load_settings
 from tests.builders.detectors.tiny_model import list_process_ids
@@ -109,7 +109,7 @@ def test_the_process_has_no_network_and_gets_no_text(model, monkeypatch):
 
 def test_the_process_can_read_no_other_file_of_the_folder(model, models_dir):
     """Not even the same graph under another name."""
-    if not sandbox_landlock.version():
+    if not landlock.version():
         pytest.skip("this kernel has no Landlock")
     installed = find_installed(models_dir)
     sandbox = model._ask.__self__._start.func.__self__

@@ -13,8 +13,8 @@ from dataclasses import replace
 
 import pytest
 
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.blobs import BlobInfo
 
@@ -389,7 +389,7 @@ def test_file_and_folder_are_synchronised_before_put_returns(folder, monkeypatch
 _KILLED = """
 import sys
 from pathlib import Path
-from shared.adapters.blobs_folder import FolderBlobs
+from shared.adapters.blobs.folder import FolderBlobs
 def chunks():
     yield b"x" * 100000
     print("half", flush=True)

@@ -7,7 +7,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 
 

@@ -10,9 +10,9 @@ from werkzeug import Response
 
 from services.storage.domain.records import JobKind, RetiredBlob, StoredObject
 from services.storage.maintenance.key_jobs import KeyJobs
-from shared.adapters.blobs_s3 import S3Blobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableS3
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableS3
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 from tests.simulators.s3 import LATE_ERROR, completing, every, s3_store

@@ -11,8 +11,8 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from werkzeug import Request, Response
 
-from shared.adapters.blobs_s3 import S3Blobs
-from shared.adapters.role_s3 import RoleCredentials
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.blobs.s3_role import RoleCredentials
 from shared.domain.errors import Invalid, Unavailable
 from shared.runtime import compose
 from shared.settings import load_settings

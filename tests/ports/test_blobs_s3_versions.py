@@ -18,7 +18,7 @@ from services.commands.doctor import store as checks
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, tried
 from services.storage.domain.records import JobKind
 from services.storage.maintenance.key_jobs import KeyJobs
-from shared.adapters import blobs_s3
+from shared.adapters.blobs import s3 as blobs_s3
 from shared.runtime import compose
 from shared.settings import load_settings
 from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url

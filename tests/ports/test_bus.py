@@ -11,9 +11,9 @@ from itertools import count
 import pytest
 from sqlalchemy import Engine, event, text
 
-from shared.adapters.bus_rabbit import Limits, RabbitBus
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.db import open_engine, reading
+from shared.adapters.bus.rabbit import Limits, RabbitBus
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.database.engines import open_engine, reading
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.bus import Outcome, Received, Verdict
 from tests.builders.bus import DONE, PATIENCE, Heard, consuming, eventually, msg

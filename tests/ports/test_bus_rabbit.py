@@ -12,10 +12,10 @@ from itertools import count, islice
 import pika
 import pytest
 
-from shared.adapters import rabbit_consumer
-from shared.adapters import rabbit_topology as topology
-from shared.adapters.bus_rabbit import Limits, RabbitBus
-from shared.adapters.rabbit_consumer import Consumption
+from shared.adapters.bus import rabbit_consumer
+from shared.adapters.bus import rabbit_topology as topology
+from shared.adapters.bus.rabbit import Limits, RabbitBus
+from shared.adapters.bus.rabbit_consumer import Consumption
 from shared.domain.errors import Unavailable
 from shared.ports.bus import Outcome, Verdict
 from tests.builders.bus import PATIENCE, Heard, consuming, eventually, msg

@@ -6,8 +6,8 @@ from dataclasses import dataclass
 
 import pytest
 
-from shared.adapters.db import create_all, open_engine
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.engines import create_all, open_engine
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.ports.records import CHANGE_TOKENS, ChangeToken, Record
 from tests.platform_kit import fake_sign
 

@@ -9,7 +9,7 @@ import threading
 import pytest
 from sqlalchemy import Column, Integer, MetaData, Table, text
 
-from shared.adapters.db import create_all, open_engine, reading, relaxed, writing
+from shared.adapters.database.engines import create_all, open_engine, reading, relaxed, writing
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 
 
@@ -89,8 +89,8 @@ def test_damaged_file_is_corrupt(tmp_path):
 
 def test_locked_file_is_busy(tmp_path, monkeypatch):
     """A database that somebody else holds for too long is Unavailable ``database-busy``."""
-    monkeypatch.setattr("shared.adapters.db._PRAGMAS", ("PRAGMA busy_timeout=1",))
-    monkeypatch.setattr("shared.adapters.db.BUSY_SECONDS", 0.1)
+    monkeypatch.setattr("shared.adapters.database.engines._PRAGMAS", ("PRAGMA busy_timeout=1",))
+    monkeypatch.setattr("shared.adapters.database.engines.BUSY_SECONDS", 0.1)
     engine = open_engine(f"sqlite:///{tmp_path}", "intake")
     holder = sqlite3.connect(tmp_path / "intake.sqlite3", isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")

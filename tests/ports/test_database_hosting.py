@@ -11,7 +11,7 @@ from sqlalchemy import URL, make_url
 
 from services.commands.prepare import database
 from services.commands.prepare.database import OPERATOR
-from shared.adapters.db import open_engine
+from shared.adapters.database.engines import open_engine
 from shared.adapters.migrate import migrate
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Unavailable

@@ -13,11 +13,11 @@ import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from shared.adapters import keyring_record as layout
-from shared.adapters.blobs_s3 import S3Blobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_record import Entry
-from shared.adapters.keyring_stores import ErasableFolder, ErasableS3
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.keyring import record as layout
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.record import Entry
+from shared.adapters.keyring.stores import ErasableFolder, ErasableS3
 from shared.domain.errors import Corrupt, Invalid, Refused, Unavailable
 
 RECORD = b"a wrapped key, nobody knows which"

@@ -19,9 +19,9 @@ from pathlib import Path
 import pytest
 
 from services.commands.prepare.certificates import authority, certify
-from shared.adapters.keys_file import FileKeys
-from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
-from shared.adapters.keys_transit import TransitKeys, TransitPlace
+from shared.adapters.keys.file import FileKeys
+from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
+from shared.adapters.keys.transit import TransitKeys, TransitPlace
 from shared.crypto.passphrase import Cost
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.keys import Keys
@@ -297,7 +297,7 @@ def test_an_odd_server_url_is_refused(url):
 
 _WRONG_PIN = """
 import sys
-from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
+from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
 from shared.domain.errors import Unavailable
 try:
     ModuleKeys(ModulePlace.parse(sys.argv[1]), lambda: "9999").root_id

@@ -17,7 +17,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
+from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
 from shared.domain.errors import Unavailable
 from tests.servers import absent
 
@@ -42,7 +42,7 @@ main()
 """
 _CALLS = f"""
 import pkcs11
-from shared.adapters.keys_pkcs11 import ModuleKeys, ModulePlace
+from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
 from shared.domain.errors import Unavailable
 pin = "{WRONG}"
 keys = ModuleKeys(ModulePlace.parse("{URL}"), lambda: pin)

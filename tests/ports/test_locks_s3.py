@@ -14,9 +14,9 @@ from moto.server import ThreadedMotoServer
 
 from services.commands import doctor
 from services.commands.doctor import store as store_checks
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
-from shared.adapters.locks_s3 import Lock, probe_lock
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3_locks import Lock, probe_lock
 from shared.domain.errors import Unavailable
 from shared.runtime import compose
 from shared.settings import load_settings

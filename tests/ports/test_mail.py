@@ -12,8 +12,8 @@ import pytest
 from aiosmtpd.controller import Controller
 
 from services.commands.demo.free_port import free_port
-from shared.adapters.mail_folder import FolderMail
-from shared.adapters.mail_smtp import SmtpMail, SmtpPlace, smtp_place
+from shared.adapters.mail.folder import FolderMail
+from shared.adapters.mail.smtp import SmtpMail, SmtpPlace, smtp_place
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.mail import Mail
 

@@ -9,7 +9,7 @@ import pytest
 
 from services.commands.doctor import outside
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, tried
-from shared.adapters.mail_smtp import SmtpMail, SmtpPlace, smtp_place
+from shared.adapters.mail.smtp import SmtpMail, SmtpPlace, smtp_place
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.mail import Mail
 from shared.settings import load_settings

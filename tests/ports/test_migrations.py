@@ -9,7 +9,7 @@ import pytest
 from sqlalchemy import inspect
 
 from shared.adapters import migrate as migrating
-from shared.adapters.db import open_engine, reading, writing
+from shared.adapters.database.engines import open_engine, reading, writing
 from shared.adapters.migrate import differences, folder_of, main, migrate, new_step, state
 from shared.adapters.tables import service_tables
 from shared.contracts.events import SERVICES

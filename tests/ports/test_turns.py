@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import MetaData, text
 
-from shared.adapters.db import create_all, open_engine, reading, writing
-from shared.adapters.turn_sql import in_turn
+from shared.adapters.database.engines import create_all, open_engine, reading, writing
+from shared.adapters.database.turn import in_turn
 
 
 @pytest.fixture

@@ -8,8 +8,8 @@ from datetime import UTC, datetime, timedelta, timezone
 
 import pytest
 
-from shared.adapters.db import create_all, open_engine, reading
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.engines import create_all, open_engine, reading
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.contracts.envelope import from_bytes
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.observe.changes import changes

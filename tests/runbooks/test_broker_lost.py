@@ -18,7 +18,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.story import Story
+from services.commands.demo.stories.story import Story
 from services.commands.prepare import broker
 from services.commands.prepare.database import OPERATOR
 from shared.contracts.events import SERVICES

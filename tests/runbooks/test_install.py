@@ -21,12 +21,12 @@ import lxml.html
 import pytest
 import requests
 
-from services.commands.demo.client import Player, wait_for
 from services.commands.demo.command import answers
 from services.commands.demo.free_port import free_port
-from services.commands.demo.story import SEATS, Story
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import SEATS, Story
 from services.commands.setup.answers import LIVE, gather_variables
-from shared.adapters.keys_file import FileKeys, read_passphrase
+from shared.adapters.keys.file import FileKeys, read_passphrase
 from tests.builders.ceremony import Ceremony, find_steps
 from tests.builders.deploy import systemd
 from tests.builders.notification.mailbox import attachments, pages, parsed

@@ -21,8 +21,8 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
 from shared.adapters.clock_system import SystemClock
 from shared.contracts.events import QUEUES
 from shared.ports.bus import Message, Outcome, Received, Verdict

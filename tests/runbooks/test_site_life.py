@@ -25,9 +25,9 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.people import PLAYERS
-from services.commands.demo.story import Story
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.people import PLAYERS
+from services.commands.demo.stories.story import Story
 from tests.builders.deploy.debian import Machine, boot_copy, build_release, check_out, make_image
 from tests.builders.deploy.file_server import make_share, serving, with_share
 from tests.builders.deploy.layers import make_certificate

@@ -22,10 +22,10 @@ from werkzeug.routing import Rule
 from werkzeug.test import TestResponse
 
 from shared.contracts.events import SERVICES
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import NOWHERE, Action, Membership, Role, Subject, Target, allows
-from shared.web.guard import Mark, mark_of
-from shared.web.tokens import service_token
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import NOWHERE, Action, Membership, Role, Subject, Target, allows
+from shared.web.access.guard import Mark, mark_of
+from shared.web.access.tokens import service_token
 from tests.platform_kit import FakeClock
 
 CASE, OTHER_CASE = "case-own", "case-other"

@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from services.intake.handlers import checking
+from services.intake.handlers.documents import checking
 from services.panel_gateway.store import Receiver
 from services.storage.domain.records import StoredObject
 from services.storage.fsck.account import account
 from services.storage.fsck.books import Class
 from services.storage.fsck.stores import folder_blobs, panel_folder
 from services.storage.fsck.tables import open_tables
-from shared.adapters.routes import DELIVERY_LIMIT
+from shared.adapters.bus.routes import DELIVERY_LIMIT
 from shared.contracts.envelope import to_bytes
 from shared.crypto.sealed import HEADER_SIZE
 from shared.domain.errors import Corrupt, Unavailable

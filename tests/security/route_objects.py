@@ -22,11 +22,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from services.intake import bootstrap as intake_bootstrap
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case
-from services.intake.domain.decisions import Decision
-from services.intake.domain.documents import Document
+from services.intake.domain.decision.decisions import Decision
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.messages import Message as ReaderMessage
-from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.people.guest import Guest
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import (
@@ -46,13 +46,13 @@ from services.storage import bootstrap as storage_bootstrap
 from services.storage.domain.records import CaseFact, Release
 from services.storage.transparency.publishing import Publishing
 from shared.adapters import holidays_govuk
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keys_file import FileKeys
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keys.file import FileKeys
+from shared.domain.access.policy import Target
 from shared.domain.errors import Invalid
-from shared.domain.policy import Target
 from shared.ports.bus import DeadLetter, Message
 from shared.service import Service
-from shared.web.projection import MembershipFact, PersonAccess
+from shared.web.access.projection import MembershipFact, PersonAccess
 from shared.web.settings import WebSettings
 from tests.builders.intake.people import CHEAP
 from tests.builders.redaction.room import SIGN_PDF

@@ -6,7 +6,8 @@ import random
 
 import pytest
 
-from services.intake.people.handlers import directory, sign_in
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.records import Person
 from services.intake.people.second_factor import totp_step
 from shared.domain.errors import Refused

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 import pytest
 from openapi_spec_validator import validate
 
-from services.intake.api._client_description import ADDRESS, combine
+from services.intake.api.client_description import ADDRESS, combine
 from services.intake.people.domain import TOKEN_SCOPES
-from shared.web._descriptions import read_description
-from shared.web.guard import mark_of
+from shared.web.access.guard import mark_of
+from shared.web.descriptions import read_description
 from tests.installations import PROJECT
 from tests.security.canary.programs import OPEN_TO_A_TOKEN
 from tests.security.canary.site import Browser, Site, open_site

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 from tests.security.matrix import REACHED, UNSAFE, Tested, Visitor, Whose, visitors
 
 EXEMPT = {"/session/refresh"}

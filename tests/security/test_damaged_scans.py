@@ -20,11 +20,11 @@ import pytest
 from PIL import Image, ImageDraw, ImageFilter, ImageFont
 
 from services.redaction.commands import redact
-from services.redaction.domain.page_changes import PageChanges
-from services.redaction.domain.register import load_register
-from services.redaction.engine import pipeline
+from services.redaction.domain.copies.page_changes import PageChanges
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies import pipeline
 from services.redaction.readers.host.client import render_pages
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

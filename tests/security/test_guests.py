@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint, read
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint, read
+from shared.domain.access.policy import Action, Membership, Role
 from shared.domain.errors import Refused
-from shared.domain.policy import Action, Membership, Role
 from tests.security.matrix import AGENCY, CASE, OWNER, REACHED, Keyring, Tested, Visitor, straight
 from tests.security.route_objects import BUILDERS, World
 

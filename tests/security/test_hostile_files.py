@@ -14,8 +14,8 @@ from services.intake.inspection.client import inspect
 from services.intake.inspection.names import known_ending
 from services.redaction.readers.host.client import PROGRAM, read_document
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import READABLE
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.filetypes import READABLE
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

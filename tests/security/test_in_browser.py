@@ -5,8 +5,8 @@ from __future__ import annotations
 import flask
 import pytest
 
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 from tests.builders.intake.people import PASSWORD, Site
 from tests.platform_kit import served
 

@@ -18,10 +18,10 @@ from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
 from services.storage.maintenance.key_jobs import KeyJobs
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableFolder
-from shared.adapters.keys_file import FileKeys
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableFolder
+from shared.adapters.keys.file import FileKeys
 from shared.crypto.passphrase import Cost
 from shared.domain.errors import Refused
 from shared.ports.vault import ObjectContext

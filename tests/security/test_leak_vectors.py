@@ -20,11 +20,11 @@ from typing import Any
 import pytest
 
 from services.redaction.commands import redact
-from services.redaction.domain.reading import EditionKind
-from services.redaction.domain.register import load_register
-from services.redaction.engine import pipeline
+from services.redaction.domain.reading.model import EditionKind
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies import pipeline
 from services.redaction.readers.host.client import read_document, render_pages
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

@@ -23,11 +23,12 @@ import pytest
 from PIL import Image, ImageDraw
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, Reading
-from services.redaction.editions.page_edition import build_page_edition
-from services.redaction.editions.table_edition import build_csv, build_xlsx
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.proof import ocr, verify_files
+from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource, Reading
+from services.redaction.editions.pages.page_edition import build_page_edition
+from services.redaction.editions.spreadsheets.table_edition import build_csv, build_xlsx
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.redaction.proof import verify_files
+from services.redaction.proof.recognition import ocr
 from tests.builders.editions.making import ReadingBuilder, line_pdf, read_pdf, render, replace_all
 
 NEEDLES = {

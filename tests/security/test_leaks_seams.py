@@ -10,11 +10,11 @@ import pytest
 from reportlab.pdfgen import canvas
 
 from services.redaction.commands import redact
-from services.redaction.domain.register import load_register
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.proof.kept import Kept
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.proof.registered.kept import Kept
 from services.redaction.proof.verify import verify_files
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.platform_kit import START

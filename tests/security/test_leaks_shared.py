@@ -12,12 +12,20 @@ import pikepdf
 import pytest
 from PIL import Image, ImageDraw
 
-from services.redaction.domain.reading import Page, PageSource
-from services.redaction.editions import strips
-from services.redaction.editions.page_edition import build_page_edition
-from services.redaction.editions.pdf_writer import PagePdf
-from services.redaction.proof import ocr, sharing, verify_files
-from services.redaction.proof.evidence import Changes, Evidence, Seen, SourcePage, read_evidence
+from services.redaction.domain.reading.model import Page, PageSource
+from services.redaction.editions.pages.page_edition import build_page_edition
+from services.redaction.editions.pages.painted import strips
+from services.redaction.editions.pdfs.writer import PagePdf
+from services.redaction.proof import verify_files
+from services.redaction.proof.pages import sharing
+from services.redaction.proof.pages.evidence import (
+    Changes,
+    Evidence,
+    Seen,
+    SourcePage,
+    read_evidence,
+)
+from services.redaction.proof.recognition import ocr
 from services.redaction.proof.report import Report
 from services.redaction.readers.host.client import RenderedPage
 from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all

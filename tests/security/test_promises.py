@@ -20,16 +20,16 @@ import pypdf
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake.domain.documents import Document, Receipt
-from services.intake.domain.uploads import Upload, UploadState
-from services.intake.handlers import checking
+from services.intake.domain.documents.accepted import Document, Receipt
+from services.intake.domain.documents.uploads import Upload, UploadState
+from services.intake.handlers.documents import checking
 from services.notification.bootstrap import RECORDS as NOTIFICATION
 from services.notification.domain.records import PackState
 from services.panel_gateway.keys import load_or_create
 from services.panel_gateway.store import Receiver
 from services.redaction.bootstrap import RECORDS as REDACTION
 from services.redaction.domain.records import EditionState, ReviewState
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving import approvals
 from services.redaction.readers.host.client import ReadResult, read_document
 from services.storage.domain.records import LogLeaf
@@ -37,8 +37,8 @@ from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.tables import open_tables
 from services.storage.sealing import case_keys, destruction
 from services.storage.transparency.group_commit import Together
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keyring_blobs import BlobKeyring
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.blobs import BlobKeyring
 from shared.crypto.packages import seal_package
 from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Refused
 from shared.domain.ids import new_id

@@ -19,15 +19,16 @@ import pytest
 from services.commands.backup.holds import end_reviewer_tokens
 from services.intake import inner_api
 from services.intake.people.access import DirectoryAccess
-from services.intake.people.handlers import directory, reviewer_tokens, sign_in
+from services.intake.people.handlers import directory, reviewer_tokens
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.records import Person, ReviewerToken
 from shared.contracts.inner_wire import TOKEN_HOLDER
 from shared.crypto.recipients import RecipientSecret, Suite
 from shared.domain.errors import Unavailable
 from shared.records.restore_holds import HoldKind, RestoreHold
+from shared.web.access.tokens import service_token
 from shared.web.app import create_app
-from shared.web.layout import uk_date
-from shared.web.tokens import service_token
+from shared.web.pages.layout import uk_date
 from tests.builders.intake.people import PASSWORD
 from tests.security.canary.markers import unpack_mail
 from tests.security.canary.programs import RELEASES, TOKENS_PAGE, Program, make_token

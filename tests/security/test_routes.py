@@ -12,7 +12,7 @@ import flask
 import pytest
 
 from shared.contracts.events import SERVICES
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 from shared.web import problems
 from shared.web.app import UnguardedRouteError
 from tests.builders.intake.people import Site

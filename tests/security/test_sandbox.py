@@ -15,11 +15,11 @@ from pathlib import Path
 
 import pytest
 
-from shared.adapters import sandbox_process, sandbox_wire
-from shared.adapters.sandbox_process import ProcessSandbox, isolation_report
-from shared.adapters.sandbox_seccomp import rules
+from shared.adapters.sandbox import process, wire
+from shared.adapters.sandbox.process import ProcessSandbox, isolation_report
+from shared.adapters.sandbox.seccomp import rules
 from shared.domain.errors import Corrupt, Invalid, Unavailable
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
 
@@ -109,11 +109,11 @@ def test_nothing_can_be_written(attempt, folder):
 def test_nothing_can_be_written_even_without_landlock(attempt, monkeypatch, tmp_path):
     """On a kernel without Landlock the system call filter alone keeps every disk clean."""
     monkeypatch.setattr(
-        sandbox_process,
+        process,
         "_START",
         "import sys; sys.path.insert(0, sys.argv[2]); "
         "from shared.adapters import sandbox_landlock; sandbox_landlock.version = lambda: 0; "
-        "from shared.adapters.sandbox_fork_server import main; "
+        "from shared.adapters.sandbox.fork_server import main; "
         "sys.exit(main(int(sys.argv[1]), sys.argv[2]))",
     )
     target = tmp_path / "probe"
@@ -221,12 +221,12 @@ def test_frame_over_its_limit_is_refused(attempt):
 @pytest.mark.parametrize(
     "raw",
     [
-        sandbox_wire.HEADER.pack(b"J", 3) + b"[1]",
-        sandbox_wire.HEADER.pack(b"J", 2) + b"{x",
-        sandbox_wire.HEADER.pack(b"J", 20000) + b"[" * 20000,
-        sandbox_wire.HEADER.pack(b"?", 2) + b"{}",
-        sandbox_wire.HEADER.pack(b"R", 1) + b"x",
-        sandbox_wire.HEADER.pack(b"X", 1 << 20),
+        wire.HEADER.pack(b"J", 3) + b"[1]",
+        wire.HEADER.pack(b"J", 2) + b"{x",
+        wire.HEADER.pack(b"J", 20000) + b"[" * 20000,
+        wire.HEADER.pack(b"?", 2) + b"{}",
+        wire.HEADER.pack(b"R", 1) + b"x",
+        wire.HEADER.pack(b"X", 1 << 20),
     ],
 )
 def test_a_forged_message_is_a_crash_not_a_surprise(attempt, raw):
@@ -303,7 +303,7 @@ def test_a_reader_buried_with_its_fork_server_says_nothing_of_the_file(monkeypat
     def buried(_pid: int) -> int:
         raise ProcessLookupError
 
-    monkeypatch.setattr(sandbox_process.os, "pidfd_open", buried)
+    monkeypatch.setattr(process.os, "pidfd_open", buried)
     with pytest.raises(Unavailable) as caught:
         next(frames)
     assert caught.value.code == "sandbox-stopped"
@@ -352,11 +352,11 @@ def test_what_it_prints_goes_nowhere(attempt, capfd):
 def test_without_isolation_nothing_is_read(monkeypatch):
     """When the walls cannot be put up, the answer is Unavailable and the file stays closed."""
     monkeypatch.setattr(
-        sandbox_process,
+        process,
         "_START",
         "import sys; sys.path.insert(0, sys.argv[2]); import platform; "
         "platform.machine = lambda: 'unknown'; "
-        "from shared.adapters.sandbox_fork_server import main; "
+        "from shared.adapters.sandbox.fork_server import main; "
         "sys.exit(main(int(sys.argv[1]), sys.argv[2]))",
     )
 

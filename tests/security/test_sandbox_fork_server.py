@@ -11,8 +11,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from shared.adapters import sandbox_fork_server, sandbox_process
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox import fork_server, process
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
 
@@ -73,7 +73,7 @@ def test_a_run_outlives_its_fork_server() -> None:
 
 def test_a_fork_server_is_renewed(monkeypatch: pytest.MonkeyPatch) -> None:
     """After so many copies there is a new one, with places in memory of its own."""
-    monkeypatch.setattr(sandbox_process, "_COPIES", 2)
+    monkeypatch.setattr(process, "_COPIES", 2)
     sandbox = ProcessSandbox()
     used = []
     for words in ("one", "two", "three"):
@@ -109,10 +109,10 @@ def test_modules_are_loaded_one_by_one(monkeypatch: pytest.MonkeyPatch) -> None:
         loaded.append(name)
         return program
 
-    monkeypatch.setattr(sandbox_fork_server, "importlib", SimpleNamespace(import_module=load))
-    monkeypatch.setattr(sandbox_fork_server, "gc", SimpleNamespace(collect=int, freeze=int))
+    monkeypatch.setattr(fork_server, "importlib", SimpleNamespace(import_module=load))
+    monkeypatch.setattr(fork_server, "gc", SimpleNamespace(collect=int, freeze=int))
     runs: Counter[str] = Counter()
     for _ in range(6):
-        sandbox_fork_server._load("program", runs)
+        fork_server._load("program", runs)
     first = ["program"]
     assert loaded == [*first * 2, "first", *first * 2, "second", *first * 2]

@@ -12,8 +12,8 @@ import pytest
 
 from services.intake.inspection.client import inspect
 from services.redaction.readers.host.client import read_document
-from shared.adapters import sandbox_process, sandbox_scratch
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox import process, scratch
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
@@ -51,10 +51,10 @@ sandbox_child.RemoteSource.read_at = lambda *words: os.abort()
 def make_faulty_sandbox(fault: str) -> ProcessSandbox:
     """A sandbox whose first fork server, and every copy of it, has this fault."""
     sandbox = ProcessSandbox()
-    start = f"import sys; sys.path.insert(0, sys.argv[2])\n{fault}\n{sandbox_process._START}"
+    start = f"import sys; sys.path.insert(0, sys.argv[2])\n{fault}\n{process._START}"
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(sandbox_process, "_START", start)
-        sandbox._fork_server = sandbox_process._ForkServer()
+        patch.setattr(process, "_START", start)
+        sandbox._fork_server = process._ForkServer()
     return sandbox
 
 
@@ -102,9 +102,9 @@ def test_no_failed_call_of_the_caller_changes_the_answer(route: str, code: int) 
 @pytest.mark.parametrize("route", ROUTES)
 def test_no_failed_write_of_the_program_refuses_the_file(route: str, nth: int) -> None:
     """Not the greeting, a request for bytes or an answer, even if every copy fails alike."""
-    start = f"{FAILING_WRITE.format(nth=nth)}\n{sandbox_process._START}"
+    start = f"{FAILING_WRITE.format(nth=nth)}\n{process._START}"
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(sandbox_process, "_START", start)
+        patch.setattr(process, "_START", start)
         assert try_route(route, ProcessSandbox()) is None
 
 
@@ -134,8 +134,8 @@ def test_a_crash_that_does_not_repeat_is_not_the_files(route: str) -> None:
 
 def test_a_crash_that_repeats_refuses_the_file(monkeypatch: pytest.MonkeyPatch) -> None:
     """The control: an upload that crashes the parser every time is refused on every route."""
-    start = f"import sys; sys.path.insert(0, sys.argv[2])\n{FAILING_PAGE}\n{sandbox_process._START}"
-    monkeypatch.setattr(sandbox_process, "_START", start)
+    start = f"import sys; sys.path.insert(0, sys.argv[2])\n{FAILING_PAGE}\n{process._START}"
+    monkeypatch.setattr(process, "_START", start)
     sandbox = ProcessSandbox()
     assert inspect(sandbox, NOTE, "txt").findings == ("sandbox-crash",)
     for route in ("unlocking", "reading"):
@@ -156,7 +156,7 @@ def test_no_room_for_a_scratch_folder_refuses_nothing(monkeypatch: pytest.Monkey
     def fail(**_given: object) -> str:
         raise OSError(errno.ENOSPC, "")
 
-    monkeypatch.setattr(sandbox_scratch, "in_memory", lambda: True)
-    monkeypatch.setattr(sandbox_scratch.tempfile, "mkdtemp", fail)
+    monkeypatch.setattr(scratch, "in_memory", lambda: True)
+    monkeypatch.setattr(scratch.tempfile, "mkdtemp", fail)
     with pytest.raises(Unavailable):
         list(ProcessSandbox().run(READER, {"task": "read"}, NOTE, Limits(scratch_bytes=1 << 20)))

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from shared.adapters import sandbox_landlock, sandbox_process, sandbox_scratch
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox import landlock, process, scratch
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.errors import Invalid
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
@@ -19,7 +19,7 @@ from shared.ports.source import BytesSource
 ROOT = Path(__file__).resolve().parents[2]
 LIMITS = Limits(wall_seconds=120.0, scratch_bytes=4 << 20)
 
-pytestmark = pytest.mark.skipif(not sandbox_landlock.version(), reason="the kernel has no Landlock")
+pytestmark = pytest.mark.skipif(not landlock.version(), reason="the kernel has no Landlock")
 
 
 def scribble(limits=LIMITS, **request):
@@ -52,8 +52,8 @@ def test_a_run_that_asks_for_none_has_none(other):
 def test_without_landlock_nothing_can_be_written(other, monkeypatch):
     """The filter is not widened where nothing would hold the program to its folder."""
     without = "from shared.adapters import sandbox_landlock as it; it.version = lambda: 0; "
-    start = sandbox_process._START.replace("from shared", f"{without}from shared", 1)
-    monkeypatch.setattr(sandbox_process, "_START", start)
+    start = process._START.replace("from shared", f"{without}from shared", 1)
+    monkeypatch.setattr(process, "_START", start)
     assert list(scribble(other=other)) == [{"folder": ""}, {"works": ["read outside"]}]
 
 
@@ -67,7 +67,7 @@ def test_a_program_that_fills_it_is_ended():
 
 def test_a_folder_that_is_full_before_the_greeting_is_read_refuses_the_file(monkeypatch):
     """On a busy machine the program is that far ahead; the sandbox is not at fault."""
-    monkeypatch.setattr("shared.adapters.sandbox_scratch.Scratch.exceeds", lambda *_: True)
+    monkeypatch.setattr("shared.adapters.sandbox.scratch.Scratch.exceeds", lambda *_: True)
     with pytest.raises(Invalid) as refused:
         list(scribble(fill=8))
     assert refused.value.code == "sandbox-memory"
@@ -83,8 +83,8 @@ def test_a_folder_in_use_is_not_swept_and_goes_with_a_killed_caller():
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE, text=True) as caller:
         try:
             folder = Path(caller.stdout.readline().strip())
-            sandbox_scratch.sweep()
-            assert folder.parent == sandbox_scratch.PLACE
+            scratch.sweep()
+            assert folder.parent == scratch.PLACE
             assert folder.exists()
         finally:
             caller.kill()

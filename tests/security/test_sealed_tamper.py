@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from services.storage.domain.records import StoredObject
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs
 from shared.crypto import sealed, stream
 from shared.crypto.wrap import wrap
 from shared.domain.errors import Corrupt, LockgateError

@@ -14,17 +14,17 @@ from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableFolder
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableFolder
 from tests.builders.storage.room import READER, Room, context, sqlite_url
 
 ROUNDS = 8
 CHILD = """
 import sys
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_stores import ErasableFolder
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.stores import ErasableFolder
 from pathlib import Path
 from tests.builders.storage.room import ACTOR, Room, context, sqlite_url
 base, turn = Path(sys.argv[1]), sys.argv[2]

@@ -11,7 +11,7 @@ import pytest
 
 from services.storage.domain.records import LogLeaf
 from services.storage.sealing.streams import HELD_WHOLE
-from shared.adapters.keyring_record import Entry, key_place
+from shared.adapters.keyring.record import Entry, key_place
 from shared.domain.errors import Corrupt, LockgateError
 from shared.ports.source import Source
 from shared.ports.vault import ObjectContext

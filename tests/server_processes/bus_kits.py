@@ -16,10 +16,10 @@ from typing import Any
 
 import pika
 
-from shared.adapters import rabbit_topology as topology
-from shared.adapters.bus_rabbit import Limits, RabbitBus
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.db import open_engine
+from shared.adapters.bus import rabbit_topology as topology
+from shared.adapters.bus.rabbit import Limits, RabbitBus
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.database.engines import open_engine
 from shared.ports.bus import Outcome, Verdict
 from tests.platform_kit import FakeClock
 

@@ -12,11 +12,11 @@ from typing import Any
 
 from sqlalchemy import select
 
-from shared.adapters.bus_rabbit import Limits, RabbitBus
-from shared.adapters.bus_sql import SqlBus
+from shared.adapters.bus.rabbit import Limits, RabbitBus
+from shared.adapters.bus.sql import SqlBus
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import create_all, glancing, open_engine
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.engines import create_all, glancing, open_engine
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.domain.errors import Unavailable
 from shared.domain.ids import new_id
 from shared.runtime.runner import Lanes, run_service

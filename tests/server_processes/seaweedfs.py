@@ -8,7 +8,7 @@ import shutil
 from pathlib import Path
 
 from services.commands.demo.free_port import free_port
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.domain.errors import Unavailable
 from tests.server_processes.process import Process, need
 

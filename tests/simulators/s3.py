@@ -12,7 +12,7 @@ from moto.server import create_backend_app
 from werkzeug import Request, Response
 from werkzeug.serving import WSGIRequestHandler, make_server
 
-from shared.adapters.blobs_s3 import S3Blobs, S3Place
+from shared.adapters.blobs.s3 import S3Blobs, S3Place
 
 Answer = Callable[[Request], Response | None]
 LATE_ERROR = (

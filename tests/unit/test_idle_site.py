@@ -5,7 +5,7 @@ import time
 
 from sqlalchemy import create_engine, create_mock_engine
 
-from shared.adapters._polling import choose_pause
+from shared.adapters.database.polling import choose_pause
 from shared.ports import sandbox_pool
 
 

@@ -16,7 +16,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from marshmallow import ValidationError, fields
 from sqlalchemy import Column, Engine, MetaData
 
-from shared.adapters.db import writing
+from shared.adapters.database.engines import writing
 from shared.contracts.envelope import Event, Sign
 from shared.contracts.events import EventSpec
 

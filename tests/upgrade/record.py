@@ -22,9 +22,9 @@ from typing import Any
 from services.commands.backup import rows
 from services.hosting.composition import RECORDS
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import open_engine, reading
+from shared.adapters.database.engines import open_engine, reading
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.adapters.migrate import migrate, state
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
 from shared.contracts import events
 from shared.contracts.envelope import signed, to_bytes
 from shared.contracts.events import SERVICES

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from services.commands.demo.client import wait_for
+from services.commands.demo.stories.client import wait_for
 from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site

@@ -13,10 +13,10 @@ from typing import Any
 import lxml.html
 import pytest
 
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.people import PLAYERS
-from services.commands.demo.review_story import ReviewStory
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.people import PLAYERS
+from services.commands.demo.stories.review_story import ReviewStory
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from tests.builders.intake.case_start import boxes
 from tests.builders.upgrade.old_site import OldSite
 from tests.builders.upgrade.snapshot import find_losses, read_answer

@@ -12,9 +12,9 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
-from services.commands.demo.review_story import ReviewStory
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.redaction.withheld_files import make_photo
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.decided_rows import (

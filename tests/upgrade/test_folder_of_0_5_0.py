@@ -13,9 +13,9 @@ from pathlib import Path
 import lxml.html
 import pytest
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.review_story import ReviewStory
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import ReviewStory
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.decided_rows import check_rows_still_decide, release_decided_note
 from tests.builders.upgrade.old_site import OldSite

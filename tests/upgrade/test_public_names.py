@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from shared import _moved, moved
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
 from tests.builders.project import PROJECT
@@ -140,4 +140,6 @@ def test_old_names_hold_in_the_sandbox():
     here = Path(__file__).parent
     sandbox = ProcessSandbox((str(here), str(here.parent)))
     frames = sandbox.run("tests.upgrade.old_program", {}, BytesSource(b""), Limits())
-    assert list(frames) == [{"names": ["services.redaction.readers.recognition.skew", "dilate"]}]
+    assert list(frames) == [
+        {"names": ["services.redaction.readers.recognition.scans.skew", "dilate"]}
+    ]

@@ -9,7 +9,7 @@ from types import SimpleNamespace
 import pytest
 
 from services.redaction.detectors.plugged import detecting
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.packages import seal_package
 from shared.crypto.receipts import sign_receipt

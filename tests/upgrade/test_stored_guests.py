@@ -10,8 +10,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import players, wait_until_up
+from services.commands.demo.stories.client import wait_for
 from tests.builders.intake.guests import MOTHER
 from tests.builders.intake.taking_part import ANN
 from tests.builders.journeys.reviewers import commissioned

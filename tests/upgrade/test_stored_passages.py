@@ -4,7 +4,7 @@ from datetime import UTC, datetime
 
 import sqlalchemy as sa
 
-from shared.adapters.db import open_engine
+from shared.adapters.database.engines import open_engine
 from shared.adapters.migrate import migrate
 
 LAST_STEP_OF_0_5_0 = "0031"

@@ -11,10 +11,10 @@ from typing import Any
 
 import pytest
 
-from services.commands.demo.client import wait_for
 from services.commands.demo.command import players
-from services.commands.demo.review_story import ReviewStory
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import ReviewStory
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import (
     extract_release,

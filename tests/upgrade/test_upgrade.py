@@ -14,7 +14,7 @@ from sqlalchemy import MetaData
 
 from services.commands.backup import rows
 from services.hosting.composition import RECORDS
-from shared.adapters.db import open_engine, reading, writing
+from shared.adapters.database.engines import open_engine, reading, writing
 from shared.adapters.migrate import differences, folder_of, migrate
 from shared.contracts import events
 from shared.contracts.envelope import from_bytes

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from services.commands.backup._reporting import Warnings, report_restore
+from services.commands.backup.reporting import Warnings, report_restore
 
 if TYPE_CHECKING:
     from services.commands.backup.manifests import Manifest

@@ -13,11 +13,11 @@ from urllib.parse import urlsplit
 
 from sqlalchemy import Engine
 
-from services.commands.backup._opening import Warn, choose_backup, open_backups
 from services.commands.backup.holds import end_invitations, end_reviewer_tokens, place_holds
 from services.commands.backup.locks import RecoveryLock, RootLock
 from services.commands.backup.making import SECRET, STORAGE, Files, Making, Source
 from services.commands.backup.manifests import Manifest, damaged
+from services.commands.backup.opening import Warn, choose_backup, open_backups
 from services.commands.backup.references import skip_issued
 from services.commands.backup.restoring import Restored, Target
 from services.commands.backup.restoring import restore as put_back
@@ -29,8 +29,8 @@ from services.hosting.embedded import alone
 from services.hosting.identity import keep_secret, plain_secrets
 from services.hosting.restore_marker import check_ready
 from services.storage.domain.records import CaseKey, KeyState
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keys_file import read_passphrase
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keys.file import read_passphrase
 from shared.adapters.migrate import metadata_of, state
 from shared.contracts.events import SERVICES
 from shared.crypto.recipients import RecipientSecret

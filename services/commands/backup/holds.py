@@ -13,14 +13,15 @@ from services.intake.domain.national import PoolReviewer
 from services.intake.domain.publication import Publication
 from services.intake.people.domain import OPERATOR
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import links, reviewer_tokens
+from services.intake.people.handlers import reviewer_tokens
+from services.intake.people.handlers.account_changes import links
 from services.intake.people.records import CaseMembership
 from services.notification.domain.records import Delivery, DeliveryState, Pack, PackLink, PackState
 from services.storage.domain.records import Release, ReleaseState
-from shared.adapters.db import reading
-from shared.adapters.uow_sql import SqlUnits
+from shared.adapters.database.engines import reading
+from shared.adapters.database.unit_of_work import SqlUnits
+from shared.domain.access.policy import Role
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.records.restore_holds import HoldKind, RestoreHold
 
 _Found = tuple[HoldKind, str, str]

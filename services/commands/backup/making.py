@@ -19,8 +19,8 @@ from services.commands.backup import rows
 from services.commands.backup.manifests import Manifest, Part
 from services.commands.backup.snapshot import together
 from services.commands.backup.store import Store, new_name
-from shared.adapters.blob_keys import missing as blob_missing
-from shared.adapters.db import database_errors
+from shared.adapters.blobs.keys import missing as blob_missing
+from shared.adapters.database.engines import database_errors
 from shared.crypto.stream import sealed_size
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.ports.blobs import Blobs, unreadable

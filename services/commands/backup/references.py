@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import date, datetime, timedelta
 
 from services.intake.domain.cases import PUBLICATIONS, Case, YearCount
-from services.intake.domain.documents import DocumentName, SkippedReferences
-from services.intake.handlers.naming import find_block_end
+from services.intake.domain.documents.accepted import DocumentName, SkippedReferences
+from services.intake.handlers.documents.naming import find_block_end
 from services.storage.domain.key_sets import case_of
 from shared.domain.calendar import local_date, start_of_day
 from shared.domain.ids import NATIONAL, is_id, read_time

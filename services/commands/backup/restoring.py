@@ -19,9 +19,9 @@ from services.commands.backup.making import SECRET, files_from_json
 from services.commands.backup.manifests import Manifest
 from services.commands.backup.store import Store
 from services.hosting.restore_marker import MARK
-from shared.adapters.db import database_errors, reading, writing
+from shared.adapters.bus.routes import routing_table
+from shared.adapters.database.engines import database_errors, reading, writing
 from shared.adapters.migrate import migrate
-from shared.adapters.routes import routing_table
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from shared.files.durable import data_folder, sync_folder, write_whole
 from shared.ports.blobs import Blobs

@@ -15,7 +15,7 @@ from contextlib import ExitStack, closing, contextmanager
 
 from sqlalchemy import Connection, Engine, text
 
-from shared.adapters.db import database_errors, reading
+from shared.adapters.database.engines import database_errors, reading
 from shared.domain.errors import Unavailable
 
 _TRIES = 60

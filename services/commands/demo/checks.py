@@ -15,16 +15,16 @@ from typing import Any
 
 import pypdfium2
 
-from services.commands.demo import cast
-from services.commands.demo._passages import SECRETS, THEIRS
-from services.commands.demo.files import CUSTODY, POLICE
 from services.commands.demo.pack import arrivals
-from services.commands.demo.story import READERS, UPLOADS, Story
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.files import CUSTODY, POLICE
+from services.commands.demo.stories.passages import SECRETS, THEIRS
+from services.commands.demo.stories.story import READERS, UPLOADS, Story
 from services.redaction.proof.verify import verify_files
-from shared.adapters.mail_none import NO_MAIL
+from shared.adapters.mail.none import NO_MAIL
 from shared.runtime.compose import database_url
 from shared.settings import Settings
-from shared.web.layout import format_count
+from shared.web.pages.layout import format_count
 
 _PROJECT = Path(__file__).resolve().parents[3]
 _SHARED = frozenset((".pdf", ".xlsx", ".csv"))

@@ -23,14 +23,14 @@ from rich.console import Console
 from rich.table import Table
 from rich.text import Text
 
-from services.commands.demo._page import PAGE, write_page, write_unfinished_page
 from services.commands.demo.checks import Verdict, check_promises
-from services.commands.demo.client import Player, StoryError
 from services.commands.demo.free_port import free_port
 from services.commands.demo.pack import arrivals, unzipped
-from services.commands.demo.people import PLAYERS, sign_ins
-from services.commands.demo.story import Story
-from services.commands.demo.whole_story import STORIES
+from services.commands.demo.page import PAGE, write_page, write_unfinished_page
+from services.commands.demo.stories.client import Player, StoryError
+from services.commands.demo.stories.people import PLAYERS, sign_ins
+from services.commands.demo.stories.story import Story
+from services.commands.demo.stories.whole_story import STORIES
 from shared.adapters.http_client import open_session
 from shared.settings import Settings, load_settings
 

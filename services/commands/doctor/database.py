@@ -6,7 +6,7 @@ from sqlalchemy import Connection, Engine, text
 from sqlalchemy.exc import DBAPIError
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
-from shared.adapters.db import reading
+from shared.adapters.database.engines import reading
 from shared.adapters.migrate import state
 from shared.contracts.events import SERVICES
 from shared.runtime import compose

@@ -16,9 +16,9 @@ from services.commands.doctor import (
     store,
     time,
 )
-from services.commands.doctor._site import check_signatures, check_site
 from services.commands.doctor.check import OK, Check, tried
 from services.commands.doctor.readiness import check_readiness
+from services.commands.doctor.site import check_signatures, check_site
 from shared.contracts.events import QUEUES, SERVICES
 from shared.domain.errors import Invalid
 from shared.runtime.runner import queues_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from services.commands.doctor.check import ATTENTION, OK, Check
-from shared.adapters.keys_transit import TOKEN_REFUSED, TransitKeys, TransitPlace
+from shared.adapters.keys.transit import TOKEN_REFUSED, TransitKeys, TransitPlace
 from shared.domain.errors import Unavailable
 from shared.settings import Settings, read_secret
 

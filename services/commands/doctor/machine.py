@@ -14,14 +14,14 @@ from PIL import Image, ImageDraw
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.redaction.detectors.plugged import plug_in
-from services.redaction.engine.ner_model import load_ner_model
+from services.redaction.engine.detection.ner_model import load_ner_model
 from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.images import heif
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.holidays_govuk import health
-from shared.adapters.sandbox_isolation import can_read
-from shared.adapters.sandbox_process import ProcessSandbox, isolation_report
+from shared.adapters.sandbox.isolation import can_read
+from shared.adapters.sandbox.process import ProcessSandbox, isolation_report
 from shared.domain.errors import LockgateError
 from shared.ports.source import BytesSource
 from shared.runtime.compose import root_file

@@ -15,17 +15,17 @@ import requests
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.hosting.identity import of_service
+from shared.adapters.between_services.vault import HttpVault
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.http_client import open_session, unreachable
-from shared.adapters.mail_none import NO_MAIL
-from shared.adapters.mail_smtp import SmtpMail
-from shared.adapters.vault_http import HttpVault
+from shared.adapters.mail.none import NO_MAIL
+from shared.adapters.mail.smtp import SmtpMail
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.ports.scanner import ScanResult, SkippingScanner
 from shared.ports.source import BytesSource
 from shared.runtime import compose
 from shared.settings import Settings
-from shared.web.tokens import service_token
+from shared.web.access.tokens import service_token
 
 _SECONDS = 5.0
 _MOUNTS = ("/", "/redaction/", "/library/", "/deliveries/")

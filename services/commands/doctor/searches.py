@@ -8,7 +8,10 @@ from services.commands.doctor.check import ATTENTION, OK, Check
 from services.commands.doctor.outside import reach_vault
 from services.hosting.composition import open_records
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers.documents.searching import is_case_destroyed, list_late_searches
+from services.redaction.handlers.documents.register.searching import (
+    is_case_destroyed,
+    list_late_searches,
+)
 from services.storage.domain.records import CaseKey, KeyState
 from shared.adapters.clock_system import SystemClock
 from shared.runtime import compose

@@ -12,9 +12,9 @@ from services.storage.transparency.witnessing import (
     WitnessState,
     standings_from_json,
 )
-from shared.adapters.blobs_s3 import S3Blobs
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.blobs.s3_locks import Lock
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.locks_s3 import Lock
 from shared.domain.errors import Corrupt, Refused, Unavailable
 from shared.files.durable import advice
 from shared.ports.blobs import Blobs, purge

@@ -15,7 +15,7 @@ from sqlalchemy import text
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.db import reading
+from shared.adapters.database.engines import reading
 from shared.adapters.http_client import open_session
 from shared.runtime import compose
 from shared.settings import Settings, variable

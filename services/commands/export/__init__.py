@@ -1,1 +1,4 @@
-"""``lockgate export``: cases in open formats that need no Lockgate. See docs/formats/export.md."""
+"""``lockgate export``: cases in open formats that need no Lockgate.
+
+See docs/formats/export.md. Start with ``command.py``.
+"""

@@ -8,20 +8,20 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from services.commands.export._twins import Twins
 from services.commands.export.formats import clean_name
 from services.commands.export.quarantine import QUARANTINED, Quarantine
 from services.commands.export.rows import DESTROYED, WITHDRAWN, CaseRows
-from services.intake.domain.documents import Document, DocumentName
-from services.intake.domain.uploads import Upload, UploadState
+from services.commands.export.twins import Twins
+from services.intake.domain.documents.accepted import Document, DocumentName
+from services.intake.domain.documents.uploads import Upload, UploadState
 from services.notification.domain.records import Pack
-from services.redaction.domain.linked import LinkedRegister
 from services.redaction.domain.records import Edition, EditionState, Item
+from services.redaction.domain.register.linked import LinkedRegister
 from services.storage.domain.key_sets import set_of_key
 from services.storage.domain.records import CaseKey, KeyState, ObjectState, StoredObject
 from services.storage.sealing.objects import WORKING_KINDS
 from shared.domain.document_names import title_of
-from shared.domain.filetypes import READABLE
+from shared.domain.file_types.filetypes import READABLE
 
 _OMITTED_KINDS = WORKING_KINDS | {"answer", "contact", "title"}
 """Contacts hold links that sign somebody in. Answers, addresses and titles are in the tables."""

@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 
-from services.commands.export._twins import Twins
 from services.commands.export.rows import (
     DESTROYED,
     CaseRows,
@@ -17,7 +16,8 @@ from services.commands.export.rows import (
     UnreadableError,
     detect_unreadable,
 )
-from services.intake.domain.documents import DocumentName
+from services.commands.export.twins import Twins
+from services.intake.domain.documents.accepted import DocumentName
 from services.intake.people.records import Agency
 from services.redaction.chronology.copies import Copy
 from services.redaction.chronology.dating import Dating
@@ -26,8 +26,8 @@ from services.redaction.chronology.listing import list_unused
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile, RowMark
 from services.redaction.domain.records import UNDER_REVIEW, Edition, EditionState, Item, Review
-from services.redaction.domain.register import Register
-from services.redaction.handlers.chronology.chronology_files import (
+from services.redaction.domain.register.entries import Register
+from services.redaction.handlers.chronology.files import (
     is_outdated,
     lines_context,
     open_rows,
@@ -35,7 +35,7 @@ from services.redaction.handlers.chronology.chronology_files import (
 from services.redaction.handlers.documents.reviews import edition_context
 from services.storage.domain.key_sets import sources_of
 from services.storage.domain.records import CaseKey, KeyState
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.vault import Actor, ObjectContext, Vault
 
 _WITH_NAMES = Audience(AudienceKind.OWN)

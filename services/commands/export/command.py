@@ -28,8 +28,8 @@ from services.storage.handlers import export_agreements as agreements
 from services.storage.handlers.export_agreements import Agreement, State
 from services.storage.sealing.vault import StorageVault
 from shared.adapters.migrate import state
+from shared.domain.access.policy import Action, Membership, Role, Subject, Target, allows
 from shared.domain.errors import Conflict, Invalid, Refused, Unavailable
-from shared.domain.policy import Action, Membership, Role, Subject, Target, allows
 from shared.files.durable import advice
 from shared.files.mounts import is_unmounted
 from shared.ports.unit_of_work import UnitOfWork

@@ -12,7 +12,7 @@ from typing import Any
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 
-from services.redaction.editions.table_edition import as_csv
+from services.redaction.editions.spreadsheets.table_edition import as_csv
 
 _PAGES = Environment(
     loader=FileSystemLoader(Path(__file__).with_name("templates")),

@@ -9,7 +9,7 @@ from typing import Any
 from services.commands.export.rows import CaseRows
 from services.redaction.domain.records import Item, Review, ReviewState
 from services.storage.domain.records import StoredObject
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 
 QUARANTINED = "quarantined"
 """The folder of such files, and the last ending of their names, which no program opens."""

@@ -14,8 +14,8 @@ from services.intake.domain.case_records import CaseRecord, Field
 from services.intake.people.records import Agency, Person
 from services.intake.review.kinds import declared
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.register import Register, dump_register
-from services.redaction.handlers.documents.stored_register import open_register, own_part
+from services.redaction.domain.register.entries import Register, dump_register
+from services.redaction.handlers.documents.register.stored_register import open_register, own_part
 from services.storage.domain.records import LogLeaf
 from services.storage.sealing.case_keys import DIRECTORY
 from shared.ports.vault import Actor, Vault

@@ -13,7 +13,7 @@ from sqlalchemy import ColumnElement, Connection, LargeBinary, func, select, tru
 from services.commands.export import tables
 from services.hosting.composition import RECORDS
 from services.intake.domain.cases import Case
-from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.documents.accepted import Document, DocumentState
 from services.storage.sealing.case_keys import DIRECTORY
 from services.storage.sealing.streams import unreadable_is_corrupt
 from shared.adapters.columns import freeze

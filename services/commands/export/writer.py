@@ -17,7 +17,7 @@ from services.commands.export.records import Records
 from services.commands.export.rows import DAMAGED, CaseRows, UnreadableError, detect_unreadable
 from services.intake.domain.cases import Case
 from services.intake.domain.publication import Publication
-from services.intake.review.handlers.public_reviews import online
+from services.intake.review.handlers.publication.public_reviews import online
 from services.storage.domain.records import CaseEnd, CaseKey, KeyState, LogLeaf, LogState
 from services.storage.handlers import export_agreements as agreements
 from services.storage.sealing.objects import context_of

@@ -1,1 +1,4 @@
-"""``lockgate models``: fetches the name model, the only download that Lockgate makes."""
+"""``lockgate models``: fetches the name model, the only download that Lockgate makes.
+
+Start with ``fetching.py``.
+"""

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from services.commands.prepare.database import OPERATOR
-from shared.adapters import rabbit_topology as topology
-from shared.adapters.routes import DELIVERY_LIMIT, routing_table
+from shared.adapters.bus import rabbit_topology as topology
+from shared.adapters.bus.routes import DELIVERY_LIMIT, routing_table
 from shared.contracts import events
 from shared.contracts.events import SERVICES
 

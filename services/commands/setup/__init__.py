@@ -1,1 +1,1 @@
-"""``lockgate setup``: a whole site on one Debian machine."""
+"""``lockgate setup``: a whole site on one Debian machine. Start with ``command.py``."""

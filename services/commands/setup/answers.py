@@ -10,8 +10,8 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from services.commands.setup.mirror import ask_for_mirror
-from shared.adapters.mail_message import is_address
-from shared.adapters.mail_none import NO_MAIL
+from shared.adapters.mail.message import is_address
+from shared.adapters.mail.none import NO_MAIL
 from shared.domain.errors import Invalid
 from shared.settings import _HIGHEST_PORT, Settings, variable
 

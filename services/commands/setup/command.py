@@ -16,18 +16,7 @@ from pathlib import Path
 
 import click
 
-from services.commands.setup import _checks as checks
-from services.commands.setup import _installing as installing
-from services.commands.setup import _machine as machine
-from services.commands.setup._restoring import (
-    Restore,
-    RestorePlan,
-    list_new_keys,
-    place_passphrase,
-    place_recovery_key,
-    plan_restore,
-    restore_data,
-)
+from services.commands.setup import checks, installing, machine
 from services.commands.setup.answers import (
     _QUESTIONS,
     LIVE,
@@ -37,6 +26,15 @@ from services.commands.setup.answers import (
 )
 from services.commands.setup.configuration import CLAMD, PROGRAM, SETTINGS, _find_home, read_file
 from services.commands.setup.mirror import list_mirror_warnings
+from services.commands.setup.restoring import (
+    Restore,
+    RestorePlan,
+    list_new_keys,
+    place_passphrase,
+    place_recovery_key,
+    plan_restore,
+    restore_data,
+)
 from shared.domain.errors import Invalid, LockgateError
 from shared.settings import Settings
 

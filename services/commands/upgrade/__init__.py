@@ -1,1 +1,4 @@
-"""``lockgate upgrade``: a new release for a site that ``lockgate setup`` made, and the way back."""
+"""``lockgate upgrade``: a new release for a site that ``lockgate setup`` made, and the way back.
+
+Start with ``command.py``.
+"""

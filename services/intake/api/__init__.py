@@ -1,4 +1,7 @@
-"""The intake API: cases, clocks, requests, uploads, documents, decisions."""
+"""The intake API: requests, uploads, documents and guests, and the schemas of every route.
+
+Cases, clocks and decisions are in ``review``. Start with ``requests.py``.
+"""
 
 from __future__ import annotations
 

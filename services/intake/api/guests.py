@@ -6,14 +6,14 @@ from typing import Any
 
 from marshmallow import RAISE, Schema, fields
 
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.front import Front, actor
-from services.intake.handlers.recipients import send_link
+from services.intake.handlers.requests.recipients import send_link
 from services.intake.people.handlers import guest_codes, guest_links
 from services.intake.people.handlers.guest_links import Details, MadeLink
 from services.intake.people.pages.guests import address_of, case_of_guest
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 class GuestSchema(Schema):

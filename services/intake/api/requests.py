@@ -11,16 +11,18 @@ from marshmallow import Schema, fields
 
 from services.intake.api import schemas
 from services.intake.domain.cases import Case
-from services.intake.domain.requests import LEGAL_BASIS, AgencyRequest
+from services.intake.domain.requests.asking import LEGAL_BASIS, AgencyRequest
 from services.intake.front import Front, actor, own_agency
-from services.intake.handlers import documents, listing, requests
-from services.intake.handlers.receipts import receipt_of
-from services.intake.handlers.request_details import Details, open_identity_sheet
-from services.intake.review.handlers import board
+from services.intake.handlers.documents import listing
+from services.intake.handlers.documents import withdrawal as documents
+from services.intake.handlers.documents.receipts import receipt_of
+from services.intake.handlers.requests import asking as requests
+from services.intake.handlers.requests.details import Details, open_identity_sheet
+from services.intake.review.handlers.overview import board
 from services.intake.views.own_requests import visible_requests
+from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Action, Target
-from shared.web.guard import guarded, may
+from shared.web.access.guard import guarded, may
 
 
 class SignedReceiptSchema(Schema):

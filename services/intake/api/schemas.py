@@ -7,14 +7,14 @@ from typing import Any
 from marshmallow import RAISE, Schema, fields, validate
 
 from services.intake.domain.cases import MAX_TEXT, Guidance
-from services.intake.domain.clocks import FactKind
-from services.intake.domain.decisions import Criterion, NationalView, Outcome, Seat
-from services.intake.domain.documents import WithdrawReason
-from services.intake.domain.requests import MOST_AGENCIES, MOST_SYSTEMS, ReturnType
-from services.intake.domain.uploads import MAX_NAME
-from services.intake.handlers.file_passwords import MAX_PASSWORD
-from shared.domain.policy import Action, Target
-from shared.web.guard import may
+from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.decision.decisions import Criterion, NationalView, Outcome, Seat
+from services.intake.domain.documents.accepted import WithdrawReason
+from services.intake.domain.documents.uploads import MAX_NAME
+from services.intake.domain.requests.asking import MOST_AGENCIES, MOST_SYSTEMS, ReturnType
+from services.intake.handlers.documents.file_passwords import MAX_PASSWORD
+from shared.domain.access.policy import Action, Target
+from shared.web.access.guard import may
 
 PEOPLES_FACTS = (
     FactKind.AWARE,

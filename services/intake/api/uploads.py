@@ -16,17 +16,17 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.intake.api import schemas
-from services.intake.domain.documents import Document
-from services.intake.domain.uploads import MAX_SIZE, Channel, Upload, UploadState
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import MAX_SIZE, Channel, Upload, UploadState
 from services.intake.front import Front, actor
-from services.intake.handlers import uploads
-from services.intake.handlers.file_passwords import unlock_upload
+from services.intake.handlers.documents import uploads
+from services.intake.handlers.documents.file_passwords import unlock_upload
 from services.intake.words import refusal_help
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web._descriptions import BYTES, IDEMPOTENCY_KEY
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
+from shared.web.descriptions import BYTES, IDEMPOTENCY_KEY
 
 OFFSET = "Upload-Offset"
 _PIECE = 1 << 20

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from services.intake.domain.due_dates import RuleSet
+from services.intake.domain.deadlines.due_dates import RuleSet
 from shared.domain.errors import Invalid
 from shared.domain.ids import NATIONAL
 

@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.domain.bodies import SITE, Body
 from shared.domain.errors import Invalid
+from shared.domain.organisations.bodies import SITE, Body
 
 
 class DispatchState(StrEnum):

@@ -8,17 +8,17 @@ from datetime import date
 from enum import StrEnum
 from typing import Protocol
 
-from services.intake.domain._history import DONE_ELSEWHERE, CaseStep, Done, was_done
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines.clocks import (
     INFORMATION_REQUESTS,
     ClockCode,
     ClockState,
     ClockView,
     headline,
 )
-from services.intake.domain.decisions import DecisionState
-from services.intake.domain.documents import WorkStage
-from services.intake.domain.facts import FactKind, Timeline
+from services.intake.domain.deadlines.facts import FactKind, Timeline
+from services.intake.domain.deadlines.history import DONE_ELSEWHERE, CaseStep, Done, was_done
+from services.intake.domain.decision.decisions import DecisionState
+from services.intake.domain.documents.accepted import WorkStage
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from shared.domain.calendar import in_words
 

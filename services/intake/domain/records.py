@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
-from services.intake.domain.clocks import ClockFact
-from services.intake.domain.decisions import (
+from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.deadlines.standing import DueChange, Standing
+from services.intake.domain.deadlines.timings import Timing
+from services.intake.domain.decision.decisions import (
     Appointment,
     CaseSeat,
     Decision,
     DecisionVersion,
     Signature,
 )
+from services.intake.domain.decision.signed_texts import DecisionDraft, PanelCopy, TextMarks
 from services.intake.domain.dispatch import Dispatch
-from services.intake.domain.documents import (
+from services.intake.domain.documents.accepted import (
     DeliveryNote,
     Document,
     DocumentName,
@@ -27,24 +30,21 @@ from services.intake.domain.documents import (
     SkippedReferences,
     TwinNote,
 )
+from services.intake.domain.documents.uploads import Upload, UploadPart
 from services.intake.domain.drafts import AuthorListNote, Draft, SentDraft
 from services.intake.domain.messages import Message
 from services.intake.domain.national import LinkedCase, PoolReviewer
 from services.intake.domain.publication import Publication
 from services.intake.domain.register_people import RegisterNote
-from services.intake.domain.requests import (
+from services.intake.domain.requests.asking import (
     AgencyRequest,
     Extension,
     NilReturn,
     RequestDetails,
     RequestEmail,
 )
-from services.intake.domain.signed_texts import DecisionDraft, PanelCopy, TextMarks
-from services.intake.domain.standing import DueChange, Standing
 from services.intake.domain.text_checks import SecretsNote, TextCheck
-from services.intake.domain.timings import Timing
-from services.intake.domain.uploads import Upload, UploadPart
-from shared.domain._wrong_child import WrongFile
+from shared.domain.wrong_child import WrongFile
 from shared.ports.records import Record
 from shared.records import chronologies
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from services.intake.domain.documents import Document
-from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Upload
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.desk import Desk
 from services.intake.people.guest import Guest
 from shared.domain.errors import Invalid

@@ -15,9 +15,9 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.clocks import ClockView, breach_clocks
-from services.intake.domain.documents import Document
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.clocks import ClockView, breach_clocks
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.documents.accepted import Document
 from services.intake.handlers.case_records import (
     Kind,
     Recording,
@@ -28,8 +28,8 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.desk import Desk
+from shared.domain.access.policy import Action
 from shared.domain.calendar import LONDON, in_words
-from shared.domain.policy import Action
 from shared.ports.unit_of_work import UnitOfWork
 
 _ENDS = {"reported": FactKind.BREACH_REPORTED, "not-reportable": FactKind.BREACH_NOT_REPORTABLE}

@@ -22,12 +22,12 @@ from services.intake.domain.case_records import (
     typed_text,
 )
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import FactKind
-from services.intake.domain.documents import OwnDocument
+from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.documents.accepted import OwnDocument
+from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.next_step import Status
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.domain.text_checks import TextCheck
-from services.intake.domain.uploads import Upload, UploadState
 from services.intake.handlers import text_checks
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.deadlines import (
@@ -40,10 +40,10 @@ from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import is_national
 from services.intake.notices import send_notice
 from shared.contracts.envelope import canonical
-from shared.domain.audience import AudienceKind
+from shared.domain.access.policy import Action, Role, Subject, Target, allows
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role, Subject, Target, allows
 from shared.domain.typed_text import AGENCY, FOR_PARTNERS, find_audiences
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import LogEntry

@@ -20,7 +20,7 @@ from services.intake.domain.cases import (
     Threshold,
     check_text,
 )
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines.clocks import (
     INFORMATION_REQUESTS,
     RULES,
     STATUTORY,
@@ -38,11 +38,11 @@ from services.intake.domain.clocks import (
     every_clock,
     is_over,
 )
-from services.intake.domain.decisions import Decision, DecisionState
-from services.intake.domain.facts import ELSEWHERE, FACTS, WITH_THE_PANEL, drop_taken_back
-from services.intake.domain.information_clocks import reckon_requests
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.domain.standing import DueChange, Reminder, Standing, reminder_for
+from services.intake.domain.deadlines.facts import ELSEWHERE, FACTS, WITH_THE_PANEL, drop_taken_back
+from services.intake.domain.deadlines.information_clocks import reckon_requests
+from services.intake.domain.deadlines.standing import DueChange, Reminder, Standing, reminder_for
+from services.intake.domain.decision.decisions import Decision, DecisionState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.desk import SERVICE, Desk

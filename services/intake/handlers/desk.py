@@ -10,13 +10,13 @@ from typing import Protocol
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake.domain.cases import ProclaimedHoliday
-from services.intake.domain.decisions import Seat
-from services.intake.domain.due_dates import LocalPractice
-from services.intake.domain.sections import SECTIONS, Section
+from services.intake.domain.deadlines.due_dates import LocalPractice
+from services.intake.domain.decision.decisions import Seat
+from services.intake.domain.documents.uploads import MAX_SIZE
+from services.intake.domain.rapid_review.sections import SECTIONS, Section
 from services.intake.domain.statements import Statements
-from services.intake.domain.uploads import MAX_SIZE
+from shared.domain.access.policy import Role
 from shared.domain.calendar import Calendar, Holiday, local_date
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime, timedelta
 
 from services.intake.domain.case_records import CaseRecord, Field, Values, WrongFields
-from services.intake.domain.facts import DATED_BY_DAY, FACTS, FactKind, Timeline
+from services.intake.domain.deadlines.facts import DATED_BY_DAY, FACTS, FactKind, Timeline
 from services.intake.handlers.case_records import Recording, list_versions
 from services.intake.handlers.deadlines import NewFact, _make_fact, add_fact, record_fact, timeline
 from shared.domain.calendar import in_words, local_date, start_of_day

@@ -9,7 +9,7 @@ from datetime import date
 from services.intake.domain.cases import Case
 from services.intake.domain.national import LinkedCase, PoolReviewer
 from services.intake.handlers.desk import Desk
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from shared.domain.typed_text import POOL_ENTRY
 from shared.ports.unit_of_work import UnitOfWork
 

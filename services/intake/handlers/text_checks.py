@@ -14,10 +14,10 @@ from services.intake.handlers.national import is_national
 from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
 from shared.contracts.marks import WITHHELD, Mark
-from shared.domain.audience import Audience
+from shared.domain.access.policy import Role
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.domain.typed_text import (
     AGENCY,
     BY_NAME,

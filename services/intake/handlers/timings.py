@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date
 
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines.clocks import (
     RULES,
     ClockCode,
     ClockState,
@@ -16,9 +16,9 @@ from services.intake.domain.clocks import (
     is_over,
     reckon,
 )
-from services.intake.domain.facts import FactKind, Timeline
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.domain.timings import CaseClock, Timing
+from services.intake.domain.deadlines.facts import FactKind, Timeline
+from services.intake.domain.deadlines.timings import CaseClock, Timing
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.desk import Desk
 from shared.domain.calendar import Calendar, local_date
 from shared.ports.unit_of_work import UnitOfWork

@@ -1,1 +1,4 @@
-"""Looking at an upload before it is accepted: real type, wholeness, bombs, active content."""
+"""Looking at an upload before it is accepted: real type, wholeness, bombs, active content.
+
+Start with ``client.py``.
+"""

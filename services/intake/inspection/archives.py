@@ -9,8 +9,15 @@ from collections.abc import Iterator
 from typing import IO, cast
 
 from services.intake.inspection.names import DANGEROUS, extension, is_unsafe_path
-from shared.domain.filetypes import identify
-from shared.domain.ziptable import MAX_UNPACKED, BadZip, ReadAt, ZipEntry, bomb_reason, read_table
+from shared.domain.file_types.filetypes import identify
+from shared.domain.file_types.ziptable import (
+    MAX_UNPACKED,
+    BadZip,
+    ReadAt,
+    ZipEntry,
+    bomb_reason,
+    read_table,
+)
 from shared.ports.program import MemorySource, ProgramRefusal, ProgramSource
 
 _MAX_DEPTH = 3

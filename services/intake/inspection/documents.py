@@ -7,8 +7,8 @@ import struct
 from collections.abc import Iterator
 from typing import Any, BinaryIO, cast
 
-from shared.domain.filetypes import text_encoding
-from shared.domain.ziptable import ReadAt
+from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.ziptable import ReadAt
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 MAX_PAGES = 5_000

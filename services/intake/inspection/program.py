@@ -12,9 +12,9 @@ from typing import Any
 from services.intake.inspection.archives import archive_findings, office_findings
 from services.intake.inspection.documents import pdf_findings, picture_findings, text_findings
 from services.intake.inspection.names import WITH_MACROS, name_finding
-from shared.domain.filetypes import CONVERTED, PICTURES, READABLE, identify
-from shared.domain.office_files import fault_of
-from shared.domain.refusals import REFUSALS, refusal_of
+from shared.domain.file_types.filetypes import CONVERTED, PICTURES, READABLE, identify
+from shared.domain.file_types.office_files import fault_of
+from shared.domain.file_types.refusals import REFUSALS, refusal_of
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource, is_machine_fault
 from shared.unlocking.search import CONTAINERS, find_protected
 

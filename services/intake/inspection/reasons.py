@@ -1,7 +1,7 @@
 """Every finding an inspection can make: whether it refuses the file, and the words for it.
 
-Codes shared with the readers take their sentence from ``shared.domain.refusals``; notes are kept
-with the upload for the people who work on it and never stop it.
+Codes shared with the readers take their sentence from ``shared.domain.file_types.refusals``; notes
+are kept with the upload for the people who work on it and never stop it.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from enum import StrEnum
 from types import MappingProxyType
 
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 
 
 class Severity(StrEnum):

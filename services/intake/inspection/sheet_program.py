@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from shared.domain.delimited import delimiter_of, records
-from shared.domain.encodings import decode_text
-from shared.domain.filetypes import text_encoding
+from shared.domain.file_types.delimited import delimiter_of, records
+from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.text_encodings import decode_text
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
 _Row = tuple[int, int, list[str], bool]

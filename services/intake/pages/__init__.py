@@ -1,4 +1,8 @@
-"""Intake's pages: the board, the case, requests and uploads, the decision."""
+"""Intake's pages: requests, documents, and the steps of a review.
+
+The files here are help, the privacy and other statements, and the parts that several pages use.
+Start with ``ROOMS`` below, which lists the pages, and ``shown.py``.
+"""
 
 from __future__ import annotations
 
@@ -7,68 +11,62 @@ from typing import Any
 from flask import Blueprint
 
 from services.intake.front import Front
-from services.intake.pages import (
-    agency_forms,
-    documents,
-    file_passwords,
-    help_page,
+from services.intake.pages import help_page, statements
+from services.intake.pages.deadline_words import explain_deadline, name_deadline
+from services.intake.pages.documents import document_pages, file_passwords
+from services.intake.pages.requests import (
     issuing,
     officer_links,
-    requests,
+    partnership_form,
     sending,
-    statements,
     typed_answers,
 )
-from services.intake.pages._deadline_words import explain_deadline, name_deadline
+from services.intake.pages.requests import one_request as requests
 from services.intake.pages.review import (
-    _author_lists,
-    answers,
-    board,
     breaches,
-    case,
     case_records,
     correspondence,
-    decision,
-    existing_cases,
-    facts,
-    family,
-    figures,
-    holidays,
     information_requests,
-    messages,
-    national,
-    notification_pack,
     panel_cases,
-    pool,
-    publication,
     rapid_review,
     recommendations,
-    referrals,
-    report_drafts,
     restore_holds,
-    review_tasks,
-    shared_texts,
-    signatories,
-    taking_part,
-    team,
-    threshold,
-    today,
 )
+from services.intake.pages.review.deadlines import facts, holidays
+from services.intake.pages.review.decision import page as decision
+from services.intake.pages.review.family import letters as family
+from services.intake.pages.review.family import taking_part
+from services.intake.pages.review.figures import dashboard
+from services.intake.pages.review.local_review import report_drafts, shared_texts
+from services.intake.pages.review.messages import answers
+from services.intake.pages.review.messages import from_readers as messages
+from services.intake.pages.review.national_review import pool
+from services.intake.pages.review.national_review import reviews as national
+from services.intake.pages.review.overview import board, case, review_tasks, today
+from services.intake.pages.review.papers import author_lists
+from services.intake.pages.review.publication import public_reviews
+from services.intake.pages.review.start import (
+    existing_cases,
+    notification_pack,
+    referrals,
+    threshold,
+)
+from services.intake.pages.review.team import signatories, team_page
 from services.intake.pages.shown import clock_tag, drawn, file_size
-from shared.domain.policy import Action, Target
-from shared.web.guard import may
+from shared.domain.access.policy import Action, Target
+from shared.web.access.guard import may
 
 ROOMS = (
     existing_cases,
     correspondence,
-    figures,
+    dashboard,
     review_tasks,
     national,
     pool,
     report_drafts,
-    _author_lists,
+    author_lists,
     taking_part,
-    publication,
+    public_reviews,
     breaches,
     information_requests,
     panel_cases,
@@ -87,7 +85,7 @@ ROOMS = (
     board,
     case,
     case_records,
-    documents,
+    document_pages,
     facts,
     threshold,
     issuing,
@@ -95,10 +93,10 @@ ROOMS = (
     sending,
     typed_answers,
     file_passwords,
-    agency_forms,
+    partnership_form,
     decision,
     signatories,
-    team,
+    team_page,
     holidays,
     restore_holds,
 )

@@ -5,8 +5,8 @@ from __future__ import annotations
 from flask import Blueprint, render_template
 
 from services.intake.front import Front
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 def add(pages: Blueprint, front: Front) -> None:

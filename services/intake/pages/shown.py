@@ -7,8 +7,8 @@ from functools import lru_cache
 from jinja2.runtime import Macro
 from markupsafe import Markup
 
-from services.intake.domain.clocks import ClockState, ClockView, FactKind, Nature
-from services.intake.review.handlers import board
+from services.intake.domain.deadlines.clocks import ClockState, ClockView, FactKind, Nature
+from services.intake.review.handlers.overview import board
 
 _TAG = Markup('<strong class="govuk-tag govuk-tag--{}">{}</strong>')
 _TAGS = {

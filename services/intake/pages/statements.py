@@ -9,9 +9,9 @@ from flask import Blueprint, render_template
 from services.intake.front import Front
 from services.intake.people.domain import DEVICE_LIFE, IDLE, LONGEST
 from shared.contracts.events import SERVICES
-from shared.domain.policy import Action
-from shared.web.guard import guarded
-from shared.web.tokens import (
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
+from shared.web.access.tokens import (
     TRIAL_COOKIE,
     access_cookie,
     device_cookie,

@@ -5,11 +5,11 @@ from __future__ import annotations
 from services.intake.people.handlers import access_sources, api_tokens
 from services.intake.people.hashing import DirectoryKey
 from services.intake.people.records import ApiToken, CaseMembership, Person
-from shared.domain.access_tokens import AccessClaims
-from shared.domain.policy import Membership, Role
+from shared.domain.access.access_tokens import AccessClaims
+from shared.domain.access.policy import Membership, Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWorkFactory
-from shared.web.access import Standing
+from shared.web.access.identity import Standing
 
 _NOBODY = Standing(revision=0, active=False, memberships=frozenset())
 _SYSTEM = Standing(revision=0, active=True, memberships=frozenset())

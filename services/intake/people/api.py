@@ -14,11 +14,11 @@ from services.intake.people.handlers import api_tokens, colleagues, directory
 from services.intake.people.pages.members import case_of, case_of_membership
 from services.intake.people.ports import Desk
 from services.intake.people.records import AgencyKind, CaseMembership
-from shared.domain.access_tokens import mint
+from shared.domain.access.access_tokens import mint
+from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Refused
-from shared.domain.policy import Action, Role
-from shared.web.guard import guarded, identity
-from shared.web.tokens import ACCESS_LIFE
+from shared.web.access.guard import guarded, identity
+from shared.web.access.tokens import ACCESS_LIFE
 
 _ROLE_NAMES = [role.value for role in Role]
 

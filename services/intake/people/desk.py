@@ -8,7 +8,8 @@ import flask
 
 from services.intake.people import api
 from services.intake.people.access import DirectoryAccess, DirectoryApiTokens
-from services.intake.people.handlers import guest_upgrade, throttle
+from services.intake.people.handlers import guest_upgrade
+from services.intake.people.handlers.signing_in import throttle
 from services.intake.people.pages import (
     account,
     admin,

@@ -8,9 +8,9 @@ from collections.abc import Collection, Iterable, Sequence
 from datetime import datetime, timedelta
 
 from services.intake.people.records import ApiToken, CaseMembership, Invitation, Person, Session
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.access.policy import TABLE, Action, Role, Scope, Subject, Target, allows
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import TABLE, Action, Role, Scope, Subject, Target, allows
 
 IDLE = timedelta(minutes=30)
 LONGEST = timedelta(hours=12)

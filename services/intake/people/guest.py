@@ -10,9 +10,9 @@ import unicodedata
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 
+from shared.domain.access.one_time_codes import IssuedCode
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.domain.one_time_codes import IssuedCode
-from shared.domain.policy import Role
 
 RELATIVE_LIFE = timedelta(days=180)
 OFFICER_LIFE = timedelta(days=30)

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from services.intake.people.hashing import DirectoryKey, Passwords
-from shared.domain.access_tokens import Sign
+from shared.domain.access.access_tokens import Sign
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.texts import CodeTexter

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from services.intake.people import domain
 from services.intake.people.handlers import directory
-from services.intake.people.handlers.sign_in import DIRECTORY, TOTP_PURPOSE
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY, TOTP_PURPOSE
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, Person
 

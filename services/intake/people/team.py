@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from services.intake.domain.decisions import Seat
+from services.intake.domain.decision.decisions import Seat
 
 
 @dataclass(frozen=True, slots=True)

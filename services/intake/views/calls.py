@@ -12,8 +12,8 @@ from services.intake.people.guest import Guest
 from services.intake.people.handlers.access_sources import compute_link_access
 from services.intake.people.records import CaseMembership, Person
 from services.intake.people.relatives import Advocate
-from services.intake.review.handlers.taking_part import load_contact_wishes
-from shared.domain.audience import Audience
+from services.intake.review.handlers.family.taking_part import load_contact_wishes
+from shared.domain.copies.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key
 

@@ -9,19 +9,19 @@ from datetime import timedelta
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.facts import ClockFact, FactKind, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.front import Front
 from services.intake.handlers.case_records import values_of
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.snapshot_cache import Snapshot
-from services.intake.review.handlers.board import ROWS, BoardPage, BoardRow, board_rows
-from services.intake.review.handlers.progress import by
+from services.intake.review.handlers.overview.board import ROWS, BoardPage, BoardRow, board_rows
+from services.intake.review.handlers.overview.progress import by
 from services.intake.review.kinds.working_title import WORKING_TITLE
-from shared.domain.policy import Target
+from shared.domain.access.policy import Target
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.text.folding import fold_case
-from shared.web.guard import may, subject
+from shared.web.access.guard import may, subject
 
 FILTERS = {
     "": "All",

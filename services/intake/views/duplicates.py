@@ -7,12 +7,12 @@ from itertools import combinations
 from services.intake.domain.cases import Case, CaseState
 from services.intake.handlers.doubted_children import split_name
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.case_details import load_case_details
-from services.intake.review.handlers.referrals import find_closed_as
+from services.intake.review.handlers.start.case_details import load_case_details
+from services.intake.review.handlers.start.referrals import find_closed_as
 from services.intake.views.case_list import CaseList
-from shared.domain.policy import Action, Role, Target
+from shared.domain.access.policy import Action, Role, Target
 from shared.sealed.sealed_text import ignore_destroyed_key
-from shared.web.guard import may
+from shared.web.access.guard import may
 
 
 def find_duplicates(cases: CaseList, case: str) -> list[Case]:

@@ -7,20 +7,20 @@ from __future__ import annotations
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.earlier_steps import EXISTING_CASE
-from services.intake.domain.facts import (
+from services.intake.domain.deadlines.facts import (
     BREACH_ENDS,
     INFORMATION_REQUEST_FACTS,
     ClockFact,
     FactKind,
     Timeline,
 )
+from services.intake.domain.start.earlier_steps import EXISTING_CASE
 from services.intake.front import Front
 from services.intake.handlers.deadlines import timeline
-from services.intake.review.handlers.publication import COPIES
-from shared.domain.policy import Action, Target
+from services.intake.review.handlers.publication.publishing import COPIES
+from shared.domain.access.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.guard import may
+from shared.web.access.guard import may
 
 _F = FactKind
 _OWN_FORM = (_F.AWARE, _F.SIN_WITHDRAWN, _F.REVIEW_LATE_REASON, _F.DELAY_NOTICE, _F.LCSPR_PUBLISHED)

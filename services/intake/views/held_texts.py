@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.case_records import STRANGERS, Recording
 from services.intake.handlers.text_checks import read_text

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.intake.domain.documents import WorkStage
-from services.intake.domain.uploads import UploadState
-from services.intake.review.handlers.own_documents import Sent, nobody_as
+from services.intake.domain.documents.accepted import WorkStage
+from services.intake.domain.documents.uploads import UploadState
+from services.intake.review.handlers.papers.own_documents import Sent, nobody_as
 from services.intake.words import refusal_help
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
 _MISSING = {

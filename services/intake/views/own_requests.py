@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from services.intake.front import Front
-from services.intake.review.handlers import board
-from shared.domain.policy import Action
-from shared.web.guard import may, subject
+from services.intake.review.handlers.overview import board
+from shared.domain.access.policy import Action
+from shared.web.access.guard import may, subject
 
 
 def visible_requests(front: Front) -> list[board.ShownRequest]:

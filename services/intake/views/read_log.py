@@ -10,14 +10,14 @@ from typing import Any, cast
 
 from flask import Flask, Response, g, has_request_context, request
 
-from services.intake.handlers.uploads import FILE_NAME
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.handlers.documents.uploads import FILE_NAME
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from shared.domain.document_names import SOURCE_KEYS
 from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
 from shared.ports.vault import LogEntry, ReservingVault, Vault
-from shared.web.access import ANONYMOUS
-from shared.web.guard import identity
+from shared.web.access.guard import identity
+from shared.web.access.identity import ANONYMOUS
 
 
 class _WatchedVault:

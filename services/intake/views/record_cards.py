@@ -6,8 +6,8 @@ from dataclasses import dataclass, replace
 from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, typed_text
-from services.intake.domain.documents import DocumentState, WorkStage
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.documents.accepted import DocumentState, WorkStage
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.case_records import (
     TO,
@@ -18,12 +18,12 @@ from services.intake.handlers.case_records import (
     within_reach,
 )
 from services.intake.people.records import Agency
-from services.intake.review.handlers.own_documents import sent_as
-from services.intake.review.handlers.progress import AGENCY, sides
+from services.intake.review.handlers.overview.progress import AGENCY, sides
+from services.intake.review.handlers.papers.own_documents import sent_as
 from services.intake.views.own_documents import Shown, shown
+from shared.domain.access.policy import Target
 from shared.domain.document_names import sender_of
-from shared.domain.policy import Target
-from shared.web.guard import may
+from shared.web.access.guard import may
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,11 +11,11 @@ from services.intake.handlers.desk import Desk
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import directory
 from services.intake.people.relatives import Advocate
-from services.intake.review.handlers.pool import list_entries
-from shared.domain.policy import Action, Role, Target
+from services.intake.review.handlers.national_review.pool import list_entries
+from shared.domain.access.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWork
 from shared.records.restore_holds import HoldKind, RestoreHold
-from shared.web.guard import may
+from shared.web.access.guard import may
 
 _READERS = {
     Role.FAMILY: "relative",

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 
-from services.intake.domain._history import DONE_ELSEWHERE, CaseStep, Done, was_done
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import ClockCode, ClockFact, FactKind
-from services.intake.domain.facts import Timeline
+from services.intake.domain.deadlines.clocks import ClockCode, ClockFact, FactKind
+from services.intake.domain.deadlines.facts import Timeline
+from services.intake.domain.deadlines.history import DONE_ELSEWHERE, CaseStep, Done, was_done
 from services.intake.domain.next_step import Status
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import (
@@ -19,12 +19,12 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.handlers.deadlines import all_clocks_of, timeline
 from services.intake.handlers.national import is_national
-from services.intake.review.handlers.board import ShownClock
-from services.intake.review.handlers.commissioned import not_commissioned
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.overview.board import ShownClock
 from services.intake.review.kinds import declared, links
-from shared.domain.policy import Action, Role, Target
+from shared.domain.access.policy import Action, Role, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.guard import may, subject
+from shared.web.access.guard import may, subject
 
 SECTIONS = {
     "panel": "The Panel's answer",

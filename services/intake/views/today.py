@@ -9,40 +9,46 @@ from datetime import date, datetime
 from functools import partial
 from urllib.parse import urlencode
 
-from services.intake.domain import due_dates
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState, Threshold
-from services.intake.domain.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
-from services.intake.domain.decisions import DecisionState
-from services.intake.domain.earlier_steps import CONFIRMATION
+from services.intake.domain.deadlines import due_dates
+from services.intake.domain.deadlines.clocks import INFORMATION_REQUESTS, ClockCode, ClockState
+from services.intake.domain.decision.decisions import DecisionState
 from services.intake.domain.messages import Message
 from services.intake.domain.next_step import CaseNow, Status, rank_duty, tasks
-from services.intake.domain.requests import RequestState
+from services.intake.domain.requests.asking import RequestState
+from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.front import actor
 from services.intake.handlers.case_records import Recording, holding, values_of
-from services.intake.review.handlers import fact_checks, learning
-from services.intake.review.handlers.agency_questions import UNDECIDED
-from services.intake.review.handlers.board import ROWS, BoardRow, ShownClock, agency_requests
-from services.intake.review.handlers.cases import PARTNER_VIEW
-from services.intake.review.handlers.decision_page import listed
+from services.intake.review.handlers.decision.marks import has_doubts
+from services.intake.review.handlers.decision.page import listed
 from services.intake.review.handlers.holds import find_unconfirmed_decision
-from services.intake.review.handlers.information_requests import list_requests
-from services.intake.review.handlers.marks import has_doubts
-from services.intake.review.handlers.panel_cases import panel_cases
-from services.intake.review.handlers.partners import speakers
-from services.intake.review.handlers.progress import AGENCY, owed_answers
-from services.intake.review.handlers.referrals import REFERRAL
-from services.intake.review.handlers.register_differences import find_differences
-from services.intake.review.handlers.report_drafts import latest_report
-from services.intake.review.handlers.unsent_packs import UnsentPack, find_unsent_packs
+from services.intake.review.handlers.information_requests.on_record import list_requests
+from services.intake.review.handlers.learning import recommendations_and_themes as learning
+from services.intake.review.handlers.local_review import fact_checks
+from services.intake.review.handlers.local_review.report_drafts import latest_report
+from services.intake.review.handlers.messages.agency_questions import UNDECIDED
+from services.intake.review.handlers.overview.board import (
+    ROWS,
+    BoardRow,
+    ShownClock,
+    agency_requests,
+)
+from services.intake.review.handlers.overview.progress import AGENCY, owed_answers
+from services.intake.review.handlers.panel.panel_cases import panel_cases
+from services.intake.review.handlers.panel.unsent_packs import UnsentPack, find_unsent_packs
+from services.intake.review.handlers.start.cases import PARTNER_VIEW
+from services.intake.review.handlers.start.partners import speakers
+from services.intake.review.handlers.start.referrals import REFERRAL
+from services.intake.review.handlers.start.register_differences import find_differences
 from services.intake.views.calls import Call, list_calls
 from services.intake.views.case_list import CaseList
 from services.intake.views.review_tasks import list_steps
 from services.intake.views.slips import list_slips
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import local_date
-from shared.domain.policy import Action, Role, Target
 from shared.sealed.sealed_text import ignore_destroyed_key
-from shared.web.guard import may, subject
+from shared.web.access.guard import may, subject
 
 _AFTER_THE_REPORT = frozenset({"publication", "learning"})
 _OVERVIEWS = ("/drafts", "/publishing")

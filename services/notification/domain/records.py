@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
 
-from shared.domain.bodies import Body
+from shared.domain.organisations.bodies import Body
 from shared.ports.mail import ACCOUNT_FAULTS
 from shared.ports.records import Record
 

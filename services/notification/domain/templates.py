@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from datetime import date
 from string import Template
 
-from shared.domain.bodies import NOTICE_REASONS
 from shared.domain.errors import Invalid
+from shared.domain.organisations.bodies import NOTICE_REASONS
 
 
 @dataclass(frozen=True, slots=True)

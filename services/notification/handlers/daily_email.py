@@ -11,8 +11,8 @@ from datetime import time
 from services.notification.domain.records import DeferredWork, Delivery
 from services.notification.handlers.telling import Telling, make_email_id, recipients, tell
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
 from shared.domain.calendar import LONDON, local_date
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 

@@ -20,7 +20,7 @@ from services.notification.handlers.sending import call_off
 from services.notification.handlers.telling import tell_all
 from services.notification.pack.pack_parts import signature_ids
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault

@@ -11,7 +11,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from services.notification.domain.records import Pack, PackLink, Way
-from shared.domain import one_time_codes
+from shared.domain.access import one_time_codes
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock

@@ -25,8 +25,8 @@ from services.notification.handlers.sending import open_contact
 from services.notification.handlers.telling import people_with, tell_all
 from services.notification.pack.pack_parts import open_signed
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
 from shared.domain.errors import LockgateError, Refused, Unavailable
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.mail import ACCOUNT_FAULTS, Attachment, Mail, MailSender
 from shared.ports.panel import Mailbox

@@ -24,9 +24,9 @@ from services.notification.handlers.sending import call_off, open_contact, repor
 from services.notification.handlers.telling import people_with, tell_all
 from services.notification.pack.pack_parts import edition_chunks
 from shared.contracts.envelope import Event
-from shared.domain.bodies import SITE, Body
+from shared.domain.access.policy import Role
 from shared.domain.errors import LockgateError, Refused, Unavailable
-from shared.domain.policy import Role
+from shared.domain.organisations.bodies import SITE, Body
 from shared.ports.clock import Clock
 from shared.ports.mail import Attachment, Mail, MailSender
 from shared.ports.panel import Mailboxes

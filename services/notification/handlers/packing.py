@@ -39,8 +39,8 @@ from services.notification.pack.pack_content import PackParts, build_content
 from services.notification.pack.pack_files import build_files
 from services.notification.pack.pack_parts import edition_context
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Corrupt, Refused, Unavailable
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.panel import PanelGateway
 from shared.ports.source import Source

@@ -30,8 +30,8 @@ from services.notification.domain.records import (
 from services.notification.domain.templates import REQUEST_TEMPLATES, render
 from services.notification.handlers.email_choices import is_unwanted
 from services.notification.handlers.telling import people_with, say_settled, tell_all
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.mail import Mail, MailSender
 from shared.ports.retry import retry_transaction

@@ -15,11 +15,11 @@ from services.notification.domain.records import (
 )
 from services.notification.domain.templates import names
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
 from shared.domain.ids import FOLDER_DOCUMENT, FOLDER_UPLOAD
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.projection import MembershipFact, PersonAccess
+from shared.web.access.projection import MembershipFact, PersonAccess
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from pikepdf import Pdf
 from services.notification.pack.date_styles import DAY_ZERO_NOTE
 from shared.domain.errors import Corrupt
 from shared.pdf.typesetting import section, typeset, typeset_pdf
-from shared.web.layout import uk_date, uk_time
+from shared.web.pages.layout import uk_date, uk_time
 
 _DRAFT_MARK = rb"""
 #set text(font: "Libertinus Serif", size: 12pt, weight: "bold", fill: rgb("b10e1e"))

@@ -1,1 +1,4 @@
-"""The notification service's pages and API."""
+"""The notification service's pages and API: correspondence, packs and dead letters.
+
+Start with ``pages.py``.
+"""

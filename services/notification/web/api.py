@@ -12,10 +12,10 @@ from services.notification.domain.records import Delivery, Pack
 from services.notification.web.case_pack import CasePack, PackDesk
 from services.notification.web.desk import Desk
 from services.notification.web.pack_pages import saved
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
 from shared.ports.bus import DeadLetter
-from shared.web.guard import get_case_target, guarded
+from shared.web.access.guard import get_case_target, guarded
 
 
 class DeliverySchema(Schema):

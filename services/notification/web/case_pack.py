@@ -41,7 +41,7 @@ from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, LogEntry
 from shared.records.restore_holds import PAUSED, HoldKind, find_held
-from shared.web.guard import identity
+from shared.web.access.guard import identity
 
 _BY_LINK = "panel-link"
 _COVER_WRITER = Actor("notification", "check-annex")

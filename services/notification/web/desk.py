@@ -19,17 +19,17 @@ from services.notification.domain.records import (
 )
 from services.notification.handlers import holding, packing, sending
 from services.notification.handlers.references import open_reference
+from shared.domain.access.policy import NOWHERE, Action, Target
 from shared.domain.errors import Conflict, Invalid, LockgateError, Unavailable
 from shared.domain.ids import new_id
-from shared.domain.policy import NOWHERE, Action, Target
-from shared.ports._mailings import ReadMailings, refuse_mailings
 from shared.ports.bus import Bus, DeadLetter
 from shared.ports.clock import Clock
+from shared.ports.mailings import ReadMailings, refuse_mailings
 from shared.ports.source import Source
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
 from shared.records.restore_holds import PAUSED, HoldKind, RestoreHold
-from shared.web.guard import identity, may
+from shared.web.access.guard import identity, may
 
 MOST_SHOWN = 500
 

@@ -9,10 +9,10 @@ from services.notification.handlers.notices import attachments_of
 from services.notification.web.case_pack import File
 from services.notification.web.desk import Desk
 from services.notification.web.pack_pages import saved
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
 from shared.ports.vault import Actor
-from shared.web.guard import guarded, identity
+from shared.web.access.guard import guarded, identity
 
 
 def add(pages: Blueprint, desk: Desk) -> None:

@@ -8,11 +8,11 @@ from werkzeug.wrappers import Response as Redirect
 from services.notification.domain.packs import media_type
 from services.notification.domain.templates import reason_of
 from services.notification.web.case_pack import File, PackDesk
+from shared.domain.access.one_time_codes import spaced
+from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict
-from shared.domain.one_time_codes import spaced
-from shared.domain.policy import Action, Target
-from shared.web.forms import Form
-from shared.web.guard import get_case_target, guarded, may
+from shared.web.access.guard import get_case_target, guarded, may
+from shared.web.pages.forms import Form
 
 COLLECT = "/collect/"
 _WRONG = "This code is wrong, used or out of date. Check it, or ring the partnership for a new one"

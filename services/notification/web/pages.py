@@ -5,18 +5,18 @@ from __future__ import annotations
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
-from services.notification.web import _correspondence, notice_files, pack_pages
+from services.notification.web import correspondence, notice_files, pack_pages
 from services.notification.web.case_pack import PackDesk
 from services.notification.web.desk import Desk
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 def blueprint(desk: Desk, packs: PackDesk | None = None) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("deliveries", __name__, template_folder="../templates")
 
-    _correspondence.add(pages, desk)
+    correspondence.add(pages, desk)
 
     @pages.post("/<delivery>/retry")
     @guarded(Action.DELIVERY_RETRY, lambda args: desk.delivery_target(args["delivery"]))

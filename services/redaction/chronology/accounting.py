@@ -17,7 +17,7 @@ from services.redaction.chronology.paragraphs import PART, SHEET_ROW, TEXT
 from services.redaction.chronology.rows import Flag, Reason, Rows, rows_of, take_in
 from services.redaction.chronology.tables import Table, fold_cells, is_example
 from services.redaction.chronology.when import find_date
-from services.redaction.domain.guesses import HANDWRITING
+from services.redaction.domain.copies.guesses import HANDWRITING
 
 _FORM_WORDS = 7  # of the value beside a label
 

@@ -13,7 +13,7 @@ from services.redaction.chronology.columns import Column
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.merged import Event
 from services.redaction.chronology.rows import likeness, words_in
-from shared.domain.public_services import SERVICES, PublicService
+from shared.domain.organisations.public_services import SERVICES, PublicService
 
 _ALIKE = 0.6
 _NEIGHBOURS = 100  # rows of one day that each is compared with

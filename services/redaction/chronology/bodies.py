@@ -12,7 +12,7 @@ from services.redaction.chronology.lines import Line, sort_lines
 from services.redaction.chronology.paragraphs import PART, TEXT
 from services.redaction.chronology.rows import Rows
 from services.redaction.chronology.when import find_date
-from services.redaction.domain.guesses import HANDWRITING
+from services.redaction.domain.copies.guesses import HANDWRITING
 
 
 def find_bodies(rows: Rows, lines: Sequence[Line]) -> dict[int, list[int]]:

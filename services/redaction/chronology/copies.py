@@ -19,20 +19,20 @@ from services.redaction.chronology.when import (
     read_time,
     read_when,
 )
-from services.redaction.domain import sender_marks
-from services.redaction.domain.birth_dates import get_today
-from services.redaction.domain.guesses import join_notes, replace_guesses
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import WITHHELD, is_everything, with_withheld
-from services.redaction.domain.policy import date_style
+from services.redaction.domain.copies.guesses import join_notes, replace_guesses
+from services.redaction.domain.dates.birth_dates import get_today
+from services.redaction.domain.detection import sender_marks
+from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.domain.register import DateStyle
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.recipients.policy import date_style
+from services.redaction.domain.register.entries import DateStyle
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Replacement
+from services.redaction.domain.withholding.withheld import WITHHELD, is_everything, with_withheld
 from services.redaction.editions.apply import edited_blocks
-from services.redaction.editions.table_edition import shown_cell
-from services.redaction.engine import pipeline
-from shared.domain.audience import Audience, AudienceKind
+from services.redaction.editions.spreadsheets.table_edition import shown_cell
+from services.redaction.engine.copies import pipeline
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.system.heap import collector_paused
 
 HIDDEN, BIRTH = "hidden", "birth"

@@ -21,14 +21,14 @@ from services.redaction.chronology.when import (
     normalise_date,
     read_when,
 )
-from services.redaction.domain import policy
-from services.redaction.domain.age_labels import age_band
-from services.redaction.domain.date_labels import days_from
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import Treatment
-from services.redaction.domain.register import DateStyle, Entry, Register
+from services.redaction.domain.dates.age_labels import age_band
+from services.redaction.domain.dates.date_labels import days_from
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients import policy
+from services.redaction.domain.recipients.policy import Treatment
+from services.redaction.domain.register.entries import DateStyle, Entry, Register
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 
 Days = tuple[date, date]
 _COUNTED = re.compile(r"(?i)\[?(?:day ?0)? ?(?:([-+]) ?(\d{1,5}))?\]?")

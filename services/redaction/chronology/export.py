@@ -14,13 +14,13 @@ from services.redaction.chronology.coverage import Shortfall
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.listing import Listed
 from services.redaction.chronology.merged import Event
-from services.redaction.domain.decisions import places_of
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.marks.decisions import places_of
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.kept import KeptMention, kept_mentions
-from services.redaction.editions.table_edition import as_csv, fitting, inert, notice
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.editions.workbook_writer import Sheet, write_workbook
+from services.redaction.editions.spreadsheets.table_edition import as_csv, fitting, inert, notice
+from services.redaction.editions.spreadsheets.workbook_writer import Sheet, write_workbook
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from shared.system.heap import collector_paused
 
 TYPES = ("csv", "xlsx", "pdf")

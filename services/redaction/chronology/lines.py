@@ -13,10 +13,10 @@ from typing import NamedTuple, TypeVar
 from services.redaction.chronology.columns import Column, are_headings, by_heading, is_date
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
 from services.redaction.detectors.cells.rows import rows_of, with_cells
-from services.redaction.domain.crossed_out import list_other_notes
-from services.redaction.domain.guesses import make_quoter
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.domain.senders_words import SendersWords
+from services.redaction.domain.copies.guesses import make_quoter
+from services.redaction.domain.reading.crossed_out import list_other_notes
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.reading.senders_words import SendersWords
 from shared.system.heap import collector_paused
 
 _LOOK_AHEAD = 4

@@ -20,8 +20,8 @@ from services.redaction.chronology.rows import FLAGS, GUESSES, Flag, Row, Rows
 from services.redaction.chronology.tables import cell, place, strip_headings
 from services.redaction.chronology.titles import says_only_whose
 from services.redaction.chronology.when import IN_FIGURES, MONTH, When
-from services.redaction.domain.passages import WITHHELD
-from services.redaction.domain.register import DateStyle
+from services.redaction.domain.register.entries import DateStyle
+from services.redaction.domain.withholding.withheld import WITHHELD
 from shared.system.heap import collector_paused
 from shared.text.folding import fold_case
 

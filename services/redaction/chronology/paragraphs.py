@@ -6,11 +6,11 @@ import re
 from collections.abc import Iterator, Sequence
 
 from services.redaction.chronology.when import find_opening_date
-from services.redaction.domain._margins import find_margins
-from services.redaction.domain.crossed_out import list_other_notes
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.domain.senders_words import SendersWords
+from services.redaction.domain.reading.crossed_out import list_other_notes
+from services.redaction.domain.reading.margins import find_margins
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.reading.senders_words import SendersWords
 
 TEXT = -1
 """The table number of such a row."""

@@ -9,7 +9,7 @@ from services.redaction.chronology.lines import Line, read_lines
 from services.redaction.chronology.listing import DOUBTED, find_untaken
 from services.redaction.chronology.rows import Rows
 from services.redaction.chronology.tables import Table, tables_in
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading.model import Reading
 
 
 def find_stray_pages(rows: Rows, lines: Sequence[Line]) -> list[int]:

@@ -13,8 +13,8 @@ from services.redaction.chronology.columns import Column
 from services.redaction.chronology.dating import Dating, Days
 from services.redaction.chronology.merged import Event
 from services.redaction.chronology.when import MONTH, When, in_words
-from services.redaction.domain.register import DateStyle
-from shared.domain.audience import AudienceKind
+from services.redaction.domain.register.entries import DateStyle
+from shared.domain.copies.audience import AudienceKind
 
 _MOST_STEPS = 40
 _DAYS, _MONTHS = (1, 7), (1, 3, 12, 60, 120)

@@ -1,1 +1,4 @@
-"""The commands that redact files without the service."""
+"""The commands that work on files without the service: ``redact`` and ``chronology``.
+
+Start with ``redact.py``.
+"""

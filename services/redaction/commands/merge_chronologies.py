@@ -21,9 +21,9 @@ from services.redaction.chronology.strays import find_stray_pages
 from services.redaction.commands import redact
 from services.redaction.commands.redact import Run
 from services.redaction.commands.spool import Spool
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.reading import PageSource
-from services.redaction.engine import pipeline
+from services.redaction.domain.reading.model import PageSource
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.engine.copies import pipeline
 from shared.domain.errors import Invalid
 from shared.files.durable import write_whole
 

@@ -27,46 +27,46 @@ from typing import Any, cast
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.redaction.commands._stop_message import describe_stop, write_message
 from services.redaction.commands.spool import Spool
+from services.redaction.commands.stop_message import describe_stop, write_message
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
-from services.redaction.domain.found_names import BY_CASE
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.overlap import resolve
-from services.redaction.domain.policy import POLICY_VERSION, date_style
+from services.redaction.domain.detection.found_names import BY_CASE
+from services.redaction.domain.detection.overlap import resolve
+from services.redaction.domain.detection.sender_marks import find_sender_marks
+from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import EditionKind, PageSource, Reading
-from services.redaction.domain.recognised import (
+from services.redaction.domain.reading.model import EditionKind, PageSource, Reading
+from services.redaction.domain.reading.recognised import (
     list_guesses,
     list_handwritten_pages,
     list_mostly_unread,
     overlaps,
 )
-from services.redaction.domain.register import DateStyle, Register, dump_register
-from services.redaction.domain.sender_marks import find_sender_marks
+from services.redaction.domain.recipients.policy import POLICY_VERSION, date_style
+from services.redaction.domain.register.entries import DateStyle, Register, dump_register
 from services.redaction.domain.spans import BY_NUMBER, Detect, Findings, Replacement, Span
-from services.redaction.editions.page_edition import Region
-from services.redaction.editions.pixels import cover_spot
-from services.redaction.editions.text_edition import remarks
-from services.redaction.engine import pipeline
-from services.redaction.engine._grounds import Grounds
-from services.redaction.engine._stops import locate_stops
-from services.redaction.engine.case_names import (
+from services.redaction.editions.pages.drawing.pixels import cover_spot
+from services.redaction.editions.pages.page_edition import Region
+from services.redaction.editions.typeset.text_edition import remarks
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.line_states import count_lines
+from services.redaction.engine.copies.proved_pictures import ProvedPictures
+from services.redaction.engine.copies.resolution import choose_dpi
+from services.redaction.engine.copies.stops import locate_stops
+from services.redaction.engine.detection.past_notes import detect_past_notes
+from services.redaction.engine.detection.verifier_finds import find_missed
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.engine.names.case_names import (
     _list_doubtful_numbers,
     drop_proposed,
     find_case_mentions,
     join_mentions,
     locate_names,
 )
-from services.redaction.engine.identifying import identify_names, list_named
-from services.redaction.engine.line_states import count_lines
-from services.redaction.engine.past_notes import detect_past_notes
-from services.redaction.engine.proved_pictures import ProvedPictures
-from services.redaction.engine.resolution import choose_dpi
-from services.redaction.engine.shown_pages import list_scanned_pages
-from services.redaction.engine.verifier_finds import find_missed
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.engine.names.identifying import identify_names, list_named
+from services.redaction.engine.proving.grounds import Grounds
+from services.redaction.engine.proving.shown_pages import list_scanned_pages
 from services.redaction.proof.certificate import Lines, Provenance, issue_certificate
 from services.redaction.proof.report import Finding, Report
 from services.redaction.readers.base.completeness import warnings_of
@@ -80,10 +80,10 @@ from services.redaction.readers.host.client import (
 from shared.crypto.framing import Json
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.receipts import sign_receipt
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid, LockgateError
-from shared.domain.filetypes import PICTURES
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.filetypes import PICTURES
+from shared.domain.file_types.refusals import REFUSALS
 from shared.files.durable import write_whole
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource, Source

@@ -1,1 +1,4 @@
-"""Detectors: text in, spans out. Pure: no file, no network, no clock."""
+"""Detectors find what may identify somebody: text in, spans out.
+
+They are pure: no file, no network, no clock. Start with ``base.py``.
+"""

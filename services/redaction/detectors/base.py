@@ -24,23 +24,23 @@ from typing import Any, Protocol, TypeGuard
 
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
-from services.redaction.detectors.entities.linked import later
-from services.redaction.detectors.entities.named_homes import find_named_homes
+from services.redaction.detectors.entities.names.linked import later
+from services.redaction.detectors.entities.places.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
 from services.redaction.detectors.model.detector import LearnedDetector
-from services.redaction.detectors.ner._codes import spare_codes
-from services.redaction.detectors.ner._guess_ends import end_at_gaps, find_surnames_after_titles
-from services.redaction.detectors.ner._judging import (
+from services.redaction.detectors.ner.abbreviations import spare_abbreviations
+from services.redaction.detectors.ner.attendees import add_attendees_initials
+from services.redaction.detectors.ner.codes import spare_codes
+from services.redaction.detectors.ner.finding import find_names
+from services.redaction.detectors.ner.guess_ends import end_at_gaps, find_surnames_after_titles
+from services.redaction.detectors.ner.joined_names import complete_joined_names
+from services.redaction.detectors.ner.judging import (
     list_likelihoods,
     list_set_aside,
     set_aside_rejected,
 )
-from services.redaction.detectors.ner._marks import spare_marks
-from services.redaction.detectors.ner.abbreviations import spare_abbreviations
-from services.redaction.detectors.ner.attendees import add_attendees_initials
-from services.redaction.detectors.ner.finding import find_names
-from services.redaction.detectors.ner.joined_names import complete_joined_names
+from services.redaction.detectors.ner.marks import spare_marks
 from services.redaction.detectors.ner.name_breaks import split_names
 from services.redaction.detectors.ner.name_kinds import label_guesses
 from services.redaction.detectors.ner.scores import Model
@@ -48,8 +48,8 @@ from services.redaction.detectors.ner.spelt_out import add_spelt_out
 from services.redaction.detectors.ner.spreading import find_mentions, list_names
 from services.redaction.detectors.ner.weak_guesses import lower_weak_guesses
 from services.redaction.detectors.ner.weighing import rank_spans
-from services.redaction.detectors.people._name_fields import drop_name_labels, stop_at_labels
-from services.redaction.detectors.people._row_posts import settle_posts
+from services.redaction.detectors.people.name_fields import drop_name_labels, stop_at_labels
+from services.redaction.detectors.people.row_posts import settle_posts
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
 from services.redaction.detectors.registered.as_written import find_as_written
@@ -64,19 +64,19 @@ from services.redaction.detectors.registered.note_marks import across_note_marks
 from services.redaction.detectors.registered.soft_hyphens import torn
 from services.redaction.detectors.scoring.guidance_pages import is_guidance_page
 from services.redaction.detectors.scoring.placeholders import is_optional_ending, is_placeholder
-from services.redaction.detectors.structured.births_after_names import mark_births_after_names
-from services.redaction.detectors.structured.codes import CodeDetector
-from services.redaction.detectors.structured.dates import DateDetector
-from services.redaction.detectors.structured.identifiers import IdentifierDetector
-from services.redaction.detectors.structured.illegible import UnreadDetector
-from services.redaction.detectors.structured.nominals import split_nominals
-from services.redaction.detectors.structured.plain_facts import drop_plain_facts
+from services.redaction.detectors.structured.dates.births_after_names import mark_births_after_names
+from services.redaction.detectors.structured.dates.detector import DateDetector
+from services.redaction.detectors.structured.dates.nominals import split_nominals
+from services.redaction.detectors.structured.dates.plain_facts import drop_plain_facts
+from services.redaction.detectors.structured.identifiers.codes import CodeDetector
+from services.redaction.detectors.structured.identifiers.detector import IdentifierDetector
+from services.redaction.detectors.structured.identifiers.illegible import UnreadDetector
 from services.redaction.detectors.text.keyword_index import finished
 from services.redaction.detectors.text.layout import evened, unwrapped
 from services.redaction.detectors.text.rescan import again
-from services.redaction.domain.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, adopt, moved, resolve
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Detect, Findings, Span, stamped
 from shared.system.heap import collector_paused
 from shared.text.folding import fold

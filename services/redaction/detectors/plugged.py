@@ -24,8 +24,8 @@ from typing import Any, NamedTuple, TypeVar
 
 from services.redaction.detectors.base import DEFAULT, Detector, detect
 from services.redaction.detectors.ner.scores import Model
-from services.redaction.domain.overlap import DROP_BELOW
-from services.redaction.domain.register import Register
+from services.redaction.domain.detection.overlap import DROP_BELOW
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Detect, Reason, Span
 from shared.domain.errors import Invalid
 from shared.text import identifiers

@@ -1,1 +1,4 @@
-"""Pure rules of redaction: readings, spans, the identity register, decisions."""
+"""The rules of redaction and the shapes of what it stores, by subject, without any I/O.
+
+What every subject uses lies loose here. Start with ``records.py``.
+"""

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from services.redaction.domain._approved_copies import APPROVED_COPY
-from services.redaction.domain._paper_records import PAPER_RECORDS
-from services.redaction.domain._selection_records import SELECTION_RECORDS
-from services.redaction.domain.authorship import AuthorList, Authorship
-from services.redaction.domain.case_reading import CaseReading
-from services.redaction.domain.found_names import RECORDS as FINDINGS_RECORDS
-from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.passages import LiftedPassage, Passage
-from services.redaction.domain.passed_words import PassedWords
+from services.redaction.domain.copies.approved import APPROVED_COPY
+from services.redaction.domain.detection.found_names import RECORDS as FINDINGS_RECORDS
+from services.redaction.domain.marks.term_records import RECORDS as TERM_RECORDS
+from services.redaction.domain.marks.workbench_records import WORKBENCH_RECORDS
+from services.redaction.domain.papers.authorship import AuthorList, Authorship
+from services.redaction.domain.papers.records import PAPER_RECORDS
+from services.redaction.domain.passages.selection_records import SELECTION_RECORDS
+from services.redaction.domain.recipients.case_reading import CaseReading
 from services.redaction.domain.records import (
     CaseRegister,
     CheckedText,
@@ -24,9 +23,10 @@ from services.redaction.domain.records import (
     RiskAnswer,
     Spot,
 )
-from services.redaction.domain.secret_records import SECRET_RECORDS
-from services.redaction.domain.term_records import RECORDS as TERM_RECORDS
-from services.redaction.domain.workbench_records import WORKBENCH_RECORDS
+from services.redaction.domain.register.linked import LinkedRegister
+from services.redaction.domain.typed_text.passed_words import PassedWords
+from services.redaction.domain.withholding.secret_records import SECRET_RECORDS
+from services.redaction.domain.withholding.withheld import LiftedPassage, Passage
 from shared.ports.records import CHANGE_TOKENS, Record
 
 RECORDS = (

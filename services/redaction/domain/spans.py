@@ -12,7 +12,7 @@ from enum import StrEnum
 from functools import cache
 from typing import Any, NamedTuple
 
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 
 
 class Category(StrEnum):

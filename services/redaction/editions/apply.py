@@ -17,13 +17,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import groupby, pairwise
 
-from services.redaction.domain.formatting import CellStyle, ParagraphStyle
-from services.redaction.domain.guesses import replace_guesses
-from services.redaction.domain.passages import WITHHELD
-from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.domain.sender_marks import HIDDEN
+from services.redaction.domain.copies.guesses import replace_guesses
+from services.redaction.domain.detection.sender_marks import HIDDEN
+from services.redaction.domain.reading.formatting import CellStyle, ParagraphStyle
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.reading.reader_notes import list_notes
 from services.redaction.domain.spans import Replacement
+from services.redaction.domain.withholding.withheld import WITHHELD
 from shared.domain.errors import Invalid
 from shared.office.text_styles import PLAIN, TextStyle
 

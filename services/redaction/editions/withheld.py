@@ -11,12 +11,12 @@ from dataclasses import replace
 from itertools import groupby
 from operator import attrgetter
 
-from services.redaction.domain.passages import WITHHELD
+from services.redaction.domain.passages.running_margins import RunningMargins
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Block, BlockKind, Page, Reading, Word
-from services.redaction.domain.running_margins import RunningMargins
+from services.redaction.domain.reading.model import Block, BlockKind, Page, Reading, Word
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.pixels import REMOVED, Region
+from services.redaction.domain.withholding.withheld import WITHHELD
+from services.redaction.editions.pages.drawing.pixels import REMOVED, Region
 
 NOTHING_SHOWN = "The whole of this file is withheld from this copy."
 NOT_CHOSEN = WITHHELD.strip("[]")

@@ -8,15 +8,20 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
-from services.redaction.domain.case_table import Row
+from services.redaction.domain.case_table.rows import Row
+from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.records import Proposal, ProposalState, Review
-from services.redaction.domain.secret_records import Match, Secret, SecretKind, SecretPlace
 from services.redaction.domain.spans import Category
-from services.redaction.domain.terms import derive_id
-from services.redaction.engine.taken_words import TakenWords
+from services.redaction.domain.withholding.secret_records import (
+    Match,
+    Secret,
+    SecretKind,
+    SecretPlace,
+)
+from services.redaction.engine.case_table.taken_words import TakenWords
 from services.redaction.handlers.documents.case_files import open_text
-from services.redaction.handlers.rules.case_secrets import EVERYBODY, name_words, store_wordings
-from services.redaction.handlers.rules.case_terms import CaseTerms
+from services.redaction.handlers.rules.case_table.case_terms import CaseTerms
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions
 from services.redaction.handlers.rules.reconciling import (
     catch_up,
     catch_up_passages,
@@ -28,10 +33,14 @@ from services.redaction.handlers.rules.role_changes import (
     list_hidden_people,
     store_roles_digest,
 )
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.handlers.rules.word_rules import load_decisions
+from services.redaction.handlers.rules.withholding.case_secrets import (
+    EVERYBODY,
+    name_words,
+    store_wordings,
+)
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.contracts.envelope import Event
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Corrupt
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry

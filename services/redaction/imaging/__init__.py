@@ -1,1 +1,1 @@
-"""Operations on pixels that readers and editions share."""
+"""Operations on pixels that readers and editions share. Start with ``pixels.py``."""

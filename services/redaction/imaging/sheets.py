@@ -6,7 +6,7 @@ import cv2
 import numpy as np
 from PIL import Image
 
-from services.redaction.domain.sheets import LIGHT_GRID, Sheet
+from services.redaction.domain.reading.sheets import LIGHT_GRID, Sheet
 
 _PAPER = 250  # just short of white, so that the paper's grain is not clipped on one side only
 

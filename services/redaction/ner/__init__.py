@@ -1,1 +1,4 @@
-"""The named-entity model: its files, its process, and what it says of each word."""
+"""The named-entity model: its files, its process, and what it says of each word.
+
+What is proposed from that is decided in ``detectors/ner``. Start with ``scoring.py``.
+"""

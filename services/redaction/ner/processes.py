@@ -10,9 +10,9 @@ from functools import partial
 from typing import Any
 
 from services.redaction.detectors.ner.scores import LEAST
-from services.redaction.ner._judge import LAYER, Judge
 from services.redaction.ner.head import Head
 from services.redaction.ner.installed import Installed
+from services.redaction.ner.judge import LAYER, Judge
 from services.redaction.ner.program import KINDS
 from services.redaction.ner.scoring import Answer
 from shared.domain.errors import Invalid, Unavailable

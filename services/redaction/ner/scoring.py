@@ -18,8 +18,8 @@ from statistics import fmean
 from services.redaction.detectors.ner.scores import LEAST, Likelihood, Score, Scores
 from services.redaction.detectors.ner.sentences import is_plain_sentence
 from services.redaction.detectors.text.layout import evened, unwrapped
-from services.redaction.ner._judge import Judge
 from services.redaction.ner.head import Head
+from services.redaction.ner.judge import Judge
 from services.redaction.ner.recall import Answer as Answer  # noqa: PLC0414
 from services.redaction.ner.recall import get_recall
 from services.redaction.ner.wordpiece import WORD, Vocabulary

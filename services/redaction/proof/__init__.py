@@ -1,5 +1,7 @@
 """The independent verifier: proves that nothing of the register can be recovered from a file.
 
+Its certificate and its positive control are here too. Start with ``verify.py``.
+
 Shares no code with detectors, readers, editions or the redaction domain, so that a mistake there
 cannot hide itself here. ``verify_files`` is the way in; ``python -m services.redaction.proof``
 runs it as a process of its own.

@@ -22,12 +22,17 @@ from collections.abc import Hashable, Sequence
 from pathlib import Path
 from typing import Any, BinaryIO, TextIO
 
-from services.redaction.proof._paper_text import PaperText
-from services.redaction.proof.case_secrets import Secrets
-from services.redaction.proof.evidence import Evidence, _read_typed, read_evidence, read_pictures
-from services.redaction.proof.kept import read_kept
+from services.redaction.proof.pages.evidence import (
+    Evidence,
+    _read_typed,
+    read_evidence,
+    read_pictures,
+)
+from services.redaction.proof.papers.paper_text import PaperText
+from services.redaction.proof.passages.case_secrets import Secrets
+from services.redaction.proof.passages.withheld import Withheld
+from services.redaction.proof.registered.kept import read_kept
 from services.redaction.proof.verify import verify_files
-from services.redaction.proof.withheld import Withheld
 from shared.domain.errors import Corrupt, Invalid, LockgateError
 
 _OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "quote", "withheld"})

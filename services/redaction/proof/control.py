@@ -12,18 +12,18 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from PIL import Image
 
 from services.redaction.proof import planting
-from services.redaction.proof.evidence import Changes
-from services.redaction.proof.looking import look
-from services.redaction.proof.matcher import Matcher
-from services.redaction.proof.needles import derive
-from services.redaction.proof.ocr import DPI, ocr_views, read_astray, text_views
-from services.redaction.proof.pdf_pages import by_others
-from services.redaction.proof.placed_words import PageReading, Word
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
-from services.redaction.proof.sharing import cut_sheet
-from services.redaction.proof.staying_words import StayingWords, paint_mask
-from services.redaction.proof.views import Found
+from services.redaction.proof.pages.evidence import Changes
+from services.redaction.proof.pages.sharing import cut_sheet
+from services.redaction.proof.pages.staying_words import StayingWords, paint_mask
+from services.redaction.proof.recognition.ocr import DPI, ocr_views, read_astray, text_views
+from services.redaction.proof.recognition.placed_words import PageReading, Word
+from services.redaction.proof.registered.matcher import Matcher
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
+from services.redaction.proof.views.looking import look
+from services.redaction.proof.views.parts import Found
+from services.redaction.proof.views.pdf_pages import by_others
 from shared.domain.errors import Corrupt
 
 _RAW = frozenset(
@@ -115,7 +115,7 @@ def run_pixel_control() -> None:
     Raises:
         Corrupt: ``verifier-control-failed``.
     """
-    from services.redaction.proof import page_proof, pixel_check  # noqa: PLC0415 - loads OpenCV
+    from services.redaction.proof.pages import page_proof, pixel_check  # noqa: PLC0415 - loads OpenCV
 
     source, word = planting.strip_with_name()
     left, top, right, bottom = box = word.box

@@ -11,9 +11,9 @@ import json
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import astuple, dataclass, field
 
+from services.redaction.proof.registered.search import View
 from services.redaction.proof.report import Finding
-from services.redaction.proof.search import View
-from services.redaction.proof.views import Found
+from services.redaction.proof.views.parts import Found
 
 
 @dataclass(slots=True)

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from PIL import Image
 
-from services.redaction.proof.placed_words import Cut, Word
+from services.redaction.proof.recognition.placed_words import Cut, Word
 
 NAME = "Quorvelline Zebathorp"
 REGISTER = {"entries": [{"label": "Control", "kind": "person", "names": [NAME]}]}

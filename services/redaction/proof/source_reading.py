@@ -19,14 +19,15 @@ import numpy as np
 from numpy.typing import NDArray
 from PIL import Image
 
-from services.redaction.proof import model_client, ocr, planting
-from services.redaction.proof._shaded_blocks import read_shaded_blocks
-from services.redaction.proof._typed_lines import TypedLines, place_typed
+from services.redaction.proof import planting
 from services.redaction.proof.control import require_read_in_place
-from services.redaction.proof.evidence import Evidence
-from services.redaction.proof.morphology import spans
-from services.redaction.proof.placed_words import LEVEL, Cut, PageReading, Word
-from services.redaction.proof.sharing import _ALIKE, _OTHER
+from services.redaction.proof.pages.evidence import Evidence
+from services.redaction.proof.pages.sharing import _ALIKE, _OTHER
+from services.redaction.proof.pages.typed_lines import TypedLines, place_typed
+from services.redaction.proof.recognition import model_client, ocr
+from services.redaction.proof.recognition.morphology import spans
+from services.redaction.proof.recognition.placed_words import LEVEL, Cut, PageReading, Word
+from services.redaction.proof.recognition.shaded_blocks import read_shaded_blocks
 
 _LEAST_CONTRAST = 24  # levels
 _RULE = 25  # pixels, or the box's height and a half: so long a run of ink is a line, not a letter

@@ -17,31 +17,31 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 
-from services.redaction.proof import model_client
-from services.redaction.proof import ocr as eyes
-from services.redaction.proof._paper_text import find_difference
-from services.redaction.proof._quoting import Quoter, merge_findings
-from services.redaction.proof.case_secrets import SecretRuns
 from services.redaction.proof.control import run_control, run_pixel_control
-from services.redaction.proof.evidence import Evidence
 from services.redaction.proof.fold import plain, spaced
-from services.redaction.proof.kept import Kept
-from services.redaction.proof.looking import look, open_part
-from services.redaction.proof.matcher import Matcher
 from services.redaction.proof.memo import make_key
-from services.redaction.proof.needles import Needle, derive
-from services.redaction.proof.pictures import NOT_PROVED, prove_pictures
-from services.redaction.proof.register import read_values
+from services.redaction.proof.pages.evidence import Evidence
+from services.redaction.proof.pages.sharing import Account, shared_views
+from services.redaction.proof.papers.paper_text import find_difference
+from services.redaction.proof.passages.case_secrets import SecretRuns
+from services.redaction.proof.passages.withheld import Runs, Withheld
+from services.redaction.proof.pdfs.structure import edition_faults, letters
+from services.redaction.proof.recognition import model_client
+from services.redaction.proof.recognition import ocr as eyes
+from services.redaction.proof.registered.kept import Kept
+from services.redaction.proof.registered.matcher import Matcher
+from services.redaction.proof.registered.needles import Needle, derive
+from services.redaction.proof.registered.quoting import Quoter, merge_findings
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.seams import SeamSearch
+from services.redaction.proof.registered.search import View, made_ready, search
 from services.redaction.proof.report import FileReport, Finding, Report, ranges
-from services.redaction.proof.seams import SeamSearch
-from services.redaction.proof.search import View, made_ready, search
-from services.redaction.proof.sharing import Account, shared_views
-from services.redaction.proof.structure import edition_faults, letters
-from services.redaction.proof.views import Found, Part, Unreadable, sniff
-from services.redaction.proof.withheld import Runs, Withheld
-from services.redaction.proof.word_counts import _list_lost_words
-from services.redaction.proof.wording import list_missing
-from services.redaction.proof.workbook import table_faults, workbook_faults
+from services.redaction.proof.spreadsheets.workbook import table_faults, workbook_faults
+from services.redaction.proof.typeset.pictures import NOT_PROVED, prove_pictures
+from services.redaction.proof.typeset.word_counts import _list_lost_words
+from services.redaction.proof.typeset.wording import list_missing
+from services.redaction.proof.views.looking import look, open_part
+from services.redaction.proof.views.parts import Found, Part, Unreadable, sniff
 
 VERIFIER = "lockgate-proof/10"
 _BEYOND_ASCII = 128
@@ -225,8 +225,8 @@ def _view_page_edition(
     """Pages are proved by pixels where their changes are known, and read where that is not all."""
     may_read = evidence.models or engine != eyes.MODELS
     if (evidence.changes or evidence.typed) and looked.needles is not None:
-        from services.redaction.proof._typed_pages import TypedProof  # noqa: PLC0415
-        from services.redaction.proof.page_proof import PageProof  # noqa: PLC0415 - loads OpenCV
+        from services.redaction.proof.pages.page_proof import PageProof  # noqa: PLC0415 - loads OpenCV
+        from services.redaction.proof.pages.typed_pages import TypedProof  # noqa: PLC0415
 
         proof = PageProof(looked.needles, typed=engine == eyes.MODELS, values=looked.decided)
         yield from proof.check_file(data, evidence)

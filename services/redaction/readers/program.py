@@ -18,7 +18,7 @@ from contextlib import contextmanager
 from typing import Any
 
 from services.redaction.readers.base.assemble import Assembly
-from services.redaction.readers.office import libreoffice
+from services.redaction.readers.office.conversion import libreoffice
 from services.redaction.readers.protocols import (
     ReaderName,
     RendererName,
@@ -28,8 +28,8 @@ from services.redaction.readers.protocols import (
 from services.redaction.readers.recognition import ocr
 from services.redaction.readers.recognition.ppocr.program import allow_numpy
 from services.redaction.readers.recognition.small_pictures import WordFinder
-from shared.domain.filetypes import CONVERTED, PICTURES, identify
-from shared.domain.refusals import refusal_of
+from shared.domain.file_types.filetypes import CONVERTED, PICTURES, identify
+from shared.domain.file_types.refusals import refusal_of
 from shared.ports.program import Asking, Emit, ProgramRefusal, ProgramSource, ProgramStopped
 from shared.unlocking.formats import apply_built_in_key
 
@@ -60,9 +60,9 @@ RENDERERS: dict[str, RendererName] = {
 AHEAD = tuple(
     f"services.redaction.readers.{name}"
     for name in (
-        "pdfs.pdf office.word_document emails.mail emails.outlook images.pictures text.plain "
-        "text.delimited text.web_page archive emails.winmail office.slides office.workbook "
-        "pdfs.pdf_render"
+        "pdfs.pdf office.word.document emails.mail emails.outlook images.pictures text.plain "
+        "text.delimited text.web_page archive emails.winmail office.slides.presentation "
+        "office.spreadsheets.workbook pdfs.pdf_render"
     ).split()
 )
 """What is worth loading once for many runs; read by the process that copies are made of."""
@@ -117,11 +117,11 @@ def _draw_grounds(
     ask: Callable[[bytes], bytes] | None,
 ) -> None:
     allow_numpy()
-    from services.redaction.readers.pdfs import _grounds  # noqa: PLC0415 - loads PDFium
+    from services.redaction.readers.pdfs.typed import grounds  # noqa: PLC0415 - loads PDFium
 
     assert ask is not None
     with _errors_as_damage():
-        _grounds.draw_grounds(source, emit, int(request["dpi"]), request["pages"], ask)
+        grounds.draw_grounds(source, emit, int(request["dpi"]), request["pages"], ask)
 
 
 @contextmanager
@@ -132,7 +132,7 @@ def _adding_slide_pages(
     if assembly.file_type != "pptx" or not request.get("has_soffice"):
         yield
         return
-    from services.redaction.readers.office import slide_pages  # noqa: PLC0415 - loads PDFium
+    from services.redaction.readers.office.slides import pages as slide_pages  # noqa: PLC0415 - loads PDFium
 
     is_drawn = slide_pages.has_drawings(source)
     if is_drawn and "soffice" not in request:

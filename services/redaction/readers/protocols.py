@@ -53,7 +53,7 @@ def load_reader(name: ReaderName) -> Reader:  # noqa: C901, PLR0911 - a table
 
             return pdf
         case "word_document":
-            from services.redaction.readers.office import word_document
+            from services.redaction.readers.office.word import document as word_document
 
             return word_document
         case "mail":
@@ -85,13 +85,13 @@ def load_reader(name: ReaderName) -> Reader:  # noqa: C901, PLR0911 - a table
 
             return archive
         case "workbook":
-            from services.redaction.readers.office import workbook
+            from services.redaction.readers.office.spreadsheets import workbook
 
             return workbook
         case "slides":
-            from services.redaction.readers.office import slides
+            from services.redaction.readers.office.slides import presentation
 
-            return slides
+            return presentation
         case "winmail":
             from services.redaction.readers.emails import winmail
 

@@ -8,20 +8,20 @@ from typing import Any
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
+from services.redaction.domain.marks.workbench_records import AppliedChange
+from services.redaction.domain.names.strangers import Stranger
 from services.redaction.domain.records import ProposalState, Review, SpotState
-from services.redaction.domain.register import dump_register
-from services.redaction.domain.residual import Answer
+from services.redaction.domain.register.entries import dump_register
+from services.redaction.domain.second_reading.residual import Answer
 from services.redaction.domain.spans import Category, Reason
-from services.redaction.domain.strangers import Stranger
-from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.approving.clearance import MAX_NOTE, Answered, Clearance
-from services.redaction.web._undo_api import UndoNoteSchema, report_notes
+from services.redaction.handlers.approving.questions.clearance import MAX_NOTE, Answered, Clearance
 from services.redaction.web.desk import Desk, Sight
-from services.redaction.web.pages.named import SPOT_NAMES
+from services.redaction.web.named import SPOT_NAMES
+from services.redaction.web.undo_api import UndoNoteSchema, report_notes
 from services.redaction.web.views import previewed
-from shared.domain.audience import TYPED_LABEL, Audience
-from shared.domain.policy import Action
-from shared.web.guard import get_case_target, guarded
+from shared.domain.access.policy import Action
+from shared.domain.copies.audience import TYPED_LABEL, Audience
+from shared.web.access.guard import get_case_target, guarded
 
 
 class RegisterSchema(Schema):

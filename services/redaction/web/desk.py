@@ -10,11 +10,13 @@ from dataclasses import asdict, dataclass, field
 from functools import cache, partial
 from typing import Any
 
-from services.redaction._cache import Cache
-from services.redaction.domain.decisions import require_other_person
-from services.redaction.domain.papers import UNNAMED, Publisher
-from services.redaction.domain.policy import POLICY_VERSION
-from services.redaction.domain.reading import Reading
+from services.redaction.cache import Cache
+from services.redaction.domain.marks.decisions import require_other_person
+from services.redaction.domain.marks.workbench_records import AppliedChange, PageCopy
+from services.redaction.domain.names.strangers import Stranger
+from services.redaction.domain.papers.publications import UNNAMED, Publisher
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -29,21 +31,23 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Category, Reason, Replacement
-from services.redaction.domain.strangers import Stranger
-from services.redaction.domain.workbench_records import AppliedChange, PageCopy
-from services.redaction.handlers.approving import approvals, clearance, second_reading, second_views
-from services.redaction.handlers.approving._approved_selections import require_submitted
-from services.redaction.handlers.approving._checking import Checking, require_confirmed
-from services.redaction.handlers.approving._relatives_record import RelativesRecord
-from services.redaction.handlers.approving.outcomes import make_outcome_cache
+from services.redaction.handlers.approving import approvals, second_reading
+from services.redaction.handlers.approving.approved_selections import require_submitted
+from services.redaction.handlers.approving.copies.outcomes import make_outcome_cache
+from services.redaction.handlers.approving.passages.checking import Checking, require_confirmed
+from services.redaction.handlers.approving.passages.relatives_record import RelativesRecord
+from services.redaction.handlers.approving.questions import clearance, second_views
 from services.redaction.handlers.building import copy_reading, editions
 from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
-from services.redaction.handlers.deciding import changes, forecast, page_views, proposals, strangers
-from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
-from services.redaction.handlers.documents import relatives, requesters, stored_register
-from services.redaction.handlers.documents.authorship import addressee_of, writers_of
+from services.redaction.handlers.deciding import changes, forecast
+from services.redaction.handlers.deciding.marks import page_views, proposals
+from services.redaction.handlers.deciding.names import strangers
+from services.redaction.handlers.deciding.names.typed_labels import refuse_secret_labels
+from services.redaction.handlers.documents.papers.authorship import addressee_of, writers_of
+from services.redaction.handlers.documents.recipients import relatives, requesters
+from services.redaction.handlers.documents.register import stored_register
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
@@ -52,22 +56,24 @@ from services.redaction.handlers.documents.reviews import (
     open_reading,
     source_context,
 )
-from services.redaction.handlers.reading import carrying_over, reading_requests, registers
+from services.redaction.handlers.reading import reading_requests
 from services.redaction.handlers.reading.open_files import OpenFiles
-from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.reading.register import registers
+from services.redaction.handlers.reading.repeats import carrying_over
 from services.redaction.handlers.rules.reconciling import catch_up
+from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
 from services.redaction.web.paper_secrets import require_read_for_secrets
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.access.policy import Action, Target
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Target
 from shared.ports.clock import Clock
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.system.cores import count_cores
-from shared.web.guard import identity, may
+from shared.web.access.guard import identity, may
 
 _CHANGED = "The decisions changed while you were reading. Look at what changed, then approve."
 

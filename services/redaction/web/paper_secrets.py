@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from services.redaction.domain.records import Review
-from services.redaction.handlers.approving.paper_secrets import (
+from services.redaction.handlers.approving.papers.paper_secrets import (
     PaperSecret,
     list_paper_secrets,
     list_unread,
 )
-from services.redaction.handlers.documents.authorship import writers_of
-from services.redaction.handlers.documents.own_papers import is_paper
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents.papers.authorship import writers_of
+from services.redaction.handlers.documents.papers.own_papers import is_paper
+from shared.domain.access.policy import Action, Target
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict
-from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.web.guard import identity, may
+from shared.web.access.guard import identity, may
 
 
 def list_my_secrets(

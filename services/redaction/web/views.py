@@ -7,11 +7,11 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.guesses import join_notes, replace_guesses
-from services.redaction.domain.looks import Look
-from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.reading import Block, Reading
+from services.redaction.domain.copies.comparison import apply_within
+from services.redaction.domain.copies.guesses import join_notes, replace_guesses
+from services.redaction.domain.marks.looks import Look
+from services.redaction.domain.reading.model import Block, Reading
+from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.spans import Replacement
 

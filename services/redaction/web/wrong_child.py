@@ -6,10 +6,10 @@ import re
 
 from flask import Flask, request
 
-from services.redaction.domain._closed_items import ClosedItem
+from services.redaction.domain.closed_items import ClosedItem
 from services.redaction.domain.records import Item, Review, ReviewState
-from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Conflict
+from shared.domain.wrong_child import FileAccess
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import WRONG_CHILD
 from shared.web.retry import while_nothing_stands

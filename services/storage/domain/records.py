@@ -11,7 +11,7 @@ from datetime import date, datetime
 from enum import StrEnum
 
 from services.storage.domain.corrections import Correction
-from shared.domain._wrong_child import FileAccess
+from shared.domain.wrong_child import FileAccess
 from shared.ports.records import Record
 
 LOG = "log"

@@ -18,10 +18,10 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from services.storage.domain.records import EditionFact, EditionState, Release, ReleaseState
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.access.policy import Role
 from shared.domain.calendar import end_of_day, local_date
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 
 DEFAULT_DAYS = 28
 LONGEST_DAYS = 366

@@ -16,20 +16,20 @@ from services.storage.domain.records import (
     StoredObject,
     TwinFact,
 )
-from services.storage.handlers import corrections
-from services.storage.handlers.edition_titles import CopiedEntry, copy_entry
-from services.storage.handlers.releases import settle
+from services.storage.handlers.reader.edition_titles import CopiedEntry, copy_entry
+from services.storage.handlers.releases import corrections
+from services.storage.handlers.releases.lifecycle import settle
 from services.storage.sealing import objects
 from services.storage.transparency.log import Log
 from shared.contracts.envelope import Event
-from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Corrupt
 from shared.domain.ids import new_id
+from shared.domain.wrong_child import FileAccess
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD, LogEntry, ObjectContext, Vault
 from shared.records.newest import keep_newest
-from shared.web import projection
+from shared.web.access import projection
 
 
 def on_case_opened(event: Event, uow: UnitOfWork) -> None:

@@ -1,1 +1,1 @@
-"""Background jobs: key rotation, resealing and scrubbing."""
+"""Background jobs: key rotation, resealing and scrubbing. Start with ``key_jobs.py``."""

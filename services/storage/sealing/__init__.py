@@ -1,1 +1,1 @@
-"""The vault: sealed objects and the keys of cases."""
+"""The vault: sealed objects and the keys of cases. Start with ``vault.py``."""

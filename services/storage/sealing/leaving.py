@@ -17,9 +17,9 @@ from services.storage.domain.records import (
     StoredObject,
     TwinFact,
 )
-from shared.domain._wrong_child import FileAccess
 from shared.domain.errors import Conflict, Refused
 from shared.domain.purposes import PUBLIC_READ, REDACTED_COPY, WITH_NAMES
+from shared.domain.wrong_child import FileAccess
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import COPY_UNSEARCHED, COPY_WITHDRAWN, RELEASE_READ, WRONG_CHILD, Actor
 

@@ -1,1 +1,1 @@
-"""The transparency log: appending, publishing and witnessing."""
+"""The transparency log: appending, publishing and witnessing. Start with ``log.py``."""

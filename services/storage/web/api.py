@@ -9,13 +9,15 @@ from flask import Response, request
 from flask_smorest import Blueprint
 
 from services.storage.domain.records import Job
-from services.storage.handlers.logbook import Line
-from services.storage.handlers.reading import ReleaseView, is_recipient
-from services.storage.web import passages_api, reader_api
+from services.storage.handlers.audit.logbook import Line
+from services.storage.handlers.reader.reading import ReleaseView, is_recipient
+from services.storage.web.audit.seen_desk import SeenDesk
 from services.storage.web.desk import Desk
-from services.storage.web.downloads import send
-from services.storage.web.key_desk import JobSchema, KeyDesk, KeysSchema, StartSchema
-from services.storage.web.reader import Reader
+from services.storage.web.downloads.streaming import send
+from services.storage.web.maintenance.key_desk import JobSchema, KeyDesk, KeysSchema, StartSchema
+from services.storage.web.reader import api as reader_api
+from services.storage.web.reader import passages_api
+from services.storage.web.reader.reading import Reader
 from services.storage.web.schemas import (
     DownloadsSchema,
     ExpirySchema,
@@ -29,10 +31,9 @@ from services.storage.web.schemas import (
     to_question,
     to_sought,
 )
-from services.storage.web.seen_desk import SeenDesk
-from shared.domain.policy import Action
-from shared.web._descriptions import BYTES
-from shared.web.guard import guarded, identity, subject
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, identity, subject
+from shared.web.descriptions import BYTES
 
 MOST_LINES = 1000
 _XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"

@@ -15,32 +15,31 @@ from typing import TypeVar
 
 from services.storage.domain.reader_records import IndexState, SearchIndex
 from services.storage.domain.records import CaseFact, RecipientKey, Release, ReleaseItem
-from services.storage.handlers import (
-    download_rules,
-    label_key,
-    logbook,
-    lookup,
-    reading,
-    recipient_keys,
-    releases,
+from services.storage.handlers.audit import logbook, lookup
+from services.storage.handlers.audit.logbook import Line, Question
+from services.storage.handlers.reader import label_key, reading
+from services.storage.handlers.reader.edition_titles import (
+    load_original_pages,
+    open_order,
+    open_titles,
 )
-from services.storage.handlers.edition_titles import load_original_pages, open_order, open_titles
-from services.storage.handlers.logbook import Line, Question
-from services.storage.handlers.reading import ReleaseView
+from services.storage.handlers.reader.reading import ReleaseView
+from services.storage.handlers.releases import download_rules, recipient_keys
+from services.storage.handlers.releases import lifecycle as releases
 from services.storage.handlers.search_index import SLICE_SECONDS, Indexer
 from services.storage.transparency.log import Log
-from services.storage.web.bundles import bundle
-from services.storage.web.contents import (
+from services.storage.web.downloads.bundles import bundle
+from services.storage.web.downloads.contents import (
     describe_separate_files,
     write_contents,
     write_separate_file_page,
 )
-from services.storage.web.downloads import Sent, watched
-from services.storage.web.packaging import Packaging, package_name
-from services.storage.web.single_pdf import BoundCopy, stream_bound_copies
+from services.storage.web.downloads.packaging import Packaging, package_name
+from services.storage.web.downloads.single_pdf import BoundCopy, stream_bound_copies
+from services.storage.web.downloads.streaming import Sent, watched
+from shared.domain.access.policy import Subject, Target
 from shared.domain.errors import Conflict, Refused, Unavailable
 from shared.domain.ids import new_id
-from shared.domain.policy import Subject, Target
 from shared.files.zip_stream import stream_zip
 from shared.ports.clock import Clock
 from shared.ports.retry import is_write_conflict

@@ -9,13 +9,13 @@ from flask import Blueprint, redirect, render_template, request, url_for
 from marshmallow import Schema, fields, validate
 
 from services.storage.handlers import export_agreements as agreements
-from services.storage.web.retention_desk import RetentionDesk
-from services.storage.web.retention_pages import Answer, target_of
+from services.storage.web.retention.desk import RetentionDesk
+from services.storage.web.retention.pages import Answer, target_of
 from shared.crypto.keys import public_key_to_pem
+from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict, Invalid, Refused
-from shared.domain.policy import Action
-from shared.web.forms import read_form
-from shared.web.guard import guarded, identity
+from shared.web.access.guard import guarded, identity
+from shared.web.pages.forms import read_form
 
 _STEPS = {
     "propose": (agreements.propose_export, "recipient"),

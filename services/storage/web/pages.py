@@ -12,17 +12,17 @@ from werkzeug.wrappers import Response as Redirect
 
 from services.storage.domain.records import CaseFact, Release, ReleaseState
 from services.storage.domain.releases import BY_OFFICE, EMERGENCY, MANAGER_REASONS
-from services.storage.handlers import corrections, download_rules
-from services.storage.handlers.reading import ReleaseView
+from services.storage.handlers.reader.reading import ReleaseView
+from services.storage.handlers.releases import corrections, download_rules
 from services.storage.transparency.publishing import Publisher
-from services.storage.web import reader_pages
-from services.storage.web._access import describe_status
-from services.storage.web.contents import ABOUT_LABELS
 from services.storage.web.desk import Desk
-from services.storage.web.downloads import download, send
-from services.storage.web.last_day import propose_last_day
-from services.storage.web.reader import Reader
-from services.storage.web.reviewer_names import list_looks
+from services.storage.web.downloads.contents import ABOUT_LABELS
+from services.storage.web.downloads.streaming import download, send
+from services.storage.web.reader import pages as reader_pages
+from services.storage.web.reader.reading import Reader
+from services.storage.web.reader.reviewer_names import list_looks
+from services.storage.web.releases.access import describe_status
+from services.storage.web.releases.last_day import propose_last_day
 from services.storage.web.schemas import (
     DownloadsSchema,
     LastDayForm,
@@ -39,15 +39,15 @@ from services.storage.web.words import (
     kind_called,
     object_called,
 )
+from shared.domain.access.policy import Action, Target
 from shared.domain.calendar import end_of_day
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action, Target
 from shared.domain.purposes import purpose_called
-from shared.ports._page_facts import FindReturns, ask_nobody
+from shared.ports.page_facts import FindReturns, ask_nobody
 from shared.records.chronologies import chronologies_in
-from shared.web.forms import Form, read_form
-from shared.web.guard import get_case_target, guarded, identity, may, subject
-from shared.web.layout import format_count
+from shared.web.access.guard import get_case_target, guarded, identity, may, subject
+from shared.web.pages.forms import Form, read_form
+from shared.web.pages.layout import format_count
 
 SHOWN = 100
 

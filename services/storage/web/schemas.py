@@ -9,8 +9,8 @@ from typing import Any
 from marshmallow import Schema, fields, validate
 
 from services.storage.domain.releases import MANAGER_REASONS
-from services.storage.handlers.logbook import Question
-from services.storage.handlers.seen import Sought
+from services.storage.handlers.audit.logbook import Question
+from services.storage.handlers.audit.seen import Sought
 from shared.domain.calendar import MONTHS, start_of_day
 
 _TYPED_DAY = re.compile(r"(\d{1,2})[ ./-]+(\d{1,2}|[A-Za-z]{3,9})[ ./-]+(\d{4})")

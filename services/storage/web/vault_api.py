@@ -13,7 +13,7 @@ from typing import Any
 
 from flask import Blueprint, Response, request
 
-from services.storage.handlers.viewings import Viewings
+from services.storage.handlers.audit.viewings import Viewings
 from services.storage.sealing.streams import Measured
 from services.storage.sealing.vault import StorageVault
 from shared.contracts.inner_wire import RELEASED, VIEWINGS
@@ -25,13 +25,13 @@ from shared.contracts.vault_wire import (
     to_text,
     unframed,
 )
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
 from shared.ports.releases import Releases, nothing_released
 from shared.ports.vault import Actor, LogEntry, ObjectContext
-from shared.web.body import ChunkedBody
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
 from shared.web.inner import answering, json_answer
+from shared.web.server.body import ChunkedBody
 
 MOST_BYTES = 8 << 30
 

@@ -9,10 +9,10 @@ from services.storage.domain.releases import (
     RELATIVE_CLOSED,
 )
 from services.storage.transparency.witnessing import WitnessState
-from shared.domain._closing_reasons import IN_WORDS
-from shared.domain._wrong_child import TWIN_REASONS_IN_WORDS
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.closing_reasons import IN_WORDS
 from shared.domain.errors import Invalid
+from shared.domain.wrong_child import TWIN_REASONS_IN_WORDS
 from shared.records.restore_holds import ENDED_AFTER_RESTORE
 
 REASONS = {

@@ -7,7 +7,7 @@ import email.policy
 import re
 from pathlib import Path
 
-from services.commands.demo.client import wait_for
+from services.commands.demo.stories.client import wait_for
 
 RELATIVE, OFFICER, COLLEAGUE = "joan@example.org", "surgery@example.org", "nadia@example.org"
 NO_ACCOUNT = {"password": "", "totp": ""}

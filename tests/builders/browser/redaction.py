@@ -10,8 +10,8 @@ from werkzeug.exceptions import NotFound
 from werkzeug.middleware.dispatcher import DispatcherMiddleware
 from werkzeug.middleware.shared_data import SharedDataMiddleware
 
-from services.commands.demo.cast import REGISTER
-from shared.web import assets
+from services.commands.demo.stories.cast import REGISTER
+from shared.web.pages import assets
 from tests import platform_kit
 from tests.browser.visitor import DESKTOP, Visitor
 from tests.builders.redaction.room import CASE

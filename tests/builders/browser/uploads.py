@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 
 
 def open_page(site, browser):

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.commands.demo.cast import REGISTER
-from shared.web import assets
+from services.commands.demo.stories.cast import REGISTER
+from shared.web.pages import assets
 from tests.browser.visitor import Visitor
 from tests.browser.workbench_steps import settle
 from tests.builders.redaction.room import CASE

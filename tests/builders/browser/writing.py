@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.browser.visitor import Visitor
 from tests.builders.intake.family import Family
 from tests.builders.intake.room import MANAGER

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Category, Span
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.model_guesses import drop_known_guesses

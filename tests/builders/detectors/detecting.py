@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.redaction.detectors import base
 from services.redaction.detectors.ner.scores import Model
-from services.redaction.engine import detection as engine
+from services.redaction.engine.detection import detectors as engine
 
 MODEL: Model | None = None
 """Set by tests/unit/redaction/detectors/conftest.py."""

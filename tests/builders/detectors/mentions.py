@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from tests.builders.detectors.detecting import detect
 
 AROUND = [

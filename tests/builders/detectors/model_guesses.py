@@ -6,7 +6,7 @@ No rule spares them, because it would also spare the people who are called so. A
 from __future__ import annotations
 
 from services.redaction.detectors.ner.finding import NAME
-from services.redaction.domain.decisions import CERTAIN
+from services.redaction.domain.marks.decisions import CERTAIN
 
 _GUESSES = {
     # A given name or a surname, where no capital or sentence shows that it is the word.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.reading import Page, PageSource, Reading, Word
+from services.redaction.domain.reading.model import Page, PageSource, Reading, Word
 
 LETTER, HEIGHT = 5.0, 10.0
 

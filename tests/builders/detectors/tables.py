@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.recipients.policy import replacements
 from services.redaction.editions.apply import apply_replacements
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detection
 from tests.builders.detectors.model_guesses import drop_known_guesses

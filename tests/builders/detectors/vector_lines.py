@@ -10,10 +10,10 @@ from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
 from services.redaction.detectors.registered.matcher import RegisterDetector
-from services.redaction.detectors.structured.codes import CodeDetector
-from services.redaction.detectors.structured.dates import DateDetector
-from services.redaction.detectors.structured.identifiers import IdentifierDetector
-from services.redaction.domain.register import Register
+from services.redaction.detectors.structured.dates.detector import DateDetector
+from services.redaction.detectors.structured.identifiers.codes import CodeDetector
+from services.redaction.detectors.structured.identifiers.detector import IdentifierDetector
+from services.redaction.domain.register.entries import Register
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.model_guesses import drop_known_guesses
 

@@ -6,8 +6,8 @@ import re
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.ner.scores import Likelihood, Score, Scores
-from services.redaction.domain.register import Register
-from services.redaction.engine.detection import detection
+from services.redaction.domain.register.entries import Register
+from services.redaction.engine.detection.detectors import detection
 
 FOUND = "Mrs Zorvath Quillane came to the door. Mr Tom Hope was with her."
 MISSED = "the bag was with zorvath quillane and we hope it is still there."

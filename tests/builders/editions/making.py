@@ -11,7 +11,14 @@ import pypdfium2
 import pypdfium2.raw as pdfium
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading, Word
+from services.redaction.domain.reading.model import (
+    Block,
+    BlockKind,
+    Page,
+    PageSource,
+    Reading,
+    Word,
+)
 from services.redaction.domain.spans import Replacement
 from services.redaction.readers.host.client import RenderedPage
 

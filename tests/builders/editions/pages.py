@@ -9,9 +9,9 @@ from PIL import Image
 from reportlab.pdfbase.pdfmetrics import stringWidth
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import PageSource
-from services.redaction.editions import chips as room
-from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.domain.reading.model import PageSource
+from services.redaction.editions.pages.drawing import chips as room
+from services.redaction.editions.pages.page_edition import build_page_edition
 from tests.builders.editions.making import read_pdf, render, replace_all
 
 NAMES = [

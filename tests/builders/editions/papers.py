@@ -9,9 +9,9 @@ from io import BytesIO
 import pikepdf
 import pypdfium2
 
-from services.redaction.domain.papers import Opening, Paper, Publisher
+from services.redaction.domain.papers.publications import Opening, Paper, Publisher
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.paper_edition import Pictures, build_paper
+from services.redaction.editions.papers.paper_edition import Pictures, build_paper
 from services.redaction.readers.host.client import read_document
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

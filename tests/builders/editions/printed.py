@@ -9,8 +9,8 @@ import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 from reportlab.pdfgen import canvas
 
-from services.redaction.proof import ocr
-from services.redaction.proof.evidence import Seen
+from services.redaction.proof.pages.evidence import Seen
+from services.redaction.proof.recognition import ocr
 
 _LINE = "The panel heard that the plan was not shared with the school in good time"
 _SIZE = (900, 760)

@@ -11,13 +11,13 @@ from dataclasses import dataclass, field, replace
 import numpy as np
 from PIL import Image, ImageDraw, ImageFont
 
-from services.redaction.editions.chips import ChipKey, Chips
 from services.redaction.editions.faces import find_plain_face
-from services.redaction.editions.pdf_writer import PagePdf, Placed
+from services.redaction.editions.pages.drawing.chips import ChipKey, Chips
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
 from services.redaction.proof import verify_files
-from services.redaction.proof.evidence import Changes, Evidence, SourcePage
-from services.redaction.proof.morphology import Box
-from services.redaction.proof.placed_words import PageReading, Word
+from services.redaction.proof.pages.evidence import Changes, Evidence, SourcePage
+from services.redaction.proof.recognition.morphology import Box
+from services.redaction.proof.recognition.placed_words import PageReading, Word
 from services.redaction.proof.report import Report
 from shared.pdf.fonts import FONT_FILES
 

@@ -11,14 +11,14 @@ import pypdfium2
 from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import EditionKind, Reading
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import EditionKind, Reading
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine import pipeline
-from services.redaction.engine._grounds import Grounds
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.proving.grounds import Grounds
 from services.redaction.readers.host.client import read_document, render_pages
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 

@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import pytest
 
 from services.intake.handlers import register_people
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.room import CHILD, MANAGER, START
 from tests.builders.intake.site import Site

@@ -4,7 +4,7 @@ from services.intake.domain.cases import Case
 from services.intake.domain.register_people import RegisterNote
 from services.redaction import bootstrap
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers.reading import registers
+from services.redaction.handlers.reading.register import registers
 from shared.ports.vault import Actor
 from tests.builders.intake.case_start import REFERRAL
 from tests.builders.intake.room import MANAGER

@@ -3,7 +3,7 @@
 import re
 
 from services.intake.domain.cases import Case
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import CHILD, MANAGER
 
 REFERRAL = {

@@ -10,21 +10,21 @@ from typing import Any
 
 import pyotp
 
-from services.commands.demo import cast
-from services.intake.domain.decisions import Criterion, Decision
-from services.intake.domain.uploads import Upload
-from services.intake.handlers import uploads
-from services.intake.people.handlers.sign_in import TOTP_PURPOSE
+from services.commands.demo.stories import cast
+from services.intake.domain.decision.decisions import Criterion, Decision
+from services.intake.domain.documents.uploads import Upload
+from services.intake.handlers.documents import uploads
+from services.intake.people.handlers.signing_in.sign_in import TOTP_PURPOSE
 from services.intake.people.records import Person
-from services.intake.review.handlers.decisions import current_decision
+from services.intake.review.handlers.decision.decisions import current_decision
 from services.redaction.bootstrap import RECORDS
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.approving import answer_texts, decision_texts
-from services.redaction.handlers.reading import registers
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.handlers.approving.typed_text import answer_texts, decision_texts
+from services.redaction.handlers.reading.register import registers
 from shared.contracts.envelope import Event, from_bytes
+from shared.domain.access.policy import Role
 from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.room import CONTENT, MANAGER
 from tests.builders.intake.site import Browser, Site

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.intake.domain.letters import TELEPHONE
+from services.intake.domain.family_letters import TELEPHONE
 from services.intake.people.handlers import directory
 from tests.builders.intake.rapid_review import Writing
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE

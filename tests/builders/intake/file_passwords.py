@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.intake.domain.uploads import Channel, Upload
+from services.intake.domain.documents.uploads import Channel, Upload
 from shared.ports.scanner import ScanReport, ScanResult
 from tests.build_once import SANDBOX
 from tests.builders.intake.site import StubSandbox, StubScanner

@@ -6,7 +6,7 @@ import re
 
 from services.intake.domain.register_people import RegisterNote
 from services.intake.people.guest import Guest
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import MANAGER, START
 from tests.builders.intake.site import Site
 from tests.simulators.notify import NotifySimulator

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.register_people import RegisterNote
-from services.intake.domain.uploads import Upload
 from tests.builders.intake.publications import Publishing
 from tests.plain_words import said
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo.stories.cast import REGISTER
 from services.intake.domain.messages import Message
 from services.redaction.domain.records import CaseRegister
-from services.redaction.engine import pipeline
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.approving import answer_texts
-from services.redaction.handlers.reading import registers
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.handlers.approving.typed_text import answer_texts
+from services.redaction.handlers.reading.register import registers
 from shared.contracts.envelope import from_bytes
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import MANAGER, START
 from tests.plain_words import said
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from services.intake.domain.decisions import Seat
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.decision.decisions import Seat
 from services.intake.handlers.deadlines import NewFact, record_fact
-from services.intake.review.handlers import signing
+from services.intake.review.handlers.decision import signing
 from tests.builders.intake.room import LA, MANAGER
 from tests.builders.intake.site import Site
 

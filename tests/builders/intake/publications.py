@@ -7,8 +7,8 @@ from itertools import count
 from typing import Any
 
 from services.intake.domain.dispatch import UNSENT, Dispatch
-from services.intake.domain.uploads import Upload
-from services.intake.review.handlers.dispatch import words_of
+from services.intake.domain.documents.uploads import Upload
+from services.intake.review.handlers.correspondence.dispatch import words_of
 from shared.contracts.envelope import Event
 from shared.domain.document_names import REPORT
 from shared.domain.ids import new_id

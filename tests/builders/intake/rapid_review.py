@@ -7,7 +7,7 @@ import io
 from services.intake.handlers.case_records import remind
 from services.intake.review.kinds import declared
 from services.notification.domain.templates import names
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import LA, MANAGER
 from tests.builders.intake.site import Site
 from tests.builders.intake.writers import OpenPage, said

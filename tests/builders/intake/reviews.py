@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.national import PoolReviewer
 from services.intake.handlers import deadlines
 from services.intake.handlers.case_records import Recording, add_record
 from services.intake.handlers.text_checks import on_checked
-from services.intake.review.handlers import national_opening
+from services.intake.review.handlers.national_review import opening as national_opening
 from services.intake.review.kinds.terms import TERMS_AGREED
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.builders.intake.site import Site
 

@@ -20,8 +20,8 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake.domain.cases import Guidance
-from services.intake.domain.clocks import ClockFact
-from services.intake.domain.decisions import (
+from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.decision.decisions import (
     Answer,
     Content,
     Criterion,
@@ -29,22 +29,25 @@ from services.intake.domain.decisions import (
     Outcome,
     Seat,
 )
-from services.intake.domain.documents import Document, WithdrawReason
+from services.intake.domain.documents.accepted import Document, WithdrawReason
+from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.records import RECORDS
-from services.intake.domain.uploads import Upload
-from services.intake.handlers import checking, documents, requests, uploads
-from services.intake.handlers.checking import Checkers, Inspection
 from services.intake.handlers.desk import Desk
+from services.intake.handlers.documents import checking, uploads
+from services.intake.handlers.documents import withdrawal as documents
+from services.intake.handlers.documents.checking import Checkers, Inspection
+from services.intake.handlers.requests import asking as requests
 from services.intake.people.records import RECORDS as PEOPLE
 from services.intake.people.records import Agency, AgencyKind, Person
-from services.intake.review.handlers import cases, decisions, signing
+from services.intake.review.handlers.decision import decisions, signing
+from services.intake.review.handlers.start import cases
 from services.intake.staffing import PeopleStaff
 from shared.adapters import holidays_govuk
-from shared.adapters.db import open_engine
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.engines import open_engine
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.contracts.envelope import Event, from_bytes
+from shared.domain.access.policy import Role
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.scanner import ScanReport, ScanResult
 from tests.databases import make_tables
 from tests.simulators.vault import VaultSimulator

@@ -18,12 +18,12 @@ import argon2
 
 from services.intake import bootstrap
 from services.intake.handlers.desk import Viewing
-from services.intake.pages._page_answers import get_answers
+from services.intake.pages.page_answers import get_answers
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import Role
-from shared.ports._page_facts import Returns
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role
+from shared.ports.page_facts import Returns
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.web.settings import WebSettings
 from tests.builders.intake.room import Room

@@ -9,7 +9,7 @@ import pytest
 
 from services.intake.people.records import CaseMembership
 from services.intake.people.team import TeamMember
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import boxes
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 

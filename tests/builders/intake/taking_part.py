@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.deadlines import NewFact, record_fact
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.guests import Phone, Scene, find_link
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site

@@ -5,7 +5,7 @@ from __future__ import annotations
 import lxml.html
 
 from services.intake.handlers import deadlines
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import MANAGER
 
 

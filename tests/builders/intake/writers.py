@@ -9,8 +9,8 @@ from typing import Any
 
 import docx
 
-from services.intake.domain.documents import Document
-from services.intake.review.handlers.own_documents import present, sent_of
+from services.intake.domain.documents.accepted import Document
+from services.intake.review.handlers.papers.own_documents import present, sent_of
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.site import Browser, Site
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import html
 from typing import Any
 
-from services.commands.demo.client import Player, wait_for
+from services.commands.demo.stories.client import Player, wait_for
 
 A, B, MOTHER, GRANDMOTHER = (
     f"FAMILY:{one}" for one in ("Father A", "Father B", "Mother", "Grandmother")

@@ -12,9 +12,9 @@ from typing import Any
 import pypdf
 from pdfminer.high_level import extract_text
 
-from services.commands.demo.client import Player, wait_for
-from services.commands.demo.story import Story
-from services.intake.domain.letters import TELEPHONE, Letterhead, suggested
+from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.story import Story
+from services.intake.domain.family_letters import TELEPHONE, Letterhead, suggested
 from tests.builders.intake.room import CONTENT
 
 CONTACT = "01632 960555"

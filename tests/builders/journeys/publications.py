@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.story import Story
-from services.intake.review.handlers.word_files import Passage, word_file
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.story import Story
+from services.intake.review.handlers.papers.word_files import Passage, word_file
 from tests.builders.journeys.own_documents import approve, page, submit
 
 

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from services.commands.demo.story import READERS, Story
+from services.commands.demo.stories.story import READERS, Story
 
 SECOND = "family-two"  # an account that has no part in this case
 

@@ -17,9 +17,9 @@ import pypdfium2
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.notification.bootstrap import Panel, build
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.editions.text_edition import build_text_edition
-from shared.adapters.mail_smtp import SmtpMail, smtp_place
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from shared.adapters.mail.smtp import SmtpMail, smtp_place
 from shared.contracts.envelope import canonical
 from shared.ports.panel import Mailbox
 from shared.ports.vault import Actor, ObjectContext

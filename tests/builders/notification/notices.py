@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from functools import partial
 
-from services.intake.review.handlers._shown_mailings import read_mailings
+from services.intake.review.handlers.correspondence.shown_mailings import read_mailings
 from shared.contracts.envelope import Event, from_bytes
-from shared.domain.bodies import Body
 from shared.domain.ids import new_id
+from shared.domain.organisations.bodies import Body
 from shared.ports.panel import Mailbox, Mailboxes
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.reviews import Review

@@ -9,13 +9,13 @@ from hashlib import sha256
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.dispatch import Body, dispatch
+from services.intake.review.handlers.correspondence.dispatch import Body, dispatch
 from services.notification.bootstrap import RECORDS, consumers
 from services.notification.domain.records import Delivery, DeliveryKind, Pack
 from services.notification.handlers import packing, sending
-from shared.adapters.uow_sql import SqlUnits
+from shared.adapters.database.unit_of_work import SqlUnits
 from shared.contracts.envelope import Event, canonical
 from shared.contracts.events import check_body, spec
 from shared.crypto.receipts import sign_receipt, verify_receipt

@@ -7,8 +7,8 @@ import re
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.notification.bootstrap import Panel, build
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import Role
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role
 from shared.ports.bus import DeadLetter, Message
 from shared.web.settings import WebSettings
 from tests.builders.notification.room import Room

@@ -9,10 +9,10 @@ from functools import partial
 import pypdfium2
 import pytest
 
-from services.redaction.domain.decisions import CERTAIN
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.domain.marks.decisions import CERTAIN
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings, rereading
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
 from tests.builders.redaction.site import Site, make_site
 from tests.builders.redaction.workbench import Bench

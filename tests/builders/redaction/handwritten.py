@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.redaction.domain.reading import Reading, Spot, SpotKind
-from services.redaction.handlers.approving.edition_plans import wanted_for
+from services.redaction.domain.reading.model import Reading, Spot, SpotKind
+from services.redaction.handlers.approving.copies.edition_plans import wanted_for
 from services.redaction.handlers.documents.reviews import open_reading
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import OFFICER, worded_pages

@@ -7,13 +7,14 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.secret_records import SecretSearch
-from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.domain.withholding.secret_records import SecretSearch
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.reading import readings
-from services.redaction.handlers.rules import checked_pages, secret_files
+from services.redaction.handlers.rules.repeats import checked_pages
+from services.redaction.handlers.rules.withholding import secret_files
 
 ADDED = {
     CaseRegister: ("relatives", "copies_checked"),

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.reading.model import EditionKind
 from services.redaction.domain.records import EditionState
 from tests.builders.redaction.room import APPROVER, worded_pages
 from tests.builders.redaction.site import reading_site

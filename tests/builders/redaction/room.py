@@ -13,9 +13,7 @@ from unittest.mock import patch
 from flask import Flask, g
 
 from services.redaction.bootstrap import RECORDS
-from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.policy import POLICY_VERSION
-from services.redaction.domain.reading import (
+from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
@@ -25,6 +23,8 @@ from services.redaction.domain.reading import (
     Spot,
     Word,
 )
+from services.redaction.domain.reading.pagination import Pagination
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -36,36 +36,36 @@ from services.redaction.domain.records import (
     Review,
 )
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine.signing import signed_pdf
-from services.redaction.handlers.approving import (
-    approvals,
-    clearance,
-    decision_texts,
-    second_views,
-    waiting_work,
-)
-from services.redaction.handlers.approving.clearance import Answered, Clearance
+from services.redaction.engine.copies.signing import signed_pdf
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.approving.board import waiting_work
+from services.redaction.handlers.approving.questions import clearance, second_views
+from services.redaction.handlers.approving.questions.clearance import Answered, Clearance
+from services.redaction.handlers.approving.typed_text import decision_texts
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.deciding import changes, proposals
+from services.redaction.handlers.deciding import changes
+from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from services.redaction.handlers.reading import ended_versions, readings, registers, rereading
+from services.redaction.handlers.reading import readings, rereading
+from services.redaction.handlers.reading.register import registers
+from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.readers.host.client import Attachment, ReadResult
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages.withhold import Chosen, withhold_all
-from shared.adapters.uow_sql import SqlUnits
+from services.redaction.web.withholding.withhold import Chosen, withhold_all
+from shared.adapters.database.unit_of_work import SqlUnits
 from shared.contracts.envelope import Event
 from shared.contracts.events import check_body, spec
 from shared.crypto.document_keys import own_document_key
-from shared.domain.audience import Audience
+from shared.domain.access.policy import Subject
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Subject
 from shared.ports.source import Source
 from shared.ports.vault import Actor, ObjectContext
-from shared.web import projection
-from shared.web.access import Identity
+from shared.web.access import projection
+from shared.web.access.identity import Identity
 from tests.platform_kit import FakeClock
 from tests.simulators.vault import VaultSimulator
 

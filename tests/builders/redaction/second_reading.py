@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.domain.reading import Spot, SpotKind
+from services.redaction.domain.reading.model import Spot, SpotKind
 from tests.builders.redaction.site import Browser
 
 PLAIN = b"Amelia lives with Becky.\nAunt Carol came."

@@ -11,11 +11,11 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from flask.testing import FlaskClient
 
 from services.redaction.bootstrap import RECORDS, build
-from services.redaction.domain.papers import UNNAMED, Publisher
-from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import Role
+from services.redaction.domain.papers.publications import UNNAMED, Publisher
+from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
+from shared.adapters.sandbox.process import ProcessSandbox
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role
 from shared.ports.releases import Released
 from shared.web.settings import WebSettings
 from tests.build_once import SANDBOX

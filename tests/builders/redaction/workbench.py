@@ -8,8 +8,8 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.decisions import CERTAIN
-from shared.domain.policy import Role
+from services.redaction.domain.marks.decisions import CERTAIN
+from shared.domain.access.policy import Role
 from tests.builders.redaction.site import OFFICER, Site, reading_site
 
 TEXT = "Amelia lives with Becky.\nAunt Carol came to Larch Grove.\nAunt Carol saw Amelia."

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from services.storage.handlers import released
+from services.storage.handlers.reader import released
 from services.storage.web.desk import Desk
-from services.storage.web.packaging import Packaging
+from services.storage.web.downloads.packaging import Packaging
+from shared.domain.access.policy import Membership, Role, Subject
 from shared.domain.errors import Refused
-from shared.domain.policy import Membership, Role, Subject
 from tests.builders.storage.room import Room
 
 FATHER = "FAMILY:Father A"

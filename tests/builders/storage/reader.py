@@ -7,8 +7,8 @@ from functools import cache
 
 import pytest
 
-from services.redaction.editions.text_edition import build_text_edition
-from services.storage.handlers.seen import Sought, who_saw
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.storage.handlers.audit.seen import Sought, who_saw
 from tests.build_once import SANDBOX
 from tests.builders.redaction.room import paragraphs
 from tests.builders.storage.room import Room

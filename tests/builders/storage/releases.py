@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.storage.domain.records import ItemState, LogLeaf, Release, ReleaseItem
-from shared.domain.policy import Membership, Role, Subject
+from shared.domain.access.policy import Membership, Role, Subject
 from tests.builders.storage.room import Room
 
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 import pytest
 
 from services.storage.domain.retention import Rules
-from services.storage.web.retention_desk import RetentionDesk
+from services.storage.web.retention.desk import RetentionDesk
 from tests.builders.storage.room import ACTOR, Room, context
 
 REFERENCE = "CSPR-2026-001"

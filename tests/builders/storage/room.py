@@ -16,10 +16,10 @@ from services.storage.bootstrap import RECORDS, build, consumers
 from services.storage.sealing.custody import no_scrub, no_step
 from services.storage.sealing.vault import StorageVault
 from services.storage.transparency.log import Log
-from shared.adapters.db import open_engine
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keys_file import FileKeys
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.engines import open_engine
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keys.file import FileKeys
 from shared.contracts.envelope import Event
 from shared.contracts.events import check_body, spec
 from shared.crypto.notes import NoteSigner

@@ -5,8 +5,8 @@ from __future__ import annotations
 from flask.testing import FlaskClient
 
 from services.storage.domain.records import LogLeaf, Release, ReleaseItem
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import Role
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role
 from tests.builders.storage.room import Room
 from tests.builders.storage.room import service as made
 from tests.platform_kit import fake_sign

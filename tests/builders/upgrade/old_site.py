@@ -9,6 +9,7 @@ from email.policy import default
 from pathlib import Path
 
 from services.commands.demo.review_story import ReviewStory
+
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
 from tests.builders.upgrade.snapshot import find_losses, read_answer

@@ -6,7 +6,6 @@ from functools import partial
 from urllib.parse import urlencode
 
 import lxml.html
-
 from services.commands.demo.client import NotNow, Player, wait_for
 
 

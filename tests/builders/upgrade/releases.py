@@ -13,6 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from services.commands.demo.client import Player, wait_for
+
 from services.commands.demo.command import wait_until_up
 from shared.settings import Settings
 from tests.environment import get_model_settings

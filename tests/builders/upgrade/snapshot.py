@@ -10,8 +10,8 @@ from typing import Any
 
 import pypdf
 import requests
-
 from services.commands.demo.client import Player
+
 from services.commands.demo.pack import unzipped
 
 MOUNTS = ("", "/redaction", "/library", "/deliveries")

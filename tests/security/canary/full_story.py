@@ -12,9 +12,9 @@ from urllib.parse import urlencode
 import lxml.html
 
 from services.intake.people.team import TeamMember
-from services.redaction.domain._selection_records import Selection
+from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import SpotState
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders import marked_files
 from tests.builders.intake.case_start import boxes
 from tests.security.canary.forms import PHRASE

@@ -30,7 +30,7 @@ from shared.runtime.relay import Relay
 from shared.runtime.runner import queues_of
 from shared.service import Service
 from shared.settings import load_settings
-from shared.web.access import Identity
+from shared.web.access.identity import Identity
 from shared.web.settings import WebSettings
 from tests.builders.intake.people import CHEAP, PASSWORD, TOTP
 from tests.platform_kit import FakeClock

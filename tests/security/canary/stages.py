@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from shared.adapters.clock_system import SystemClock
-from shared.domain.policy import Action
-from shared.web.guard import mark_of
+from shared.domain.access.policy import Action
+from shared.web.access.guard import mark_of
 from tests.builders.backups import Installation
 from tests.security.canary import table
 from tests.security.canary.forms import Form

@@ -7,10 +7,10 @@ from datetime import timedelta
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
-from services.commands.demo.story import DECISION
+from services.commands.demo.stories.story import DECISION
 from services.intake.domain.case_records import FieldType
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.people import PASSWORD, TOTP
 from tests.security.canary.forms import KINDS, PHRASE, Forms
 from tests.security.canary.markers import Markers

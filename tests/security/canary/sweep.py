@@ -21,9 +21,9 @@ import lxml.html
 from flask import g
 from werkzeug.test import TestResponse
 
+from shared.domain.access.policy import NOWHERE, Action, Target, allows
 from shared.domain.errors import Invalid
-from shared.domain.policy import NOWHERE, Action, Target, allows
-from shared.web.guard import mark_of
+from shared.web.access.guard import mark_of
 from tests.security.canary.description import Description
 from tests.security.canary.forms import PLAIN, list_page_fields, list_submissions, name_form
 from tests.security.canary.markers import unpack_headers, unpack_mail

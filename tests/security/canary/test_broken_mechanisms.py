@@ -6,12 +6,12 @@ import pytest
 
 from services.commands.backup import command
 from services.intake.people.team import TeamMember
-from services.redaction.engine.secret_matching import SecretMatcher
-from services.redaction.handlers.approving import clearance
+from services.redaction.engine.withholding.secret_matching import SecretMatcher
+from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.secret_questions import FileSecrets
 from services.storage.transparency import tiles
-from shared.domain import derived_access
+from shared.domain.access import derived_access
 from tests.security.canary.full_story import FullStory
 from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary

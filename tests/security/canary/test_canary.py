@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from shared.adapters import db
+from shared.adapters.database import engines
 from tests.security.canary import gaps
 from tests.security.canary.forms import list_api_fields, name_form
 from tests.security.canary.full_story import FullStory
@@ -31,7 +31,7 @@ def list_routes(site, addresses):
 @pytest.fixture(autouse=True)
 def _without_waiting(monkeypatch):
     """Twenty thousand requests neither wait for the disk nor collect garbage all the time."""
-    monkeypatch.setattr(db, "_PRAGMAS", (*db._PRAGMAS, "PRAGMA synchronous=OFF"))
+    monkeypatch.setattr(engines, "_PRAGMAS", (*engines._PRAGMAS, "PRAGMA synchronous=OFF"))
     before = gc.get_threshold()
     gc.set_threshold(50_000)
     yield

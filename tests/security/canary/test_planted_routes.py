@@ -10,9 +10,9 @@ import pytest
 from marshmallow import Schema, fields
 
 from services.intake import bootstrap
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
 from tests.security.canary.markers import Markers
 from tests.security.canary.site import open_site
 from tests.security.canary.stages import Canary

@@ -18,7 +18,7 @@ from typing import Any
 
 import pytest
 
-from shared.web import guard
+from shared.web.access import guard
 from tests.security.canary.forms import PLAIN
 from tests.security.canary.site import Browser, Route
 from tests.security.canary.sweep import Sweep, Visit, classify_value

@@ -15,7 +15,7 @@ from itertools import product
 from typing import Any
 
 from shared.contracts.events import specs
-from shared.domain._wrong_child import TWIN_REASONS
+from shared.domain.wrong_child import TWIN_REASONS
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences import papers, table_actions, undo_actions
 from tests.security.sequences.case import (

@@ -24,12 +24,12 @@ from werkzeug.test import TestResponse
 from services.hosting.monitoring import list_pack_figures
 from services.redaction import bootstrap
 from services.storage.domain.records import LogLeaf
-from services.storage.handlers import released
-from shared.adapters.db import open_engine
-from shared.adapters.uow_sql import sql_unit_of_work
+from services.storage.handlers.reader import released
+from shared.adapters.database.engines import open_engine
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.contracts.envelope import Event, from_bytes
 from shared.contracts.events import check_body, spec
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
 from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
 from shared.observe.metrics import METRICS

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from unittest.mock import patch
 
-from services.redaction._cache import Cache
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.passages import Passage
+from services.redaction.cache import Cache
+from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.records import Edition, Proposal, Review
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.reading.outdated_copies import _renew_file
 from services.redaction.handlers.rules.reconciling import reconcile_case

@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.handlers.rules._live_copies import list_changed_documents
+from services.redaction.handlers.rules.copies.live import list_changed_documents
 
 
 def is_locked(case):

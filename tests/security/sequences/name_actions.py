@@ -9,7 +9,7 @@ from random import Random
 
 from werkzeug.test import TestResponse
 
-from shared.ports._page_facts import Returns
+from shared.ports.page_facts import Returns
 from tests.security.sequences import papers, table_actions
 from tests.security.sequences.actions import Action
 from tests.security.sequences.case import Case, Refusal, read_answer, require

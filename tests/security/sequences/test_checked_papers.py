@@ -10,7 +10,7 @@ import io
 import docx
 import pytest
 
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import PaperCheck

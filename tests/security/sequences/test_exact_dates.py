@@ -9,7 +9,7 @@ from hashlib import sha256
 
 import pytest
 
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from shared.contracts.envelope import canonical
 from shared.domain.ids import new_id
 from shared.ports.vault import Actor, ObjectContext

@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 
-from services.redaction.engine.detection import detection
+from services.redaction.engine.detection.detectors import detection
 from tests.builders.detectors.written_model import judge_by
 from tests.security.sequences.exchange import Exchange
 from tests.security.sequences.notes import case

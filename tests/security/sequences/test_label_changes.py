@@ -6,7 +6,7 @@ from functools import partial
 
 import pytest
 
-from services.redaction.handlers.deciding.label_changes import LabelsAhead
+from services.redaction.handlers.deciding.names.label_changes import LabelsAhead
 from services.redaction.handlers.documents import reviews
 from shared.domain.ids import new_id
 from tests.security.sequences.invariants import reconcile_afresh

@@ -9,7 +9,7 @@ import pytest
 from lxml import html
 
 from services.redaction.domain.records import Review
-from services.redaction.domain.second_reading import Look
+from services.redaction.domain.second_reading.records import Look
 from services.redaction.handlers.approving.second_reading import decisions_of
 from tests.builders import files
 from tests.security.sequences.case import AUDIENCES

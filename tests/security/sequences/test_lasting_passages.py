@@ -8,8 +8,12 @@ from dataclasses import replace
 import lxml.html
 import pytest
 
-from services.redaction.domain.passages import Passage
-from services.redaction.domain.secret_records import SealedPassage, SealedSecret, SecretsVersion
+from services.redaction.domain.withholding.secret_records import (
+    SealedPassage,
+    SealedSecret,
+    SecretsVersion,
+)
+from services.redaction.domain.withholding.withheld import Passage
 from shared.domain.errors import Refused
 from tests.security.sequences.notes import Notes, case, exchange
 from tests.security.sequences.screens import give

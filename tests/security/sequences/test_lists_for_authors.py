@@ -6,12 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.authorship import Authorship
+from services.redaction.domain.papers.authorship import Authorship
 from services.redaction.domain.records import Review
-from services.redaction.handlers.approving._author_lists import find_author_list, send_to_author
+from services.redaction.handlers.approving.papers.author_lists import (
+    find_author_list,
+    send_to_author,
+)
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor
-from shared.sealed._author_lists import load_sentences, make_list_context
+from shared.sealed.author_lists import load_sentences, make_list_context
 from tests.security.sequences.notes import Notes, case, exchange
 
 __all__ = ["case", "exchange"]

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from services.redaction.domain.found_names import FileFindings
+from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.records import ItemPrint
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]

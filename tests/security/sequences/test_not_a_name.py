@@ -5,8 +5,8 @@ from contextlib import closing
 import lxml.html
 import pytest
 
-from services.redaction.detectors.ner._judging import as_possible_name
-from services.redaction.engine.detection import detection
+from services.redaction.detectors.ner.judging import as_possible_name
+from services.redaction.engine.detection.detectors import detection
 from tests.builders.detectors.written_model import judge_by
 from tests.security.sequences.case import read_answer
 from tests.security.sequences.exchange import Exchange

@@ -7,14 +7,14 @@ from dataclasses import replace
 import lxml.html
 import pytest
 
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain._selection_records import Selection
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import CaseRegister, Review, RiskAnswer
-from services.redaction.domain.residual import RiskKind, make_risk
-from services.redaction.domain.second_reading import PassageAnswer
-from services.redaction.handlers.approving._unasked_copies import name_unasked_copies
-from services.redaction.handlers.approving.passage_answers import name_answer
-from shared.domain._closing_reasons import TOLD_TO_READERS
+from services.redaction.domain.second_reading.records import PassageAnswer
+from services.redaction.domain.second_reading.residual import RiskKind, make_risk
+from services.redaction.handlers.approving.passages.unasked_copies import name_unasked_copies
+from services.redaction.handlers.approving.questions.passage_answers import name_answer
+from shared.domain.copies.closing_reasons import TOLD_TO_READERS
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing
 

@@ -16,7 +16,7 @@ import pytest
 from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.handlers.documents import _selections
+from services.redaction.handlers.documents import selections
 from tests.builders import files
 from tests.security.sequences import papers
 from tests.security.sequences.case import read_answer
@@ -161,9 +161,9 @@ def _check(case, shape, seed):
 @pytest.mark.slow
 def test_the_property_fails_if_what_nobody_chose_is_not_left_out(case, monkeypatch):
     """The control of the test above, for every way out."""
-    describe = _selections.DocumentOmissions.describe
+    describe = selections.DocumentOmissions.describe
     monkeypatch.setattr(
-        _selections.DocumentOmissions,
+        selections.DocumentOmissions,
         "describe",
         lambda *arguments, **more: replace(describe(*arguments, **more), withheld=[], unchosen=[]),
     )

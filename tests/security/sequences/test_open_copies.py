@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction._cache import Cache
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.residual import RiskKind, make_risk
-from services.redaction.handlers.rules import file_questions
+from services.redaction.cache import Cache
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.second_reading.residual import RiskKind, make_risk
+from services.redaction.handlers.rules.second_reading import file_questions
 from tests.plain_words import said
 from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import case, exchange

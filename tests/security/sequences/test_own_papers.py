@@ -11,9 +11,9 @@ import pikepdf
 import pytest
 
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
-from services.redaction.editions import paper_content
-from services.redaction.engine import pipeline
-from services.redaction.handlers.documents.recipients import list_chosen
+from services.redaction.editions.papers import content as paper_content
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.documents.recipients.choices import list_chosen
 from services.redaction.handlers.reading.outdated_copies import check_older_cases
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import case, exchange

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from tests.security.sequences import exchange as services
 from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import Notes, case, exchange

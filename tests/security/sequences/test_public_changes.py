@@ -11,7 +11,7 @@ import lxml.html
 import pytest
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.web.pages import _wording
+from services.redaction.web.papers import wording
 from tests.builders.receipts import give_receipt
 from tests.security.sequences.notes import case, exchange
 
@@ -97,14 +97,14 @@ def test_a_manager_who_may_not_read_names_reads_the_copy_and_goes_on(case, why):
 def test_todays_rules_are_not_passed_off_as_the_approved_copy(case, monkeypatch, today):
     """As after an upgrade, when the same decisions give another wording."""
     _approve(case, SLIP, names=True)
-    preview = _wording._list_changes
+    preview = wording._list_changes
 
     def preview_otherwise(*given):
         if today == "nothing":
             return []
         return [replace(change, text="Rosie") for change in preview(*given)]
 
-    monkeypatch.setattr(_wording, "_list_changes", preview_otherwise)
+    monkeypatch.setattr(wording, "_list_changes", preview_otherwise)
     page, copy = _read(case)
 
     assert page.xpath("//td//mark/text()") == ["Tilly Doyle"]

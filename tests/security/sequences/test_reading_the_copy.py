@@ -13,10 +13,10 @@ from PIL import Image
 from reportlab.pdfgen.canvas import Canvas
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.engine import pipeline
-from services.redaction.handlers.approving import _checking
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.approving.passages import checking
 from services.redaction.handlers.documents.reviews import edition_context
-from services.redaction.web.pages._paper_lines import CheckedFile
+from services.redaction.web.papers.lines import CheckedFile
 from shared.ports.vault import Actor
 from tests.builders import files, marked_files
 from tests.security.canary.pictures import draw_bars, save_picture
@@ -211,7 +211,7 @@ def test_she_is_shown_the_description_of_a_papers_picture(case):
 def test_programs_written_for_0_6_0_can_still_ask_for_the_drawn_words(case, monkeypatch):
     """No page calls these two methods any more, so the test takes the objects that pages made."""
     made = {}
-    for promised in (_checking.Checking, CheckedFile):
+    for promised in (checking.Checking, CheckedFile):
 
         def remember(self, *arguments, make=promised.__init__):
             make(self, *arguments)
@@ -224,7 +224,7 @@ def test_programs_written_for_0_6_0_can_still_ask_for_the_drawn_words(case, monk
     hand_in(case, REPORT, GATE, "txt")
     PaperCheck(case, REPORT, "approver")
 
-    check, file = made[_checking.Checking], made[CheckedFile]
+    check, file = made[checking.Checking], made[CheckedFile]
     monkeypatch.setattr(check, "_write_copy", lambda *_: [])  # A page's own needs its request.
     [[passage]] = check.list_pages()
     assert check.read(passage) == [KETTLE]

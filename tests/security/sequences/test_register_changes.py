@@ -9,9 +9,9 @@ from itertools import count
 
 import pytest
 
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.handlers.reading import registers
-from services.redaction.handlers.rules import _copies_today
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.handlers.reading.register import registers
+from services.redaction.handlers.rules.copies import today
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.case import Refusal
@@ -43,7 +43,7 @@ class Openings:
 
 def watch_openings(case, monkeypatch, meanwhile=None):
     """Note each opening from now on. ``meanwhile`` runs at the first, as somebody else's request."""
-    openings, open_reading = Openings(), _copies_today.open_reading
+    openings, open_reading = Openings(), today.open_reading
     waiting, is_elsewhere = [meanwhile] if meanwhile else [], False
 
     def open_and_note(item, vault, actor):
@@ -57,7 +57,7 @@ def watch_openings(case, monkeypatch, meanwhile=None):
             is_elsewhere = False
         return open_reading(item, vault, actor)
 
-    monkeypatch.setattr(_copies_today, "open_reading", open_and_note)
+    monkeypatch.setattr(today, "open_reading", open_and_note)
     return openings
 
 

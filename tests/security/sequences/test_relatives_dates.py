@@ -8,14 +8,14 @@ from datetime import date
 import lxml.html
 import pytest
 
-from services.redaction.domain import policy
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import Treatment
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients import policy
+from services.redaction.domain.recipients.policy import Treatment
 from services.redaction.domain.records import CaseRegister, Edition
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine import pipeline
-from shared.domain.audience import Audience, AudienceKind
+from services.redaction.engine.copies import pipeline
+from shared.domain.copies.audience import Audience, AudienceKind
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import Notes, case, exchange
 

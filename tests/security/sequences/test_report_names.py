@@ -8,7 +8,7 @@ from datetime import date
 import pytest
 
 from services.redaction.domain.records import CaseRegister, Edition, EditionState
-from services.redaction.handlers.documents.stored_register import open_register
+from services.redaction.handlers.documents.register.stored_register import open_register
 from shared.ports.vault import Actor
 from tests.security.sequences.notes import Notes, case, exchange
 

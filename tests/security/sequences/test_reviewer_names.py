@@ -10,11 +10,11 @@ from unittest.mock import patch
 
 import pytest
 
-from services.redaction.domain.name_choices import NameChoice
+from services.redaction.domain.recipients.name_choices import NameChoice
+from services.redaction.domain.recipients.role_records import RolesVersion
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.role_records import RolesVersion
 from services.redaction.handlers.rules import name_changes
-from services.redaction.web.pages._other_services import OtherServices
+from services.redaction.web.other_services import OtherServices
 from shared.domain.ids import NATIONAL, new_id
 from shared.ports.vault import Actor
 from shared.sealed.label_roles import make_names_key, read_roles

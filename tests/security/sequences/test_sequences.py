@@ -14,11 +14,11 @@ from pathlib import Path
 
 import pytest
 
-from services.redaction.domain.case_table import Decisions, Row
+from services.redaction.domain.case_table.rows import Decisions, Row
 from services.redaction.domain.records import ProposalState
-from services.redaction.engine import passage_keys
-from services.redaction.handlers.approving import clearance
-from services.redaction.handlers.documents.recipients import CaseRecipients
+from services.redaction.engine.second_reading import passage_keys
+from services.redaction.handlers.approving.questions import clearance
+from services.redaction.handlers.documents.recipients.choices import CaseRecipients
 from services.redaction.handlers.rules import reconciling
 from tests.security.sequences import model
 from tests.security.sequences.drawing import ACTIONS

@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.starting_sentences import (
+from services.intake.domain.rapid_review.starting_sentences import (
     LabelledPerson,
     describe_child,
     describe_family,
@@ -14,7 +14,7 @@ from services.intake.domain.starting_sentences import (
     join_words,
 )
 from services.intake.people.records import AgencyKind
-from shared.domain.agency_kinds import describe_agencies
+from shared.domain.organisations.agency_kinds import describe_agencies
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import PaperCheck
 

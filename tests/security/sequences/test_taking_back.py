@@ -10,13 +10,13 @@ from hashlib import blake2b
 import docx
 import pytest
 
-from services.redaction.domain._selection_records import LeftOutSentences
+from services.redaction.domain.passages.selection_records import LeftOutSentences
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.handlers.documents.stored_register import open_salt
-from services.redaction.handlers.rules._left_out import load_left_out
+from services.redaction.handlers.documents.register.stored_register import open_salt
+from services.redaction.handlers.rules.passages.left_out import load_left_out
 from shared.contracts.marks import LIKE_WITHHELD
-from shared.domain._closing_reasons import TOLD_TO_READERS
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.closing_reasons import TOLD_TO_READERS
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing, PaperCheck, give
 

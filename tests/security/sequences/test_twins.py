@@ -8,9 +8,9 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
-from services.redaction.handlers.reading._file_tree import READERS
+from services.redaction.handlers.reading.file_tree import READERS
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders import files

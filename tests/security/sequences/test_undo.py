@@ -8,8 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.passages import Passage
-from services.redaction.domain.workbench_records import AppliedChange
+from services.redaction.domain.marks.workbench_records import AppliedChange
+from services.redaction.domain.withholding.withheld import Passage
 from shared.domain.ids import new_id
 from tests.security.sequences.exchange import BUILD
 from tests.security.sequences.invariants import reconcile_afresh

@@ -12,8 +12,8 @@ from services.commands.doctor.searches import check_searches
 from services.storage.fsck.account import account
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
-from shared.adapters.bus_sql import ROOM, SqlBus
-from shared.adapters.db import open_engine
+from shared.adapters.bus.sql import ROOM, SqlBus
+from shared.adapters.database.engines import open_engine
 from shared.contracts.envelope import Event
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.settings import load_settings

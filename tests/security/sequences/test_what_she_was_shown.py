@@ -13,8 +13,8 @@ import docx
 import pytest
 from PIL import Image
 
-from services.redaction.domain import copy_confirmations
 from services.redaction.domain.records import Edition, EditionState
+from services.redaction.domain.second_reading import copy_confirmations
 from services.redaction.handlers.documents.reviews import edition_context
 from shared.ports.vault import Actor
 from tests.security.sequences import papers

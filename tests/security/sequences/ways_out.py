@@ -11,8 +11,12 @@ from dataclasses import dataclass, field
 from PIL import Image
 from werkzeug.test import TestResponse
 
-from services.intake.domain.documents import EditionFile
-from services.intake.review.handlers.public_reviews import PUBLIC, PublicEdition, content
+from services.intake.domain.documents.accepted import EditionFile
+from services.intake.review.handlers.publication.public_reviews import (
+    PUBLIC,
+    PublicEdition,
+    content,
+)
 from shared.domain.errors import Refused
 from shared.ports.source import BytesSource
 from shared.ports.vault import COPY_WITHDRAWN

@@ -18,9 +18,9 @@ from services.commands.backup import command, restoring
 from services.commands.backup.locks import RootLock
 from services.commands.backup.store import Store
 from services.hosting.embedded import running
-from shared.adapters import blobs_folder
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keys_file import FileKeys
+from shared.adapters.blobs import folder as blobs_folder
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keys.file import FileKeys
 from shared.crypto.framing import new_key
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.runtime.compose import open_blobs, open_database
@@ -278,8 +278,8 @@ def test_sent_events_that_nobody_handled_are_sent_again(
     """What was on a queue when the backup was made is not lost; what was handled stays handled."""
     from sqlalchemy import select, update
 
+    from shared.adapters.bus.routes import routing_table
     from shared.adapters.migrate import metadata_of
-    from shared.adapters.routes import routing_table
 
     outbox = metadata_of("intake").tables["event_outbox"]
     engine = open_database(full.settings, "intake")

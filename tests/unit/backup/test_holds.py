@@ -12,10 +12,10 @@ from services.commands.backup.references import skip_references
 from services.hosting.composition import RECORDS
 from services.intake.domain.cases import Case
 from services.intake.people.records import Invitation
-from services.intake.review.handlers.pool import check_pool
+from services.intake.review.handlers.national_review.pool import check_pool
 from services.notification.domain.records import DeliveryState
+from shared.domain.access.policy import Role
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.records.restore_holds import RestoreHold
 from tests.builders.intake.publications import BLOG, CHECKS, FIRST, Publishing
 from tests.builders.intake.room import POLICE

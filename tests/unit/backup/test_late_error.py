@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from services.commands.backup import command, restoring
-from shared.adapters.blobs_s3 import PART
+from shared.adapters.blobs.s3 import PART
 from shared.domain.errors import Conflict, Unavailable
 from tests.builders.backups import ACTOR, READER, Installation, context
 from tests.simulators.s3 import completing, s3_store

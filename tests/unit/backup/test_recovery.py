@@ -17,8 +17,8 @@ from services.commands.backup.manifests import Head, recovery_context
 from services.commands.backup.store import Store
 from services.commands.packages import keeping
 from services.hosting.identity import DOCUMENTS_SECRET, on_one_machine
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keys_file import FileKeys
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keys.file import FileKeys
 from shared.crypto.framing import new_key
 from shared.crypto.recipients import Recipient, RecipientSecret, Suite
 from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Refused

@@ -12,10 +12,10 @@ from unittest.mock import patch
 import pytest
 
 from services.hosting.composition import open_records
-from services.intake.domain.documents import Document, DocumentName, SkippedReferences
+from services.intake.domain.documents.accepted import Document, DocumentName, SkippedReferences
 from services.intake.domain.publication import Outcome, Publication
-from services.intake.handlers.naming import name_document
-from services.intake.review.handlers.publication import _find_next_number
+from services.intake.handlers.documents.naming import name_document
+from services.intake.review.handlers.publication.publishing import _find_next_number
 from shared.adapters.clock_system import SystemClock
 from shared.domain.calendar import local_date
 from shared.domain.errors import Unavailable

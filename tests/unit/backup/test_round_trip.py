@@ -12,7 +12,7 @@ from sqlalchemy import create_engine, make_url
 from services.commands.backup import command
 from services.commands.prepare import database
 from services.storage.domain.records import CaseKey, KeyState
-from shared.adapters.blobs_s3 import S3Place
+from shared.adapters.blobs.s3 import S3Place
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.files import mounts

@@ -10,8 +10,8 @@ import pytest
 
 from services.commands.backup import rows
 from services.commands.backup.snapshot import together
-from shared.adapters.db import create_all, open_engine, reading, writing
-from shared.adapters.uow_sql import SqlUnits, sql_unit_of_work
+from shared.adapters.database.engines import create_all, open_engine, reading, writing
+from shared.adapters.database.unit_of_work import SqlUnits, sql_unit_of_work
 from shared.domain.errors import Corrupt
 from tests.platform_kit import RECORDS, FakeClock, Plain, Thing, fake_sign, thing
 

@@ -20,7 +20,7 @@ from benchmarks.uk_cases.noise import scanned
 from benchmarks.uk_cases.numbers import MAKERS, luhn, nhs, upn, written
 from benchmarks.uk_cases.stock import former_stock, open_stock
 from benchmarks.uk_cases.written import read, written_cases
-from services.redaction.domain.register import (
+from services.redaction.domain.register.entries import (
     Entry,
     EntryKind,
     Identifier,

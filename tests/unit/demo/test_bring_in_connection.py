@@ -10,12 +10,12 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import bring_in
-from services.commands.demo import client
-from services.commands.demo.client import Player, StoryError
 from services.commands.demo.command import answers
-from services.commands.demo.review_story import ReviewStory
+from services.commands.demo.stories import client
+from services.commands.demo.stories.client import Player, StoryError
+from services.commands.demo.stories.review_story import ReviewStory
 from services.commands.prepare.certificates import authority, certify
-from shared.web.tokens import access_cookie
+from shared.web.access.tokens import access_cookie
 
 CODE = "123456"
 SIGNED_IN = f"{access_cookie(https=True)}=token; Path=/; Secure"

@@ -23,5 +23,5 @@ def test_the_demo_says_what_to_install():
 
 def test_what_run_imports_of_the_demo_loads():
     """`lockgate run` adds the trial's pages whether or not the extra is there."""
-    done = without_extra("import services.commands.demo.trial_pages")
+    done = without_extra("import services.commands.demo.trial.pages")
     assert done.returncode == 0, done.stderr

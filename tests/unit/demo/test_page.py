@@ -12,12 +12,12 @@ import pytest
 from PIL import Image, ImageDraw
 
 from services.commands.demo import checks, command
-from services.commands.demo._exhibits import cut_blank_space
-from services.commands.demo._page import write_page
 from services.commands.demo.checks import Verdict
-from services.commands.demo.client import StoryError
-from services.commands.demo.story import SentFile, Story
-from shared.adapters.mail_none import NO_MAIL
+from services.commands.demo.exhibits import cut_blank_space
+from services.commands.demo.page import write_page
+from services.commands.demo.stories.client import StoryError
+from services.commands.demo.stories.story import SentFile, Story
+from shared.adapters.mail.none import NO_MAIL
 from shared.settings import Settings, load_settings
 from tests.builders.demo_page import DemoPage
 

@@ -11,8 +11,8 @@ from types import SimpleNamespace
 import pytest
 
 from services.commands.demo import extra
-from services.commands.demo.people import PLAYERS, WORK, demo_people
-from services.commands.demo.trial_pages import open_trial
+from services.commands.demo.stories.people import PLAYERS, WORK, demo_people
+from services.commands.demo.trial.pages import open_trial
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
 from shared.settings import Settings, load_settings

@@ -3,9 +3,9 @@
 import pytest
 from flask import Flask, request
 
-from services.commands.demo import client
-from services.commands.demo.client import Player, StoryError
-from services.commands.demo.review_story import ReviewStory
+from services.commands.demo.stories import client
+from services.commands.demo.stories.client import Player, StoryError
+from services.commands.demo.stories.review_story import ReviewStory
 from tests.platform_kit import served
 
 BARRED = {"code": "record-barred", "detail": "The draft must first be redacted."}

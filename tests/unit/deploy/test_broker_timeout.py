@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from services.redaction.engine.pipeline import PROOF_SECONDS
+from services.redaction.engine.copies.pipeline import PROOF_SECONDS
 from services.redaction.handlers.reading.readings import MAX_ITEMS
 from services.redaction.readers.host.client import OCR_LIMITS, RENDER_LIMITS
-from shared.adapters.rabbit_topology import PARTS
+from shared.adapters.bus.rabbit_topology import PARTS
 
 PROJECT = Path(__file__).resolve().parents[3]
 SHIPPED = PROJECT / "deploy" / "compose" / "broker" / "rabbitmq.conf"

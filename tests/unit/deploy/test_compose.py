@@ -18,8 +18,8 @@ import pytest
 import yaml
 
 from services.commands.prepare.folders import PARTS, SERVERS
-from shared.adapters.db import MOST
-from shared.adapters.keys_transit import TransitPlace
+from shared.adapters.database.engines import MOST
+from shared.adapters.keys.transit import TransitPlace
 from shared.contracts.events import SERVICES
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.settings import Settings, variable

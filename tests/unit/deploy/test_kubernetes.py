@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from services.commands.doctor.machine import LEAST_ROOM
-from shared.adapters.rabbit_topology import PARTS
+from shared.adapters.bus.rabbit_topology import PARTS
 from shared.settings import PREFIX, Settings, variable
 from shared.version import __version__
 from tests.builders.deploy.kubernetes import HERE, PROJECT, manifests, of_kind, pods

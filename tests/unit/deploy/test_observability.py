@@ -89,8 +89,8 @@ def test_runbooks_name_alerts_that_there_are() -> None:
 
 def test_states_that_are_asked_for_can_occur() -> None:
     """A selected state, kind or reason is one that the code knows."""
-    from services.intake.domain.standing import Reminder
-    from services.intake.domain.uploads import UploadState
+    from services.intake.domain.deadlines.standing import Reminder
+    from services.intake.domain.documents.uploads import UploadState
     from services.intake.metrics import EXPLAINED
     from services.notification.domain.records import DeliveryState
     from services.redaction.domain.records import ReviewState

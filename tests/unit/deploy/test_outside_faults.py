@@ -176,7 +176,7 @@ def test_libraries_start_no_threads_of_their_own():
 def test_a_reader_is_killed_first_and_alone():
     """By the kernel, when memory is short; systemd would then stop the whole unit."""
     script = """if True:
-        from shared.adapters.sandbox_isolation import Allowance, restrict
+        from shared.adapters.sandbox.isolation import Allowance, restrict
         score = open("/proc/self/oom_score_adj")
         restrict(Allowance(10, 1 << 30, 0, ()))
         print(score.read())"""

@@ -7,8 +7,8 @@ import sys
 import pytest
 from flask import Flask, request
 
-from services.commands.demo.trial_link import KEY, require_link
-from shared.adapters.keys_file import FileKeys, read_passphrase
+from services.commands.demo.trial.link import KEY, require_link
+from shared.adapters.keys.file import FileKeys, read_passphrase
 from shared.domain.errors import Refused
 from tests.builders.project import PROJECT
 from tests.environment import clear_settings

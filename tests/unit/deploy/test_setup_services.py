@@ -7,8 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.setup import _machine as machine
-from services.commands.setup import configuration
+from services.commands.setup import configuration, machine
 from services.commands.setup.configuration import UNITS
 from shared.settings import load_settings
 

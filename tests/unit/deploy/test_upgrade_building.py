@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.upgrade._building import build_release
+from services.commands.upgrade.building import build_release
 
 SITE = {
     "HTTPS_PROXY": "http://proxy.example:3128",

@@ -8,7 +8,7 @@ import pytest
 
 from services.commands.doctor import ATTENTION, OK, machine
 from services.redaction.readers.host.client import read_document
-from shared.adapters.sandbox_process import ProcessSandbox
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.builders.vector_mail import live_photo

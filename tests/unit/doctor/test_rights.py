@@ -14,7 +14,7 @@ from sqlalchemy import create_engine, make_url, text
 from services.commands import doctor
 from services.commands.prepare import broker, database
 from services.commands.prepare.database import OPERATOR
-from shared.adapters import rabbit_topology as topology
+from shared.adapters.bus import rabbit_topology as topology
 from shared.adapters.clock_system import SystemClock
 from shared.adapters.migrate import migrate
 from shared.contracts.events import QUEUES, SERVICES

@@ -8,10 +8,10 @@ from datetime import timedelta
 from services.commands.doctor import searches
 from services.commands.doctor.check import ATTENTION, OK
 from services.hosting.composition import RECORDS
-from services.redaction.handlers.documents.searching import look_at_searches
+from services.redaction.handlers.documents.register.searching import look_at_searches
 from shared.adapters.clock_system import SystemClock
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.adapters.migrate import migrate
-from shared.adapters.uow_sql import sql_unit_of_work
 from shared.observe.metrics import METRICS
 from shared.runtime import compose
 from shared.settings import load_settings

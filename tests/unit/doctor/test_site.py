@@ -31,7 +31,7 @@ def test_the_age_of_the_signatures_is_checked(days, verdict, words, tmp_path):
 
 def test_a_unit_that_is_not_enabled_is_named(made_units, tmp_path):
     """The answer is systemctl's own, about a tree of units that was made here."""
-    from services.commands.doctor._site import _check_enabled
+    from services.commands.doctor.site import _check_enabled
 
     systemctl = (program("systemctl"), f"--root={tmp_path}")
     subprocess.run([*systemctl, "enable", made_units[0]], check=True, capture_output=True)
@@ -62,7 +62,7 @@ def made_units(tmp_path):
 )
 def test_a_unit_that_does_not_run_is_named(nginx, updater, verdict, finding):
     """A script gives systemctl's answers, because only a booted systemd has any."""
-    from services.commands.doctor._site import _check_running
+    from services.commands.doctor.site import _check_running
 
     script = f'case "$1 $2" in "is-active nginx") echo {nginx};; is-active*) echo {updater};; esac'
     check = _check_running(["nginx", "clamav-freshclam"], ("sh", "-c", script, "systemctl"))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from services.intake.people.records import AgencyKind
-from shared.domain.agency_kinds import describe_agencies, word_agencies
+from shared.domain.organisations.agency_kinds import describe_agencies, word_agencies
 
 
 def test_the_only_agency_of_a_kind_has_no_number():

@@ -9,8 +9,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared.domain.filetypes import READABLE, cfb_names, csv_delimiter, identify, text_encoding
-from shared.domain.ziptable import BadZip, bomb_reason, read_table
+from shared.domain.file_types.filetypes import (
+    READABLE,
+    cfb_names,
+    csv_delimiter,
+    identify,
+    text_encoding,
+)
+from shared.domain.file_types.ziptable import BadZip, bomb_reason, read_table
 from tests.builders import files, formats
 
 

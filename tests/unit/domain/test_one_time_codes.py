@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
-from shared.domain import one_time_codes as codes
+from shared.domain.access import one_time_codes as codes
 
 NOW = datetime(2026, 3, 2, 9, tzinfo=UTC)
 KEY = b"k" * 32

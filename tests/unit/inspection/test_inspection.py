@@ -13,7 +13,7 @@ from services.intake.inspection.documents import MAX_FRAMES, MAX_PAGES
 from services.intake.inspection.program import AHEAD
 from services.intake.inspection.reasons import REASONS, Severity
 from shared.domain.errors import Corrupt
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders import files

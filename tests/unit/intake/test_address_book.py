@@ -11,12 +11,12 @@ import pytest
 from openpyxl import Workbook
 from openpyxl.styles import Font
 
-from services.intake.domain.letter_names import mark_names, use_labels
 from services.intake.domain.register_people import RegisteredPerson
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
+from services.intake.domain.requests.letter_names import mark_names, use_labels
 from services.intake.people.guest import Guest
 from services.intake.people.records import Agency, AgencyContact, Person
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.build_once import SANDBOX
 from tests.builders.intake import agency_requests as answering
 from tests.builders.intake.agency_requests import ask

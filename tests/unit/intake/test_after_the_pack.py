@@ -7,14 +7,14 @@ from unittest.mock import Mock
 
 import pytest
 
-from services.intake.domain.facts import FactKind
-from services.intake.domain.standing import Standing
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.standing import Standing
 from services.intake.handlers import deadlines
 from services.intake.views.read_log import watch_readings
+from shared.domain.access.policy import Role
 from shared.domain.calendar import add_working_days
 from shared.domain.document_names import REPORT
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Role
 from tests.builders.intake.case_start import Manager, boxes, summary, told
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE

@@ -10,12 +10,17 @@ from urllib.parse import urlencode
 import docx
 import pytest
 
-from services.intake.domain.documents import Document, EditionNote, EditionState, ReleaseNote
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.documents.accepted import (
+    Document,
+    EditionNote,
+    EditionState,
+    ReleaseNote,
+)
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers import deadlines
 from services.redaction import bootstrap
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from shared.web.cited_passages import CitedPassage, seal_passage
 from tests.builders.intake.folders import bring_in

@@ -12,8 +12,8 @@ from types import SimpleNamespace
 import pytest
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.clocks import FactKind
-from services.intake.domain.documents import (
+from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.documents.accepted import (
     Document,
     DocumentProgress,
     EditionNote,
@@ -21,16 +21,16 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WorkStage,
 )
-from services.intake.domain.requests import AgencyRequest, RequestDetails, RequestState
-from services.intake.domain.uploads import Channel, Upload, UploadState
-from services.intake.handlers import listing, uploads
+from services.intake.domain.documents.uploads import Channel, Upload, UploadState
+from services.intake.domain.requests.asking import AgencyRequest, RequestDetails, RequestState
 from services.intake.handlers.deadlines import NewFact, record_fact
+from services.intake.handlers.documents import listing, uploads
 from services.intake.register_labels import labels_of
 from services.intake.review.handlers import projections
 from services.intake.review.kinds.questions import waited_for
 from services.notification.domain.templates import render
+from shared.domain.access.policy import Role
 from shared.domain.document_names import OTHER_PAPER
-from shared.domain.policy import Role
 from shared.ports.scanner import ScanResult
 from tests.builders.intake.agency_requests import (
     CONTACT,

@@ -5,11 +5,11 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.documents import Document
-from services.intake.domain.uploads import Upload
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Upload
 from services.intake.handlers.desk import Viewing
 from shared.crypto.receipts import verify_receipt
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.scanner import ScanResult
 from shared.ports.vault import RELEASE_READ
 from tests.builders.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, START, digest

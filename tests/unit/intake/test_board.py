@@ -9,15 +9,16 @@ import pytest
 from sqlalchemy import event
 
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockCode, ClockState, ClockView
-from services.intake.domain.decisions import DecisionState, Seat
-from services.intake.domain.documents import DocumentProgress, WithdrawReason, WorkStage
-from services.intake.domain.due_dates import Due
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState, ClockView
+from services.intake.domain.deadlines.due_dates import Due
+from services.intake.domain.decision.decisions import DecisionState, Seat
+from services.intake.domain.documents.accepted import DocumentProgress, WithdrawReason, WorkStage
 from services.intake.domain.next_step import CaseNow, Place, next_step
-from services.intake.handlers import deadlines, documents
-from services.intake.review.handlers import board, case_page
-from shared.adapters.uow_sql import SqlUnitOfWork
-from shared.web.paging import pagination
+from services.intake.handlers import deadlines
+from services.intake.handlers.documents import withdrawal as documents
+from services.intake.review.handlers.overview import board, case_page
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
+from shared.web.pages.paging import pagination
 from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
 
 

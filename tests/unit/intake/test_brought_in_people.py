@@ -5,7 +5,7 @@ from datetime import date
 import lxml.html
 import pytest
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import NOTIFIED, Registers, bring_in
 from tests.builders.intake.room import LA, MANAGER
 

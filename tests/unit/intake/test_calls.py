@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.taking_part import family  # noqa: F401
 from tests.builders.intake.tasks import list_duties
 from tests.builders.intake.writers import logged

@@ -10,19 +10,19 @@ import pytest
 from werkzeug.datastructures import MultiDict
 
 from services.intake.domain.cases import Case
+from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.drafts import Draft
-from services.intake.domain.facts import ClockFact
 from services.intake.handlers.case_records import Recording
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers import referrals
-from services.intake.review.handlers.case_details import load_case_details
-from services.intake.review.handlers.rapid_review import rapid_review
-from services.intake.review.handlers.word_drafts import import_draft
+from services.intake.review.handlers.rapid_review.word_drafts import import_draft
+from services.intake.review.handlers.rapid_review.writing import rapid_review
+from services.intake.review.handlers.start import referrals
+from services.intake.review.handlers.start.case_details import load_case_details
 from services.intake.review.kinds.learning import BRIEFING
 from services.redaction import bootstrap
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers.reading import registers
-from shared.domain.policy import TABLE, Action, Role
+from services.redaction.handlers.reading.register import registers
+from shared.domain.access.policy import TABLE, Action, Role
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX
 from tests.builders.intake.case_start import (

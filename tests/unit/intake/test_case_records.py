@@ -5,11 +5,11 @@ from datetime import timedelta
 import pytest
 
 from services.intake.domain.case_records import YES_NO, CaseRecord, Field, FieldType
-from services.intake.domain.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
 from services.intake.handlers.case_records import Kind, Notice, remind
 from services.intake.review import kinds
 from services.notification.domain.templates import names
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 from tests.builders.intake.room import CHILD, LA, MANAGER
 from tests.builders.intake.site import Site
 

@@ -5,13 +5,14 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from services.intake.domain.cases import Case, Guidance, Threshold
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.due_dates import RuleSet
-from services.intake.domain.standing import DueChange, Standing
+from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.due_dates import RuleSet
+from services.intake.domain.deadlines.standing import DueChange, Standing
 from services.intake.handlers import deadlines
 from services.intake.handlers.deadlines import open_reference
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers import board, cases
+from services.intake.review.handlers.overview import board
+from services.intake.review.handlers.start import cases
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from tests.builders.intake.room import CHILD, MANAGER, START
 from tests.builders.notification.room import make_room

@@ -6,12 +6,12 @@ from dataclasses import replace
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.intake.domain.documents import Document, DocumentState, Receipt
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.domain.uploads import Upload, UploadPart, UploadState
-from services.intake.handlers import checking, uploads
-from services.intake.handlers.checking import Checkers, Inspection
-from services.intake.handlers.receipts import receipt_of
+from services.intake.domain.documents.accepted import Document, DocumentState, Receipt
+from services.intake.domain.documents.uploads import Upload, UploadPart, UploadState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.handlers.documents import checking, uploads
+from services.intake.handlers.documents.checking import Checkers, Inspection
+from services.intake.handlers.documents.receipts import receipt_of
 from services.intake.words import refusal_help
 from shared.crypto.merkle import verify_inclusion
 from shared.crypto.notes import verify_checkpoint

@@ -5,15 +5,15 @@ from datetime import date
 import pytest
 
 from services.intake.domain.cases import Threshold
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines.clocks import (
     ClockCode,
     ClockState,
     case_clocks,
     headline,
 )
-from services.intake.domain.due_dates import RuleSet
-from services.intake.domain.facts import FactKind as F
-from services.intake.domain.standing import Standing
+from services.intake.domain.deadlines.due_dates import RuleSet
+from services.intake.domain.deadlines.facts import FactKind as F
+from services.intake.domain.deadlines.standing import Standing
 from services.intake.handlers import deadlines
 from tests.builders.intake.clocks import CALENDAR, NOTIFIED, RULES, clocks, facts
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START

@@ -4,8 +4,8 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from services.intake.domain import clocks
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines import clocks
+from services.intake.domain.deadlines.clocks import (
     ClockCode,
     ClockFact,
     ClockState,
@@ -14,7 +14,7 @@ from services.intake.domain.clocks import (
     check_fact,
     explain,
 )
-from services.intake.domain.due_dates import RuleSet
+from services.intake.domain.deadlines.due_dates import RuleSet
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday
 from shared.domain.errors import Conflict, Invalid

@@ -6,13 +6,13 @@ from datetime import date, timedelta
 import lxml.html
 import pytest
 
-from services.intake.domain import due_dates
-from services.intake.domain.clocks import ClockCode, view
-from services.intake.domain.facts import FactKind
-from services.intake.domain.timings import CaseClock, Result
+from services.intake.domain.deadlines import due_dates
+from services.intake.domain.deadlines.clocks import ClockCode, view
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.timings import CaseClock, Result
 from services.intake.people.handlers import directory
+from shared.domain.access.policy import Role
 from shared.domain.document_names import REPORT
-from shared.domain.policy import Role
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
 from tests.builders.intake.clocks import ENGLAND
 from tests.builders.intake.publications import BLOG, BY_EMAIL, Publishing

@@ -3,7 +3,7 @@
 import pytest
 
 from services.intake.domain.cases import Case
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import REFERRAL, Manager, boxes, summary
 from tests.builders.intake.room import MANAGER, START
 from tests.builders.intake.site import Site

@@ -5,15 +5,15 @@ import re
 
 import pytest
 
-from services.intake.domain.decisions import (
+from services.intake.domain.decision.decisions import (
     Criterion,
     DecisionState,
     DecisionVersion,
     content_json,
 )
+from shared.domain.access.policy import Role
 from shared.domain.document_names import AGENCY_FORM, FAMILY_LETTER
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 from tests.builders.intake.case_start import summary
 from tests.builders.intake.decisions import FORM, RESTS, Deciding
 from tests.builders.intake.room import CONTENT, ICB, LA, POLICE

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.decisions import (
+from services.intake.domain.decision.decisions import (
     Content,
     Criterion,
     Decision,
@@ -15,7 +15,7 @@ from services.intake.domain.decisions import (
     content_json,
     read_content,
 )
-from services.intake.review.handlers import decisions
+from services.intake.review.handlers.decision import decisions
 from shared.domain.errors import Conflict, Corrupt, Invalid
 from tests.builders.intake.room import CONTENT, ICB, LA, MANAGER, POLICE, START, digest
 

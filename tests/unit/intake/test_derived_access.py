@@ -8,12 +8,12 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.documents import ReleaseNote
+from services.intake.domain.documents.accepted import ReleaseNote
 from services.intake.people.handlers import directory
 from services.intake.people.handlers.guest_links import mobile_of
 from services.intake.people.records import Person
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.guests import find_link
 from tests.builders.intake.reviews import REVIEWER, Review
 from tests.builders.intake.room import MANAGER

@@ -5,16 +5,16 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.documents import (
+from services.intake.domain.documents.accepted import (
     Document,
     DocumentName,
     DocumentState,
     ReleaseNote,
     WithdrawReason,
 )
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.handlers import documents
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.desk import Viewing
+from services.intake.handlers.documents import withdrawal as documents
 from services.intake.people.records import Agency, AgencyKind
 from shared.domain.errors import Conflict
 from tests.builders.intake.room import CHILD, START

@@ -5,13 +5,13 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.case_records import Recording
-from services.intake.handlers.request_details import open_identity_sheet
+from services.intake.handlers.requests.details import open_identity_sheet
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.case_details import load_case_details
-from services.intake.review.handlers.starting_text import suggest_sections
-from shared.domain.policy import Role
+from services.intake.review.handlers.rapid_review.starting_text import suggest_sections
+from services.intake.review.handlers.start.case_details import load_case_details
+from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import (
     FINISHED,
     NOTIFIED,

@@ -3,11 +3,11 @@
 import pytest
 
 from services.intake.domain.cases import Case
-from services.intake.domain.decisions import Signature
-from services.intake.domain.documents import Document
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.decision.decisions import Signature
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.review.handlers.holds import find_hold
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import FINISHED, NOTIFIED, REVIEWING, bring_in, refer
 from tests.builders.intake.case_start import told
 from tests.builders.intake.room import LA, MANAGER

@@ -10,9 +10,9 @@ from dataclasses import replace
 import docx
 import pytest
 
-from services.intake.domain.documents import EditionFile, EditionNote, EditionState
+from services.intake.domain.documents.accepted import EditionFile, EditionNote, EditionState
 from services.intake.domain.report_outline import OUTLINE
-from services.intake.handlers.requests import cancel_request
+from services.intake.handlers.requests.asking import cancel_request
 from services.redaction import bootstrap
 from shared.domain.document_names import REPORT
 from shared.ports.vault import Actor, ObjectContext

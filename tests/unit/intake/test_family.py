@@ -5,11 +5,11 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.decisions import Outcome
-from services.intake.domain.letters import HEADINGS, TELEPHONE, Letterhead, suggested
-from services.intake.domain.uploads import Upload
+from services.intake.domain.decision.decisions import Outcome
+from services.intake.domain.documents.uploads import Upload
+from services.intake.domain.family_letters import HEADINGS, TELEPHONE, Letterhead, suggested
 from services.intake.people.records import CaseMembership
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.family import FATHER, MOTHER, Family
 from tests.builders.intake.room import CONTENT, MANAGER
 from tests.builders.intake.writers import said, standing, word_of

@@ -11,11 +11,11 @@ import pytest
 
 from services.intake.domain.case_records import CaseRecord, FieldType
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import ClockCode, FactKind
+from services.intake.domain.deadlines.clocks import ClockCode, FactKind
 from services.intake.handlers.deadlines import NewFact, record_fact, refresh_all
 from services.intake.handlers.desk import Viewing
 from services.intake.review.kinds import declared
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, digest
 from tests.builders.intake.site import Site
 

@@ -6,12 +6,12 @@ from hashlib import sha256
 
 import pytest
 
-from services.intake.domain.documents import Document
-from services.intake.domain.uploads import Channel, Upload, UploadPart, UploadState
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Channel, Upload, UploadPart, UploadState
 from services.intake.handlers.desk import service_actor
-from services.intake.handlers.uploads import sweep_parts
+from services.intake.handlers.documents.uploads import sweep_parts
+from shared.domain.access.policy import Role
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Role
 from shared.ports.program import MemorySource
 from shared.unlocking.search import find_protected
 from tests.builders import files, mail_files

@@ -7,12 +7,12 @@ import click
 import pytest
 
 from services.commands.bring_in import _choose_agencies
-from services.intake.domain.documents import Document, DocumentName, DocumentState
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.handlers import checking
-from services.intake.handlers.uploads import abandon_old
+from services.intake.domain.documents.accepted import Document, DocumentName, DocumentState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.handlers.documents import checking
+from services.intake.handlers.documents.uploads import abandon_old
 from services.intake.people.records import Agency, AgencyKind
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.unlocking.client import fingerprint_file
 from tests.builders.intake.folders import announce, bring_in, read_account, send_bytes
 from tests.builders.intake.room import MANAGER

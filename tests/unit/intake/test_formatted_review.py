@@ -9,11 +9,17 @@ import lxml.html
 import pytest
 
 from services.intake.domain.drafts import Draft, fingerprint
-from services.intake.domain.rich_text import dump_document, make_line, parse_plain, write_plain
+from services.intake.domain.rapid_review.rich_text import (
+    dump_document,
+    make_line,
+    parse_plain,
+    write_plain,
+)
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers import case_details, drafts
-from services.intake.review.handlers.word_files import Passage, fingerprint_of
-from shared.adapters.sandbox_process import ProcessSandbox
+from services.intake.review.handlers.papers import drafts
+from services.intake.review.handlers.papers.word_files import Passage, fingerprint_of
+from services.intake.review.handlers.start import case_details
+from shared.adapters.sandbox.process import ProcessSandbox
 from tests.builders.intake.rapid_review import ACTION, DUE, Writing
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.writers import logged, said, standing, word_of

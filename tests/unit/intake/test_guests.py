@@ -11,16 +11,16 @@ import pytest
 from structlog.testing import capture_logs
 
 from services.intake import bootstrap
-from services.intake.domain.requests import AgencyRequest
-from services.intake.domain.uploads import Upload
+from services.intake.domain.documents.uploads import Upload
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.answering import officers_for
 from services.intake.people.guest import MOST_WRONG, Guest, clean_mobile
 from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey
 from services.intake.people.records import CaseMembership, Person
 from shared.adapters.texts_notify import NotifyTexter
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Role
 from tests.build_once import SANDBOX
 from tests.builders.intake.guests import MOTHER, Phone, Scene, find_link
 from tests.builders.intake.room import MANAGER

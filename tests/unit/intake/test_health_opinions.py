@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.documents import DocumentName
+from services.intake.domain.documents.accepted import DocumentName
 from tests.builders.intake.folders import bring_in
 from tests.builders.intake.information_requests import HER, Answering
 

@@ -3,12 +3,13 @@
 import lxml.html
 import pytest
 
-from services.intake.domain.decisions import Signature
+from services.intake.domain.decision.decisions import Signature
 from services.intake.domain.dispatch import Dispatch
-from services.intake.domain.letters import GAPS, UNDECIDED
+from services.intake.domain.family_letters import GAPS, UNDECIDED
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers import family, figures
-from shared.domain.policy import Role
+from services.intake.review.handlers.family import letters as family
+from services.intake.review.handlers.figures import counting as figures
+from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import FINISHED, NOTIFIED, REVIEWING, bring_in, refer
 from tests.builders.intake.case_start import Manager, told
 from tests.builders.intake.room import LA, MANAGER

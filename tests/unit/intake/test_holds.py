@@ -4,9 +4,9 @@ import pytest
 
 from services.intake.domain.dispatch import UNSENT, Dispatch
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.dispatch import dispatch
-from shared.domain.bodies import Body
+from services.intake.review.handlers.correspondence.dispatch import dispatch
 from shared.domain.errors import Conflict, Refused
+from shared.domain.organisations.bodies import Body
 from shared.ports.vault import COPY_WITHDRAWN
 from tests.builders.intake.events import hold_after_restore
 from tests.builders.intake.information_requests import TRIAL, Answering

@@ -5,7 +5,7 @@ from datetime import date
 import pytest
 
 from services.intake.domain.register_people import RegisterNote
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import Manager, boxes, summary
 from tests.builders.intake.room import LA
 from tests.builders.intake.site import Site

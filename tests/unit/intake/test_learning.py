@@ -4,13 +4,18 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.facts import FactKind
-from services.intake.review.handlers.briefing import HEADINGS
-from services.intake.review.handlers.learning import State, Theme, recommendations, themes
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.review.handlers.learning.briefing import HEADINGS
+from services.intake.review.handlers.learning.recommendations_and_themes import (
+    State,
+    Theme,
+    recommendations,
+    themes,
+)
 from services.intake.review.kinds.learning import LINE_LENGTH
-from services.redaction.domain.reading import BlockKind
-from services.redaction.editions.joining import page_count
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.editions.pdfs.joining import page_count
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from tests.builders.editions.making import ReadingBuilder, replace_all
 from tests.builders.intake.reviews import Review
 from tests.builders.intake.room import LA, MANAGER

@@ -2,12 +2,12 @@
 
 import pytest
 
-from services.intake.domain.decisions import Seat
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
+from services.intake.domain.decision.decisions import Seat
 from services.intake.domain.dispatch import Dispatch
-from services.intake.domain.facts import ClockFact, FactKind
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers import signing
-from shared.domain.policy import Role
+from services.intake.review.handlers.decision import signing
+from shared.domain.access.policy import Role
 from tests.builders.intake.reviews import APPOINTMENT, REVIEWER, TERMS, Review
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.builders.intake.writers import said, standing, word_of

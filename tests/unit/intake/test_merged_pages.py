@@ -11,13 +11,13 @@ import pytest
 from werkzeug.serving import make_server
 
 from services.intake import bootstrap
-from services.intake.review.handlers._shown_mailings import read_mailings
-from shared.adapters import questions_http
-from shared.adapters.service_http import ServiceClient
+from services.intake.review.handlers.correspondence.shown_mailings import read_mailings
+from shared.adapters.between_services import questions as questions_http
+from shared.adapters.between_services.client import ServiceClient
 from shared.contracts.inner_wire import MAILINGS
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.panel import Mailboxes
-from shared.web.tokens import service_token
+from shared.web.access.tokens import service_token
 from tests.builders.intake.brought_in import FINISHED, bring_in
 from tests.builders.intake.publications import BY_EMAIL, Publishing
 from tests.builders.intake.room import LA, MANAGER

@@ -7,11 +7,11 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.decisions import Decision, DecisionState
-from services.intake.domain.documents import EditionNote, EditionState, ReleaseNote
+from services.intake.domain.decision.decisions import Decision, DecisionState
+from services.intake.domain.documents.accepted import EditionNote, EditionState, ReleaseNote
 from services.intake.domain.messages import MAX_MESSAGE, MOST_A_DAY
 from services.redaction import bootstrap
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.messages import Scene
 from tests.builders.intake.room import MANAGER, START
 from tests.plain_words import jargon_in

@@ -9,7 +9,7 @@ import pytest
 from services.intake.domain.cases import Case
 from services.notification.domain.templates import render
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import REFERRAL
 from tests.builders.intake.room import CHILD, MANAGER
 from tests.builders.intake.site import Site

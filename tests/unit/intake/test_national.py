@@ -7,7 +7,7 @@ import pytest
 from services.intake.domain.text_checks import TextCheck
 from shared.contracts.envelope import Event
 from shared.contracts.marks import REGISTERED, Mark
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.national import (
     DECIDED,
     MEMBER,

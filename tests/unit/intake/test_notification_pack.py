@@ -4,9 +4,9 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.facts import ClockFact
-from services.intake.domain.notification_form import age_on
-from shared.domain.policy import Role
+from services.intake.domain.deadlines.facts import ClockFact
+from services.intake.domain.start.notification_form import age_on
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary
 from tests.builders.intake.room import CHILD, LA, START
 

@@ -6,14 +6,14 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.decisions import DecisionState, Outcome, content_json
-from services.intake.domain.letters import Letterhead, suggested
-from services.intake.domain.uploads import Upload
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.decision.decisions import DecisionState, Outcome, content_json
+from services.intake.domain.documents.uploads import Upload
+from services.intake.domain.family_letters import Letterhead, suggested
 from services.intake.handlers.case_records import Recording, add_record
 from services.intake.handlers.deadlines import NewFact, record_fact
-from services.intake.review.handlers import pack_hold
-from services.intake.review.handlers.family import passages_of
+from services.intake.review.handlers.family.letters import passages_of
+from services.intake.review.handlers.panel import pack_hold
 from services.intake.review.kinds.safety import ACTION
 from services.notification.pack.typesetting import cover_pdf
 from tests.builders.intake.case_start import summary

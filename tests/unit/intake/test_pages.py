@@ -10,26 +10,27 @@ import pyotp
 import pytest
 
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.decisions import Criterion, Decision, DecisionState, Signature
-from services.intake.domain.documents import (
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.decision.decisions import Criterion, Decision, DecisionState, Signature
+from services.intake.domain.documents.accepted import (
     Document,
     DocumentState,
     EditionNote,
     EditionState,
 )
-from services.intake.domain.requests import AgencyRequest, RequestState
-from services.intake.domain.uploads import Upload, UploadState
+from services.intake.domain.documents.uploads import Upload, UploadState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers import deadlines
 from services.intake.handlers.deadlines import open_reference
 from services.intake.pages import shown
 from services.intake.people.domain import IDLE
-from services.intake.people.handlers.sign_in import TOTP_PURPOSE
+from services.intake.people.handlers.signing_in.sign_in import TOTP_PURPOSE
 from services.intake.people.records import Person
-from services.intake.review.handlers import board, decisions
-from shared.adapters.uow_sql import SqlUnitOfWork
-from shared.domain.policy import Role
-from shared.web.tokens import ACCESS_LIFE
+from services.intake.review.handlers.decision import decisions
+from services.intake.review.handlers.overview import board
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
+from shared.domain.access.policy import Role
+from shared.web.access.tokens import ACCESS_LIFE
 from tests.builders.intake.room import CHILD, CONTENT, ICB, LA, MANAGER, POLICE, START
 from tests.platform_kit import lose_race
 

@@ -7,11 +7,17 @@ from dataclasses import replace
 import pytest
 
 from services.intake import bootstrap
-from services.intake.domain.uploads import PASSWORD_PERIOD, Channel, Upload, UploadPart, UploadState
-from services.intake.handlers.file_passwords import unlock_upload
+from services.intake.domain.documents.uploads import (
+    PASSWORD_PERIOD,
+    Channel,
+    Upload,
+    UploadPart,
+    UploadState,
+)
+from services.intake.handlers.documents.file_passwords import unlock_upload
 from services.notification.domain.templates import render
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid, Unavailable
-from shared.domain.policy import Role
 from shared.unlocking.client import unlock_all
 from tests.build_once import SANDBOX
 from tests.builders import protected_files as made

@@ -5,9 +5,10 @@ from datetime import timedelta
 import pytest
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.decisions import Decision, DecisionState, SignatureState
-from services.intake.domain.documents import (
+from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.standing import DueChange, Standing
+from services.intake.domain.decision.decisions import Decision, DecisionState, SignatureState
+from services.intake.domain.documents.accepted import (
     DeliveryNote,
     DocumentProgress,
     EditionNote,
@@ -15,10 +16,10 @@ from services.intake.domain.documents import (
     ReleaseNote,
     WorkStage,
 )
-from services.intake.domain.standing import DueChange, Standing
 from services.intake.handlers import deadlines
-from services.intake.review.handlers import decisions, projections
-from services.intake.review.handlers.board import board_row
+from services.intake.review.handlers import projections
+from services.intake.review.handlers.decision import decisions
+from services.intake.review.handlers.overview.board import board_row
 from shared.domain.errors import Conflict, Invalid
 from tests.builders.intake.events import event
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START

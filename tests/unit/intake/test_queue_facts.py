@@ -2,8 +2,8 @@
 
 import pytest
 
-from services.intake.domain.standing import Standing
-from services.intake.handlers.documents import file_name
+from services.intake.domain.deadlines.standing import Standing
+from services.intake.handlers.documents.withdrawal import file_name
 from services.intake.people.handlers import directory
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site

@@ -7,19 +7,19 @@ from functools import partial
 import pytest
 
 from services.intake import bootstrap
-from services.intake.domain.clocks import FactKind
-from services.intake.domain.documents import Document, DocumentState
+from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.documents.accepted import Document, DocumentState
+from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.drafts import Draft
-from services.intake.domain.sections import SECTIONS, Section
-from services.intake.domain.uploads import Upload, UploadState
-from services.intake.handlers import uploads
+from services.intake.domain.rapid_review.sections import SECTIONS, Section
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.handlers.desk import Partnership
-from services.intake.review.handlers import rapid_review
-from services.intake.review.handlers.sections_file import load_sections
+from services.intake.handlers.documents import uploads
+from services.intake.review.handlers.rapid_review import writing as rapid_review
+from services.intake.review.handlers.rapid_review.sections_file import load_sections
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid, Unavailable
-from shared.domain.policy import Role
 from tests.builders.intake.rapid_review import ACTION, DUE, Writing
 from tests.builders.intake.room import CHILD, ICB, LA, MANAGER
 from tests.builders.intake.writers import logged, said, standing, word_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site
 

@@ -6,9 +6,9 @@ import docx
 import pytest
 from docx.oxml import parse_xml
 
-from services.intake.domain.rich_text import load_document, parse_plain, write_plain
-from services.intake.review.handlers import word_draft_program
-from services.intake.review.handlers.word_files import Passage, word_file
+from services.intake.domain.rapid_review.rich_text import load_document, parse_plain, write_plain
+from services.intake.review.handlers.papers.word_files import Passage, word_file
+from services.intake.review.handlers.rapid_review import word_draft_program
 from services.redaction.readers.host.client import read_document
 from shared.ports.program import MemorySource
 from shared.ports.source import BytesSource

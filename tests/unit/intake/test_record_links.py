@@ -6,14 +6,14 @@ import re
 import pytest
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType
-from services.intake.domain.documents import OwnDocument
+from services.intake.domain.documents.accepted import OwnDocument
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, cleared, unanswered
 from services.intake.review import kinds
 from services.redaction import bootstrap
 from services.storage.domain.key_sets import is_source
+from shared.domain.access.policy import Action, Role
 from shared.domain.document_names import MEETING_PAPER, REPORT
-from shared.domain.policy import Action, Role
 from tests.builders.intake.messages import Scene
 from tests.builders.intake.site import Site
 

@@ -3,8 +3,8 @@
 import re
 
 from services.intake.domain.cases import Case
-from services.intake.domain.facts import ClockFact
-from shared.domain.policy import Role
+from services.intake.domain.deadlines.facts import ClockFact
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import (
     REFERRAL,
     THRESHOLD,

@@ -7,8 +7,8 @@ import io
 import lxml.html
 import pytest
 
-from services.intake.domain.uploads import Upload, UploadState
-from shared.domain.policy import Role
+from services.intake.domain.documents.uploads import Upload, UploadState
+from shared.domain.access.policy import Role
 from shared.ports.scanner import ScanResult
 from tests.builders.intake.room import MANAGER, START
 from tests.builders.intake.site import Site

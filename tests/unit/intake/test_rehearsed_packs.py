@@ -3,7 +3,7 @@
 import pytest
 
 from services.intake.handlers.deadlines import find_submitted
-from services.intake.review.handlers.decisions import find_correctable
+from services.intake.review.handlers.decision.decisions import find_correctable
 from tests.builders.intake.case_start import Manager, boxes
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, POLICE

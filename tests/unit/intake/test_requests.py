@@ -4,16 +4,16 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.clocks import ClockState
-from services.intake.domain.requests import (
+from services.intake.domain.deadlines.clocks import ClockState
+from services.intake.domain.deadlines.standing import DueChange, Standing
+from services.intake.domain.requests.asking import (
     LEGAL_BASIS_VERSION,
     AgencyRequest,
     NilReturn,
     RequestState,
     ReturnType,
 )
-from services.intake.domain.standing import DueChange, Standing
-from services.intake.handlers import requests
+from services.intake.handlers.requests import asking as requests
 from shared.domain.errors import Conflict, Invalid
 from tests.builders.intake.room import CHILD, MANAGER, START
 

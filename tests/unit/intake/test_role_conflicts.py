@@ -2,11 +2,11 @@
 
 import pytest
 
-from services.intake.domain.decisions import Appointment
+from services.intake.domain.decision.decisions import Appointment
 from services.intake.domain.register_people import RegisterNote
 from services.intake.people.handlers.role_conflicts import find_role_conflicts
 from services.intake.people.records import CaseMembership
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import Manager, summary
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 

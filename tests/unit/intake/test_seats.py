@@ -2,14 +2,16 @@
 
 import pytest
 
-from services.intake.domain.decisions import (
+from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,
     Seat,
     Signature,
     missing_seats,
 )
-from services.intake.review.handlers import seating, seats, signing
+from services.intake.review.handlers import seats
+from services.intake.review.handlers.decision import signing
+from services.intake.review.handlers.team import seating
 from shared.domain.errors import Conflict, Invalid, Refused
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from services.intake.people.records import Person
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 from tests.builders.intake.site import Site
 from tests.builders.intake.tasks import select

@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from services.commands.demo.story import DECISION
-from services.intake.domain.decisions import Decision, DecisionState, Signature
+from services.commands.demo.stories.story import DECISION
+from services.intake.domain.decision.decisions import Decision, DecisionState, Signature
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers import marks
-from services.redaction.engine import pipeline
-from shared.domain.policy import Role
+from services.intake.review.handlers.decision import marks
+from services.redaction.engine.copies import pipeline
+from shared.domain.access.policy import Role
 from tests.builders.intake.decisions import APPROVER, Deciding, marked
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE
 from tests.plain_words import said

@@ -6,8 +6,9 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.clocks import ClockFact, ClockState, FactKind
-from services.intake.domain.decisions import (
+from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.standing import Standing
+from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,
     Outcome,
@@ -15,9 +16,8 @@ from services.intake.domain.decisions import (
     Signature,
     SignatureState,
 )
-from services.intake.domain.standing import Standing
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers import signing
+from services.intake.review.handlers.decision import signing
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.typed_text import IN_COVER
 from shared.ports.vault import Actor, ObjectContext

@@ -6,16 +6,18 @@ from datetime import timedelta
 import pytest
 
 from services.intake.domain.cases import Case
-from services.intake.domain.decisions import Seat
+from services.intake.domain.decision.decisions import Seat
 from services.intake.domain.national import LinkedCase
 from services.intake.domain.register_people import RegisterNote
 from services.intake.handlers.deadlines import timeline
-from services.intake.people.handlers import agreements
+from services.intake.people.handlers.account_changes import agreements
 from services.intake.people.records import CaseMembership, Invitation, Person
 from services.intake.people.team import TeamMember
-from services.intake.review.handlers import seating, seats, signing
-from services.intake.review.handlers.progress import Progress
-from shared.domain.policy import Role
+from services.intake.review.handlers import seats
+from services.intake.review.handlers.decision import signing
+from services.intake.review.handlers.overview.progress import Progress
+from services.intake.review.handlers.team import seating
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import Manager, referred, summary, told
 from tests.builders.intake.room import CHILD, ICB, LA, MANAGER, POLICE, START
 from tests.builders.intake.standing_team import (

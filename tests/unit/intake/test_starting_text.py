@@ -7,11 +7,11 @@ from datetime import date
 import lxml.html
 import pytest
 
-from services.intake.domain.starting_sentences import LabelledPerson, describe_child
+from services.intake.domain.rapid_review.starting_sentences import LabelledPerson, describe_child
 from services.intake.handlers.case_records import Recording
 from services.intake.people.records import Agency, AgencyKind
-from services.intake.review.handlers.starting_text import suggest_sections
-from services.redaction.handlers.reading import registers
+from services.intake.review.handlers.rapid_review.starting_text import suggest_sections
+from services.redaction.handlers.reading.register import registers
 from tests.builders.intake.case_start import Manager, boxes
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import MANAGER

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.intake.domain.documents import OwnDocument
+from services.intake.domain.documents.accepted import OwnDocument
 from services.intake.people.handlers import directory
 from shared.contracts.envelope import Event
 from tests.builders.intake.room import LA

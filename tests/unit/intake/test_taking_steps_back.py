@@ -4,11 +4,11 @@ from datetime import UTC, date, datetime
 
 import pytest
 
-from services.intake.domain.facts import ClockFact, FactKind, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.handlers.deadlines import NewFact, record_fact
-from services.intake.review.handlers.decisions import find_correctable
+from services.intake.review.handlers.decision.decisions import find_correctable
 from services.intake.review.handlers.holds import find_hold
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.intake.brought_in import NOTIFIED, REVIEWING, bring_in
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE

@@ -6,14 +6,19 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.decisions import Outcome
-from services.intake.domain.documents import DocumentProgress, EditionNote, EditionState, WorkStage
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.decision.decisions import Outcome
+from services.intake.domain.documents.accepted import (
+    DocumentProgress,
+    EditionNote,
+    EditionState,
+    WorkStage,
+)
 from services.intake.domain.register_people import RegisterNote
-from services.intake.handlers import requests
+from services.intake.handlers.requests import asking as requests
 from services.intake.review.handlers import projections
 from shared.contracts.envelope import canonical
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.case_start import REFERRAL
 from tests.builders.intake.events import event

@@ -4,10 +4,10 @@ from datetime import timedelta
 
 import pytest
 
-from services.intake.domain.decisions import Seat
+from services.intake.domain.decision.decisions import Seat
 from services.intake.handlers import deadlines
-from services.intake.review.handlers import signing
-from shared.domain.policy import Role
+from services.intake.review.handlers.decision import signing
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import THRESHOLD, Manager, boxes, summary, told
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 

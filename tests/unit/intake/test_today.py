@@ -7,13 +7,13 @@ from html import unescape
 import pytest
 import sqlalchemy as sa
 
-from services.intake.domain.decisions import Outcome
-from services.intake.domain.documents import DocumentProgress, WorkStage
-from services.intake.domain.facts import FactKind
-from services.intake.handlers import listing
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.decision.decisions import Outcome
+from services.intake.domain.documents.accepted import DocumentProgress, WorkStage
+from services.intake.handlers.documents import listing
 from services.intake.review.handlers import projections
-from shared.adapters.uow_sql import SqlUnitOfWork
-from shared.domain.policy import Role
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
+from shared.domain.access.policy import Role
 from tests.builders.intake.case_start import REFERRAL, referred
 from tests.builders.intake.events import event
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START

@@ -8,8 +8,8 @@ from contextlib import closing
 import pytest
 
 from services.intake.domain.cases import Guidance
-from services.intake.handlers import requests
-from shared.domain.policy import Role
+from services.intake.handlers.requests import asking as requests
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.rapid_review import Writing
 from tests.builders.intake.room import MANAGER

@@ -6,15 +6,15 @@ from dataclasses import replace
 import pytest
 
 from services.intake.domain.cases import Case
-from services.intake.domain.decisions import CaseSeat, Seat
-from services.intake.domain.facts import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
+from services.intake.domain.decision.decisions import CaseSeat, Seat
 from services.intake.domain.national import PoolReviewer
 from services.intake.domain.text_checks import TextCheck
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.redaction import bootstrap
-from services.redaction.handlers.reading import registers
+from services.redaction.handlers.reading.register import registers
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.intake.decisions import marked
 from tests.builders.intake.messages import Scene

@@ -7,8 +7,8 @@ import pytest
 from services.intake import metrics
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.text_checks import TextCheck
-from services.intake.review.handlers.pack_hold import set_hold
-from services.intake.review.handlers.unsent_packs import PackResumer
+from services.intake.review.handlers.panel.pack_hold import set_hold
+from services.intake.review.handlers.panel.unsent_packs import PackResumer
 from shared.observe.metrics import METRICS
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE

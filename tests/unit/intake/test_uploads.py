@@ -6,7 +6,7 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
-from services.intake.domain.uploads import (
+from services.intake.domain.documents.uploads import (
     MAX_SIZE,
     PART_SIZE,
     PartState,
@@ -14,7 +14,7 @@ from services.intake.domain.uploads import (
     UploadPart,
     UploadState,
 )
-from services.intake.handlers import uploads
+from services.intake.handlers.documents import uploads
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from tests.builders.intake.room import CHILD
 

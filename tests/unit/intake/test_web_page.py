@@ -9,9 +9,9 @@ import pikepdf
 import pytest
 from PIL import Image
 
-from services.intake.review.handlers import public_files
+from services.intake.review.handlers.publication import public_files
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid, Refused, Unavailable
-from shared.domain.policy import Role
 from shared.pdf.typesetting import section, typeset
 from shared.ports.vault import COPY_WITHDRAWN
 from tests.builders import files

@@ -6,16 +6,16 @@ import io
 
 import pytest
 
-from services.intake.pages.review._author_lists import _NEXT_DRAFTS
+from services.intake.pages.review.papers.author_lists import _NEXT_DRAFTS
 from services.notification.domain import templates
 from services.redaction import bootstrap
-from services.redaction.domain.papers import OPENINGS
+from services.redaction.domain.papers.publications import OPENINGS
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
 from shared.domain.document_names import RAPID_REVIEW, REPORT
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.vault import Actor
-from shared.sealed._author_lists import Words, dump_sentences, make_list_context
+from shared.sealed.author_lists import Words, dump_sentences, make_list_context
 from tests.builders.intake.messages import Scene
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site

@@ -5,8 +5,8 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from services.intake.domain import due_dates
-from services.intake.domain.clocks import (
+from services.intake.domain.deadlines import due_dates
+from services.intake.domain.deadlines.clocks import (
     ClockFact,
     ClockState,
     FactKind,
@@ -17,7 +17,7 @@ from services.intake.domain.clocks import (
     c10,
     explain,
 )
-from services.intake.domain.due_dates import RuleSet
+from services.intake.domain.deadlines.due_dates import RuleSet
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday, local_date
 from tests.builders.intake.clocks import ENGLAND

@@ -13,7 +13,7 @@ from services.cli import cli
 from services.commands.doctor import ATTENTION, BROKEN, OK, name_model, readiness
 from services.commands.models.fetching import fetch_model
 from services.hosting.name_model import open_name_model
-from services.redaction.engine.detection import make_detections
+from services.redaction.engine.detection.detectors import make_detections
 from services.redaction.ner import processes
 from services.redaction.ner.installed import MANIFEST, find_installed
 from services.redaction.ner.published import STAND_IN

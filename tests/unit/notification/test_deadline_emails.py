@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.intake.domain.clocks import ClockCode
+from services.intake.domain.deadlines.clocks import ClockCode
 from tests.builders.notification.room import Room
 
 REFERENCE = "CSPR-2026-0007"

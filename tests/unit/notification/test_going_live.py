@@ -8,7 +8,7 @@ import pytest
 
 from services.hosting.composition import read_panel
 from services.notification.handlers.packing import receipt_context
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor
 from shared.settings import load_settings
 from tests.builders.notification.mailbox import ADDRESS, PDF, MailSite, pages

@@ -18,13 +18,13 @@ from reportlab.pdfgen.canvas import Canvas
 
 from services.notification.domain.records import DeliveryState, PackState, PanelEdition
 from services.notification.handlers import mailing
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.mail_smime import read_certificate
-from shared.adapters.mail_smtp import SmtpMail, SmtpPlace
+from shared.adapters.mail.smime import read_certificate
+from shared.adapters.mail.smtp import SmtpMail, SmtpPlace
 from shared.crypto.keys import public_key_to_pem
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor
 from shared.records.restore_holds import PAUSED, HoldKind, RestoreHold
 from shared.sealed.edition_titles import seal_title

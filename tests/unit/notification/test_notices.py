@@ -8,15 +8,15 @@ from hashlib import sha256
 
 import pytest
 
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.dispatch import NOTICES
-from services.intake.domain.facts import ClockFact, FactKind
-from services.intake.domain.uploads import Upload
-from services.intake.handlers import uploads
+from services.intake.domain.documents.uploads import Upload
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.dispatch import Body, call_off
+from services.intake.handlers.documents import uploads
+from services.intake.review.handlers.correspondence.dispatch import Body, call_off
 from services.notification.handlers import notices
 from services.notification.handlers.telling import tell
-from shared.adapters.mail_folder import FolderMail
+from shared.adapters.mail.folder import FolderMail
 from shared.domain.document_names import RAPID_REVIEW
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.panel import Mailboxes

@@ -17,7 +17,7 @@ from services.notification.pack.typesetting import decision_pdf, rapid_review_pd
 from shared.crypto.receipts import sign_receipt, verify_receipt
 from shared.domain.errors import Conflict, Corrupt, Refused, Unavailable
 from shared.ports.vault import Actor, ObjectContext
-from shared.web.projection import PersonAccess
+from shared.web.access.projection import PersonAccess
 from tests.builders.notification.room import CASE, Room, make_room
 
 

@@ -14,8 +14,8 @@ from services.hosting.identity import issue
 from services.hosting.standalone import compose_apart
 from services.notification.bootstrap import Panel, build
 from shared.crypto.recipients import RecipientSecret, Suite
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Role
 from shared.runtime import compose
 from shared.settings import load_settings
 from shared.web.settings import WebSettings

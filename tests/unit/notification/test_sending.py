@@ -5,13 +5,13 @@ from __future__ import annotations
 import pytest
 from sqlalchemy import event
 
-from services.intake.domain.clocks import ClockCode
+from services.intake.domain.deadlines.clocks import ClockCode
 from services.notification.domain.backoff import PARK_AFTER, STEPS, next_attempt
 from services.notification.domain.records import UNLOGGED, DeliveryKind, DeliveryState
 from services.notification.domain.templates import names, reason_of, render, subject_of
 from services.notification.handlers import sending
 from services.notification.handlers.telling import TELLINGS
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.domain.errors import Conflict, Invalid, Unavailable
 from shared.ports.retry import DEFAULT_RACES
 from tests.builders.notification.room import Room

@@ -5,11 +5,11 @@ from __future__ import annotations
 import threading
 from datetime import timedelta
 
-from services.commands.demo.client import wait_for
+from services.commands.demo.stories.client import wait_for
 from services.notification.domain.records import DeliveryState, PackState
 from services.notification.handlers import sending
-from shared.adapters.mail_smtp import SmtpMail, SmtpPlace
-from shared.domain.policy import Role
+from shared.adapters.mail.smtp import SmtpMail, SmtpPlace
+from shared.domain.access.policy import Role
 from tests.builders.notification.room import Room
 from tests.builders.notification.site import Site
 from tests.simulators.smtp import USER, relay

@@ -10,8 +10,8 @@ import pytest
 from services.notification.domain.records import Delivery, DeliveryState, PackState
 from services.notification.handlers import telling
 from shared.contracts.events import QUEUES
+from shared.domain.access.policy import Role
 from shared.domain.errors import Refused, Unavailable
-from shared.domain.policy import Role
 from tests.builders.notification.room import Room
 from tests.builders.notification.site import FORM_TOKEN, HERE, QUEUE, Site, post
 

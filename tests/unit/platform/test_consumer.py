@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.contracts.envelope import signed, to_bytes
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.observe.trace import hand_to, trace_id
@@ -317,7 +317,9 @@ def test_an_outage_may_last_four_days():
 
 def test_without_the_inbox_the_effect_would_double(units, monkeypatch):
     """Negative control: it is the inbox, and nothing else, that keeps an effect single."""
-    monkeypatch.setattr("shared.adapters.uow_sql.SqlUnitOfWork.receive", lambda *_: True)
+    monkeypatch.setattr(
+        "shared.adapters.database.unit_of_work.SqlUnitOfWork.receive", lambda *_: True
+    )
 
     def effect(received, uow):
         uow.add(Plain(f"row-{uow.count(Plain)}", str(uow.count(Plain)), ""))

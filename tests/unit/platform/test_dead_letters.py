@@ -13,7 +13,7 @@ from services.cli import cli
 from services.commands.key_operations import open_vault
 from services.storage.domain.records import LogLeaf
 from services.storage.transparency.log import read_facts
-from shared.adapters.bus_sql import SqlBus
+from shared.adapters.bus.sql import SqlBus
 from shared.adapters.clock_system import SystemClock
 from shared.domain.errors import Unavailable
 from shared.domain.ids import new_id

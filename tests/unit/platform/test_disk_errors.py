@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy.exc import InternalError, OperationalError
 from sqlalchemy.exc import TimeoutError as PoolTimeoutError
 
-from shared.adapters.db import database_errors, open_engine, scrub, writing
+from shared.adapters.database.engines import database_errors, open_engine, scrub, writing
 from shared.domain.errors import Unavailable
 from shared.files.durable import advice, data_folder
 from shared.observe.log_file import LogFile, SteadyFile

@@ -13,8 +13,8 @@ from requests.utils import DEFAULT_CA_BUNDLE_PATH
 from structlog.testing import capture_logs
 
 from services.commands.prepare.certificates import authority, certify
+from shared.adapters.between_services.client import ServiceClient
 from shared.adapters.panel_http import HttpPanelGateway
-from shared.adapters.service_http import ServiceClient
 from shared.adapters.spans_otlp import OtlpSpans
 from shared.adapters.witness_http import ask_witness
 from shared.domain.errors import Unavailable

@@ -14,7 +14,7 @@ from services.hosting.identity import (
     of_service,
     on_one_machine,
 )
-from shared.adapters.keys_file import FileKeys
+from shared.adapters.keys.file import FileKeys
 from shared.contracts.events import SERVICES
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused
 

@@ -6,8 +6,8 @@ import threading
 
 import pytest
 
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.db import open_engine
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.database.engines import open_engine
 from shared.domain.errors import Unavailable
 from shared.runtime.relay import Relay
 from shared.runtime.runner import Lanes, queues_of, run_service

@@ -7,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.blobs_s3 import S3Blobs
-from shared.adapters.bus_rabbit import RabbitBus
-from shared.adapters.bus_sql import SqlBus
-from shared.adapters.keys_file import FileKeys
-from shared.adapters.mail_folder import FolderMail
-from shared.adapters.mail_smtp import SmtpMail
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.bus.rabbit import RabbitBus
+from shared.adapters.bus.sql import SqlBus
+from shared.adapters.keys.file import FileKeys
+from shared.adapters.mail.folder import FolderMail
+from shared.adapters.mail.smtp import SmtpMail
 from shared.adapters.scanner_clamd import ClamdScanner
 from shared.adapters.scanner_none import NoScanner
 from shared.domain.errors import Invalid

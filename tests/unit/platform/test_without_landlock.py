@@ -11,9 +11,9 @@ from structlog.testing import capture_logs
 from services.commands.doctor import machine
 from services.commands.doctor.check import BROKEN, OK
 from services.hosting import composition, embedded
-from services.intake.domain.uploads import Upload, UploadState
+from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.inspection.client import inspect
-from shared.adapters import sandbox_landlock, sandbox_process
+from shared.adapters.sandbox import landlock, process
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.source import BytesSource
 from tests.builders.intake.room import START
@@ -27,9 +27,9 @@ TEXT = b"a harmless line\n"
 def no_landlock(monkeypatch):
     """Here and in the sandbox's own process, the kernel says that it has none."""
     without = "from shared.adapters import sandbox_landlock as it; it.version = lambda: 0; "
-    start = sandbox_process._START.replace("from shared", f"{without}from shared", 1)
-    monkeypatch.setattr(sandbox_process, "_START", start)
-    monkeypatch.setattr(sandbox_landlock, "version", lambda: 0)
+    start = process._START.replace("from shared", f"{without}from shared", 1)
+    monkeypatch.setattr(process, "_START", start)
+    monkeypatch.setattr(landlock, "version", lambda: 0)
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_the_doctor_says_what_is_lost_and_what_to_do():
 def test_with_landlock_nothing_is_said(settings, monkeypatch):
     """Neither by the doctor nor at the start."""
     monkeypatch.setattr(machine, "isolation_report", lambda: {"isolated": True, "landlock": 1})
-    monkeypatch.setattr(sandbox_landlock, "version", lambda: 1)
+    monkeypatch.setattr(landlock, "version", lambda: 1)
     with capture_logs() as lines:
         composition.warn_without_landlock(settings)
     assert (machine.sandbox().verdict, lines) == (OK, [])

@@ -14,15 +14,15 @@ from hypothesis import strategies as st
 
 import services.redaction.readers as readers_room
 from services.redaction.detectors.scoring.language import NOT_ENGLISH
-from services.redaction.domain.reading import BlockKind, PageSource
+from services.redaction.domain.reading.model import BlockKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.lines import RawWord, lines_of
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.layout.page_order import answered, in_order, margins_in_place
 from services.redaction.readers.layout.page_words import place
-from services.redaction.readers.office.cell_values import CellFormats, plain_number
-from services.redaction.readers.recognition.ruled_tables import _parted
+from services.redaction.readers.office.cell_formats.cell_values import CellFormats, plain_number
+from services.redaction.readers.recognition.scans.ruled_tables import _parted
 from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal
 from shared.ports.source import BytesSource

@@ -13,7 +13,14 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.reading import BlockKind, Page, PageSource, Spot, SpotKind, Word
+from services.redaction.domain.reading.model import (
+    BlockKind,
+    Page,
+    PageSource,
+    Spot,
+    SpotKind,
+    Word,
+)
 from services.redaction.readers.base.assemble import WHOLE
 from services.redaction.readers.host.client import read_document, render_pages
 from shared.domain.errors import Invalid

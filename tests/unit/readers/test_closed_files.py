@@ -7,7 +7,7 @@ import pytest
 from services.intake.inspection.client import inspect
 from services.redaction.readers.base.warnings import WARNINGS
 from shared.domain.errors import Invalid
-from shared.domain.refusals import REFUSALS
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.source import BytesSource
 from tests.builders import files
 

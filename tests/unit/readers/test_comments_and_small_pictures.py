@@ -8,8 +8,8 @@ import zipfile
 import pytest
 from openpyxl.comments import Comment
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.engine.register_import import text_in
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.engine.register.importing import text_in
 from tests.builders import files
 from tests.builders import marked_files as made
 from tests.builders.readings import rows, texts

@@ -10,7 +10,7 @@ from reportlab.pdfgen import canvas
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from tests.builders.readings import rows
 
 pytestmark = pytest.mark.slow

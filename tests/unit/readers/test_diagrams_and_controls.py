@@ -10,8 +10,9 @@ import pytest
 from openpyxl import Workbook
 
 from services.redaction.readers.base.assemble import Assembly
-from services.redaction.readers.office import lost_controls, word_document
-from services.redaction.readers.office.libreoffice import Converted
+from services.redaction.readers.office.controls import lost_controls
+from services.redaction.readers.office.conversion.libreoffice import Converted
+from services.redaction.readers.office.word import document as word_document
 from tests.builders import files, formats
 from tests.servers import program
 

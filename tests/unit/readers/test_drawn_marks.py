@@ -7,7 +7,7 @@ import io
 import pikepdf
 import pytest
 
-from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.reading.model import EditionKind
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
 from tests.builders import files

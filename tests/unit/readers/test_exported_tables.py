@@ -11,9 +11,9 @@ from openpyxl.styles import Font, PatternFill
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
 from services.intake.inspection.client import inspect
-from services.redaction.engine.register_import import register_in
+from services.redaction.engine.register.importing import register_in
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import identify
+from shared.domain.file_types.filetypes import identify
 from shared.ports.source import BytesSource
 
 AS_DATES = "[numbers read as dates]"

@@ -11,7 +11,7 @@ import pytest
 from pdfminer.high_level import extract_pages
 from pdfminer.layout import LTChar, LTContainer
 
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.redaction.editions.withheld import without_blocks
 from shared.ports.source import BytesSource
 from shared.reader.released import released_pages

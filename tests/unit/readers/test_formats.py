@@ -14,10 +14,10 @@ from services.commands.doctor.check import ATTENTION, OK
 from services.intake.inspection.client import inspect
 from services.redaction.readers.host.client import read_document, render_pages
 from services.redaction.readers.images import heif
-from services.redaction.readers.office import libreoffice
-from shared.adapters import sandbox_scratch
+from services.redaction.readers.office.conversion import libreoffice
+from shared.adapters.sandbox import scratch
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import identify
+from shared.domain.file_types.filetypes import identify
 from shared.ports.program import ProgramRefusal
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
@@ -224,7 +224,7 @@ def test_libreoffice_runs_only_with_a_folder_in_memory(monkeypatch, tmp_path):
     """On a disk it is not started."""
     program("soffice")
     assert machine.older_formats().verdict == OK
-    monkeypatch.setattr(sandbox_scratch, "PLACE", tmp_path)
+    monkeypatch.setattr(scratch, "PLACE", tmp_path)
     assert refusal(RTF).code == "libreoffice-unconfined"
     assert not list(tmp_path.iterdir())
 

@@ -14,16 +14,16 @@ from openpyxl.formatting.rule import CellIsRule
 from openpyxl.styles import Color, Font, PatternFill
 from PIL import Image
 
-from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.reader_notes import strip_notes
-from services.redaction.domain.register import Register
+from services.redaction.domain.reading.pagination import Pagination
+from services.redaction.domain.reading.reader_notes import strip_notes
+from services.redaction.domain.register.entries import Register
 from services.redaction.editions.apply import apply_replacements
-from services.redaction.editions.page_marks import with_page_marks
-from services.redaction.engine.past_notes import detect_past_notes
-from services.redaction.engine.register_import import text_in
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.editions.typeset.page_marks import with_page_marks
+from services.redaction.engine.detection.past_notes import detect_past_notes
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.engine.register.importing import text_in
 from services.redaction.readers.emails.rich_text import html_of
-from services.redaction.readers.office.rtf_pictures import crop_rtf_pictures
+from services.redaction.readers.office.conversion.rtf_pictures import crop_rtf_pictures
 from tests.builders import files
 from tests.builders import marked_files as made
 from tests.builders.marked_files import floating, line, outline, table

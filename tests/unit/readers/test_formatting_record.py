@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from services.redaction.domain import reading_json
-from services.redaction.domain.formatting import CellStyle, ParagraphStyle
-from services.redaction.domain.reading import BlockKind, Reading
+from services.redaction.domain.reading import serialising
+from services.redaction.domain.reading.formatting import CellStyle, ParagraphStyle
+from services.redaction.domain.reading.model import BlockKind, Reading
 from services.redaction.readers.base import formatting_record
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.host.checking import ReadingCheck
@@ -43,8 +43,8 @@ def test_formatting_is_stored_beside_the_text():
     assert reading.text == "so very late again\na"
     assert reading.formatting.styles == ((3, 12, TextStyle(italic=True)),)
     assert reading.formatting.rows == ((19, (CellStyle(0, 2, "ff0000", blanks=(1,)),)),)
-    assert reading_json.from_bytes(reading_json.to_bytes(reading)) == reading
-    assert b"formatting" not in reading_json.to_bytes(Reading("txt", "", ()))
+    assert serialising.from_bytes(serialising.to_bytes(reading)) == reading
+    assert b"formatting" not in serialising.to_bytes(Reading("txt", "", ()))
 
 
 def test_too_much_formatting_is_reported(monkeypatch):

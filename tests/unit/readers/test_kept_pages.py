@@ -12,11 +12,11 @@ from PIL import Image, ImageDraw
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.domain.copies import PagedWords, match_pages
-from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.reading.model import EditionKind
+from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.chips import initials
-from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.editions.pages.drawing.chips import initials
+from services.redaction.editions.pages.page_edition import build_page_edition
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
 from shared.reader.released import released_pages

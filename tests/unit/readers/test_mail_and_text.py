@@ -10,7 +10,7 @@ from email.message import EmailMessage
 
 import pytest
 
-from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
+from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource
 from services.redaction.readers.host import client
 from services.redaction.readers.host.client import read_document, render_pages
 from shared.domain.errors import Invalid

@@ -9,9 +9,9 @@ import pypdfium2
 import pytest
 from PIL import Image, ImageDraw, ImageFilter
 
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.editions.pages.page_edition import build_page_edition
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
 from tests.builders import vector_pdfs

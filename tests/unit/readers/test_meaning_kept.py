@@ -7,8 +7,8 @@ import zipfile
 
 import pytest
 
-from services.redaction.domain import reading_json
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading import serialising
+from services.redaction.domain.reading.model import BlockKind
 from tests.builders import files
 from tests.builders.files import paragraph
 from tests.builders.readings import rows, texts
@@ -128,7 +128,7 @@ def test_bullets_and_bold_headings_stay_in_a_cell(read):
         reading = read(data).reading
         assert rows(reading) == [["", "Agreed\n• Visits\nNot agreed\n• Contact"]]
         assert bold(reading) == ["Agreed", "Not agreed", "Risk", "Low"]
-        assert reading_json.from_bytes(reading_json.to_bytes(reading)) == reading
+        assert serialising.from_bytes(serialising.to_bytes(reading)) == reading
 
 
 def test_a_numbered_web_list_keeps_its_numbers(read):

@@ -6,7 +6,7 @@ from datetime import date, datetime
 
 import pytest
 
-from services.redaction.domain.reader_headings import list_reader_headings
+from services.redaction.domain.reading.reader_headings import list_reader_headings
 from tests.builders import mail_files, meetings
 from tests.builders.meetings import ALL_DAY, END, PLACE, RECURRENCE, START
 

@@ -8,10 +8,10 @@ from dataclasses import replace
 import pytest
 from PIL import Image
 
-from services.redaction.domain.copies import PagedWords, match_pages, match_within
-from services.redaction.editions.pdf_writer import PagePdf, Placed
-from services.redaction.editions.table_edition import build_csv, build_xlsx
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages, match_within
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
+from services.redaction.editions.spreadsheets.table_edition import build_csv, build_xlsx
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.storage.domain.reader_records import SearchIndex
 from services.storage.handlers.search_index import Indexer
 from tests.builders import files

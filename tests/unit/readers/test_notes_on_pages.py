@@ -8,10 +8,10 @@ from dataclasses import replace
 import pypdfium2
 import pytest
 
-from services.redaction.domain.reading import Reading
-from services.redaction.domain.recognised import overlaps
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.reading.recognised import overlaps
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.page_edition import build_page_edition
+from services.redaction.editions.pages.page_edition import build_page_edition
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
 from tests.builders.marked_pages import make_marked_pdf

@@ -16,8 +16,8 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter
 from reportlab.graphics.barcode.code128 import Code128
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import PageSource, SpotKind
-from services.redaction.domain.recognised import (
+from services.redaction.domain.reading.model import PageSource, SpotKind
+from services.redaction.domain.reading.recognised import (
     list_guesses,
     list_handwritten_pages,
     list_mostly_unread,
@@ -25,11 +25,11 @@ from services.redaction.domain.recognised import (
 from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import PROGRAM
 from services.redaction.readers.recognition import ocr, turned_words
-from services.redaction.readers.recognition.codes import find_codes
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.ppocr import files, lines, models
 from services.redaction.readers.recognition.ppocr.detection import find_lines
 from services.redaction.readers.recognition.ppocr.program import PAGE
+from services.redaction.readers.recognition.regions.codes import find_codes
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.builders.handwriting import save_png, write_by_hand

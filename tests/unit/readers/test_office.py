@@ -6,7 +6,7 @@ import base64
 
 import pytest
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from shared.domain.errors import Invalid
 from tests.builders import files
 from tests.builders.readings import part_of, rows, texts

@@ -7,7 +7,7 @@ import io
 import pytest
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import BlockKind, EditionKind, PageSource
+from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource
 from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource

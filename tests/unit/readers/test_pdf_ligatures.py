@@ -5,8 +5,8 @@ from __future__ import annotations
 import pypdfium2
 import pytest
 
-from services.redaction.domain.reading import PageSource
-from services.redaction.readers.pdfs.pdf_words import ViewMatrix, read_words
+from services.redaction.domain.reading.model import PageSource
+from services.redaction.readers.pdfs.words.extraction import ViewMatrix, read_words
 from tests.builders import files
 from tests.builders.drawn_pages import LINES
 from tests.builders.ligatures import PRINTED, make_ligature_pdf

@@ -12,10 +12,10 @@ from PIL import Image, ImageDraw
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
-from services.redaction.readers.pdfs import font_sample
-from services.redaction.readers.pdfs.drawn_regions import recognise_around
 from services.redaction.readers.pdfs.pdf_file import draw_grey, drawn_on
-from services.redaction.readers.pdfs.pdf_words import ViewMatrix, read_words
+from services.redaction.readers.pdfs.scans.drawn_regions import recognise_around
+from services.redaction.readers.pdfs.words import font_sample
+from services.redaction.readers.pdfs.words.extraction import ViewMatrix, read_words
 from tests.builders import files
 from tests.builders.drawn_pages import LINES
 

@@ -9,12 +9,12 @@ import pytest
 from PIL import Image, ImageDraw, ImageFont
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import BlockKind, PageSource
+from services.redaction.domain.reading.model import BlockKind, PageSource
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.host.client import render_pages
-from services.redaction.readers.pdfs.pdf_signs import signs_in_pdf
+from services.redaction.readers.pdfs.words.signs import signs_in_pdf
 from services.redaction.readers.recognition.background import on_white
-from services.redaction.readers.recognition.unread_regions import find_spots
+from services.redaction.readers.recognition.regions.unread_regions import find_spots
 from shared.office.symbol_fonts import settled
 from shared.ports.source import BytesSource
 from tests.builders import files

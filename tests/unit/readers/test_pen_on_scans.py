@@ -9,8 +9,8 @@ import re
 import pytest
 from PIL import Image, ImageDraw, ImageFont
 
-from services.redaction.domain.reading import Reading
-from services.redaction.editions.pixels import cover_spot
+from services.redaction.domain.reading.model import Reading
+from services.redaction.editions.pages.drawing.pixels import cover_spot
 from shared.pdf.fonts import FONT_FILES
 from tests.builders.handwriting import FONT as HAND
 

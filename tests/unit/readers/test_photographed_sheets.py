@@ -7,13 +7,13 @@ import numpy as np
 import pytest
 from PIL import Image, ImageDraw
 
-from services.redaction.domain.reading_json import from_bytes, to_bytes
-from services.redaction.domain.regions import list_pages_lying_alike
-from services.redaction.editions.text_edition import list_page_remarks
-from services.redaction.engine.shown_pages import show_page
+from services.redaction.domain.marks.regions import list_pages_lying_alike
+from services.redaction.domain.reading.serialising import from_bytes, to_bytes
+from services.redaction.editions.typeset.text_edition import list_page_remarks
+from services.redaction.engine.proving.shown_pages import show_page
 from services.redaction.imaging.sheets import cut_out_sheet
 from services.redaction.readers.host.client import read_document, render_pages
-from services.redaction.readers.images._sheet_finder import find_sheet
+from services.redaction.readers.images.sheet_finder import find_sheet
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders.photographs import (

@@ -13,8 +13,8 @@ from click.testing import CliRunner
 from services.cli import cli
 from services.intake.inspection.client import inspect
 from services.redaction.commands.redact import Run, parts_of
-from services.redaction.domain.register import load_register
-from shared.domain.audience import Audience
+from services.redaction.domain.register.entries import load_register
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

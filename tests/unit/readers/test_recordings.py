@@ -7,8 +7,8 @@ import pytest
 from services.intake.inspection.client import inspect
 from services.redaction.readers.host.client import read_document
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import identify
-from shared.domain.refusals import refusal_of
+from shared.domain.file_types.filetypes import identify
+from shared.domain.file_types.refusals import refusal_of
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders import files

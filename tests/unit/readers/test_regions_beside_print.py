@@ -10,10 +10,10 @@ from PIL import Image, ImageDraw, ImageFont, ImageOps
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.domain.reading import Reading, SpotKind
-from services.redaction.editions.pixels import cover_spot
+from services.redaction.domain.reading.model import Reading, SpotKind
+from services.redaction.editions.pages.drawing.pixels import cover_spot
 from services.redaction.readers.base.lines import RawWord
-from services.redaction.readers.recognition._print_beside import PrintBeside
+from services.redaction.readers.recognition.regions.print_beside import PrintBeside
 from tests.builders.tick_boxes import scan_page
 
 pytestmark = pytest.mark.slow

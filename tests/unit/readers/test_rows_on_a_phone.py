@@ -10,10 +10,10 @@ import openpyxl
 import pytest
 from jinja2 import ChoiceLoader, Environment, FileSystemLoader, PackageLoader, PrefixLoader
 
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from shared.ports.source import BytesSource
 from shared.reader.released import released_page, released_pages
-from shared.web.assets import FOLDER
+from shared.web.pages.assets import FOLDER
 from tests.builders.editions.making import replace_all
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ import io
 import pikepdf
 import pytest
 
-from services.redaction.readers.pdfs.extraction_check import SecondOpinion
-from services.redaction.readers.pdfs.pdf_strings import PageStrings
+from services.redaction.readers.pdfs.words.extraction_check import SecondOpinion
+from services.redaction.readers.pdfs.words.strings import PageStrings
 from tests.builders import files, vector_pdfs
 
 LINE = "Amelia Okafor was seen at home by the health visitor."

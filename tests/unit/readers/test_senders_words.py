@@ -11,14 +11,14 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.redaction.domain import reading_json
-from services.redaction.domain.copies import PagedWords, match_pages
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.register import Register
-from services.redaction.domain.senders_words import SendersWords
-from services.redaction.engine.past_notes import detect_past_notes
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.domain.reading import serialising
+from services.redaction.domain.reading.reader_notes import list_notes
+from services.redaction.domain.reading.senders_words import SendersWords
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages
+from services.redaction.engine.detection.past_notes import detect_past_notes
+from services.redaction.engine.detection.verifier_matches import DETECT
 from shared.office.notes import ENDED, NOTED
 from shared.ports.source import BytesSource
 from shared.reader.released import released_pages
@@ -114,8 +114,8 @@ def test_a_stored_reading_without_ranges_has_its_notes_guessed(read):
         write, _ = FORMATS[kind]
         reading = read(write(mark_words(["Seen? Yes / No"], ROWS, ["highlight"], 1))).reading
         assert reading.notes
-        assert reading_json.from_bytes(reading_json.to_bytes(reading)) == reading
-        stored = reading_json.from_bytes(reading_json.to_bytes(replace(reading, notes=None)))
+        assert serialising.from_bytes(serialising.to_bytes(reading)) == reading
+        stored = serialising.from_bytes(serialising.to_bytes(replace(reading, notes=None)))
         assert SendersWords(stored).text == SendersWords(reading).text != reading.text
         assert SendersWords(replace(reading, notes=())).text == reading.text
 

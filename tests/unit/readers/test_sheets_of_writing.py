@@ -9,9 +9,9 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import SpotKind
+from services.redaction.domain.reading.model import SpotKind
 from services.redaction.readers.marks import mark
-from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
+from services.redaction.readers.recognition.regions.scanned_marks import find_scanned_marks
 from tests.builders.drawn_pages import LINES, Sheet
 
 PAGE, PIXELS = (420, 420), (760, 760)

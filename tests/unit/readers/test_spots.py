@@ -9,10 +9,10 @@ from PIL import Image, ImageChops, ImageDraw
 from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import PageSource, SpotKind
+from services.redaction.domain.reading.model import PageSource, SpotKind
 from services.redaction.readers.base.assemble import SPOTS_APART, Assembly
 from services.redaction.readers.base.lines import RawWord
-from services.redaction.readers.recognition.unread_regions import (
+from services.redaction.readers.recognition.regions.unread_regions import (
     drawn_by_pen,
     find_spots,
     is_unread,

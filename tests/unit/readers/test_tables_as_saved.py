@@ -14,13 +14,13 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT
 from services.redaction.readers.base.tables import MAX_CELLS, MAX_ROWS
-from services.redaction.readers.office.number_formats import shown_number, shown_text
-from shared.domain.delimited import delimiter_of, records
-from shared.domain.encodings import decode_text
+from services.redaction.readers.office.cell_formats.number_formats import shown_number, shown_text
 from shared.domain.errors import Invalid
+from shared.domain.file_types.delimited import delimiter_of, records
+from shared.domain.file_types.text_encodings import decode_text
 from tests.builders import files
 
 TABLE = [

@@ -5,9 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 from PIL import Image
 
-from services.redaction.domain.reading import MOST_TILT
+from services.redaction.domain.reading.model import MOST_TILT
 from services.redaction.readers.base.turning import Turn
-from services.redaction.readers.recognition.skew import tilt_of
+from services.redaction.readers.recognition.scans.skew import tilt_of
 from tests.builders.files import picture
 
 LINES = ["The weather had cleared when the visitor came round."] * 8

@@ -9,7 +9,7 @@ import pytest
 import segno
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.domain.reading import SpotKind
+from services.redaction.domain.reading.model import SpotKind
 
 SAID = "The plan was not shared with the school."
 

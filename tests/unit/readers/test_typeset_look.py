@@ -13,13 +13,13 @@ from pdfminer.high_level import extract_pages
 from pdfminer.layout import LTChar, LTContainer, LTCurve
 from pypdf import PdfReader
 
-from services.redaction.domain import reading_json
+from services.redaction.domain.reading import serialising
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.table_edition import build_csv
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.spreadsheets.table_edition import build_csv
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.redaction.editions.withheld import without_blocks
-from services.redaction.proof import ocr
-from services.redaction.proof.looking import look
+from services.redaction.proof.recognition import ocr
+from services.redaction.proof.views.looking import look
 from shared.ports.source import BytesSource
 from shared.reader.released import released_pages
 from tests.builders import files
@@ -84,7 +84,7 @@ def typeset(read):
     """A file's copy with labels in place of some words, from its reading as it is stored."""
 
     def build(data: bytes, labels=None) -> bytes:
-        reading = reading_json.from_bytes(reading_json.to_bytes(read(data).reading))
+        reading = serialising.from_bytes(serialising.to_bytes(read(data).reading))
         return build_text_edition(reading, replace_all(reading.text, labels or {}), title="Copy")
 
     return build

@@ -7,7 +7,7 @@ import io
 import pytest
 from PIL import Image
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.emails.rich_text import html_of
 from services.redaction.readers.emails.smime import signed_content
 from shared.domain.errors import Invalid

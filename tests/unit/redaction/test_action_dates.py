@@ -5,8 +5,8 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.action_dates import find_due_dates, select_exact
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.papers.action_dates import find_due_dates, select_exact
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 
 HEAD = "Action\tOwner\tBy when\n"

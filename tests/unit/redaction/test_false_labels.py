@@ -3,8 +3,8 @@
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.register import load_register
+from services.redaction.domain.detection.overlap import READ_BY_SOME
+from services.redaction.domain.register.entries import load_register
 
 LOG = "Time\t{}\tNote\n0130\t148\tquiet\n0200\t156\tawake\n0730\t171\tfed"
 MARKS = "Member\t04/03/2025\t15/04/2025\nJoy Platt\tP\tP\nPeter Long\tA\tP"

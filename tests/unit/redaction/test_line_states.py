@@ -6,15 +6,15 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import Spot, SpotKind
-from services.redaction.domain.register import Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import Spot, SpotKind
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.pixels import Region
-from services.redaction.engine.line_states import count_lines
-from services.redaction.engine.pipeline import Wanted
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.copies.line_states import count_lines
+from services.redaction.engine.copies.pipeline import Wanted
 from services.redaction.proof.certificate import Lines
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 SPOTS = (Spot(1, 50, 100, 400, 120, SpotKind.UNREAD), Spot(1, 50, 200, 90, 240, SpotKind.CODE))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from services.redaction.engine.page_cache import PageCache, share_page_cache
+from services.redaction.engine.copies.page_cache import PageCache, share_page_cache
 from services.redaction.readers.host.client import RenderedPage
 
 

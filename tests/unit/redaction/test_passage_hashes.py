@@ -2,11 +2,15 @@
 
 import pytest
 
-from services.redaction.domain.secret_records import Match, SecretKind, Wording
-from services.redaction.engine._passage_hashes import list_runs_to_verify
-from services.redaction.engine.secret_matching import FoldedText, SecretMatcher, hash_wording
-from services.redaction.proof.case_secrets import SecretRuns, Secrets
-from services.redaction.proof.search import View
+from services.redaction.domain.withholding.secret_records import Match, SecretKind, Wording
+from services.redaction.engine.withholding.passage_hashes import list_runs_to_verify
+from services.redaction.engine.withholding.secret_matching import (
+    FoldedText,
+    SecretMatcher,
+    hash_wording,
+)
+from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
+from services.redaction.proof.registered.search import View
 
 KEY = b"k" * 32
 TOLD = "Kofi told his teacher that he hides in the airing cupboard when his dad has been drinking."

@@ -4,10 +4,10 @@ import random
 
 import pytest
 
-from services.redaction.domain.secret_records import Match, SecretKind, Wording
-from services.redaction.engine.secret_matching import FoldedText, SecretMatcher
-from services.redaction.proof.case_secrets import SecretRuns, Secrets
-from services.redaction.proof.search import View
+from services.redaction.domain.withholding.secret_records import Match, SecretKind, Wording
+from services.redaction.engine.withholding.secret_matching import FoldedText, SecretMatcher
+from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
+from services.redaction.proof.registered.search import View
 
 TOLD = "Kofi told his teacher that he hides in the airing cupboard when his dad has been drinking."
 BEFORE, AFTER = "The term began well. " * 60, " Attendance was good throughout the year."

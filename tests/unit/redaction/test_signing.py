@@ -27,16 +27,16 @@ from pyhanko.sign.validation import validate_pdf_signature
 from pyhanko.sign.validation.status import PdfSignatureStatus
 from pyhanko_certvalidator import ValidationContext
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.editions.pdf_writer import PagePdf, Placed
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.engine.signing import signed_pdf
-from services.redaction.proof.pdf_bytes import PdfBytes
-from services.redaction.proof.pdf_views import pdf_views
-from services.redaction.proof.search import View
-from services.redaction.proof.signature import signature_of
-from services.redaction.proof.structure import edition_faults
-from services.redaction.proof.views import Budget, Part
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.redaction.engine.copies.signing import signed_pdf
+from services.redaction.proof.pdfs.document import PdfBytes
+from services.redaction.proof.pdfs.signature import signature_of
+from services.redaction.proof.pdfs.structure import edition_faults
+from services.redaction.proof.registered.search import View
+from services.redaction.proof.views.parts import Budget, Part
+from services.redaction.proof.views.pdf_views import pdf_views
 from shared.crypto.document_keys import DocumentKey, operator_document_key, own_document_key
 from shared.domain.errors import Corrupt, Invalid
 from tests.builders.editions.making import ReadingBuilder

@@ -5,15 +5,15 @@ from dataclasses import replace
 import pypdfium2
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import load_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.tabbed_lines import with_columns
-from services.redaction.engine import pipeline
-from services.redaction.engine.paragraphs import gather_sentences, judge_paragraphs
+from services.redaction.editions.typeset.tabbed_lines import with_columns
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.recipients.paragraphs import gather_sentences, judge_paragraphs
 from services.redaction.readers.host.client import read_document
-from services.redaction.readers.office.slide_pages import has_all_words
-from shared.domain.audience import Audience
+from services.redaction.readers.office.slides.pages import has_all_words
+from shared.domain.copies.audience import Audience
 from shared.ports.program import MemorySource
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX

@@ -16,8 +16,8 @@ import pytest
 
 from services.commands.doctor import outside
 from services.commands.doctor.check import ATTENTION, OK
-from services.intake.domain.documents import Document
-from services.intake.domain.uploads import Upload, UploadState
+from services.intake.domain.documents.accepted import Document
+from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.inspection.client import inspect
 from shared.adapters.scanner_clamd import ClamdScanner
 from shared.ports.scanner import ScanReport, ScanResult

@@ -8,7 +8,7 @@ from datetime import timedelta
 import pytest
 
 from services.storage.domain.records import Release
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.storage.advocates import ANN, FATHER, Pair
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import Site

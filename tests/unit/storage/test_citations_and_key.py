@@ -12,7 +12,7 @@ from itertools import accumulate
 import pytest
 
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.storage.domain.citations import OriginalPages, note_page_starts
 from shared.reader.pages import Page
 from shared.reader.screens import Passage, Section

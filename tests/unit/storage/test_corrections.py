@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.notification.domain.templates import names
-from services.storage.handlers.corrections import being_corrected
+from services.storage.handlers.releases.corrections import being_corrected
 from tests.builders.storage.releases import all_releases
 from tests.builders.storage.room import Room
 

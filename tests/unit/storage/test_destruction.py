@@ -14,8 +14,8 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.transparency.log import read_facts
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_record import key_place
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.record import key_place
 from shared.crypto.framing import encode_context
 from shared.domain.errors import Conflict, LockgateError, Refused, Unavailable
 from tests.builders.storage.room import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at

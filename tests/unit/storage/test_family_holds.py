@@ -6,7 +6,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from services.storage.fsck import layout
-from services.storage.handlers import releases
+from services.storage.handlers.releases import lifecycle as releases
 from tests.builders.storage.fsck import World
 from tests.builders.storage.releases import active, all_releases, logged
 from tests.builders.storage.room import Room

@@ -5,7 +5,7 @@ from __future__ import annotations
 import lxml.html
 import pytest
 
-from services.redaction.domain.passages import REASONS
+from services.redaction.domain.withholding.withheld import REASONS
 from tests.builders.storage.reader import Recipient, edition_of, site  # noqa: F401
 from tests.plain_words import jargon_in, said
 

@@ -176,7 +176,7 @@ def test_unfinished_work_of_the_store_is_not_a_blob(world: World):
 
 def test_the_folder_store_is_read_as_it_is_written(tmp_path: Path):
     """The account and the adapter agree on where a blob lies."""
-    from shared.adapters.blobs_folder import FolderBlobs
+    from shared.adapters.blobs.folder import FolderBlobs
 
     FolderBlobs(tmp_path / "blobs", 0).put("objects/aa/b", [b"data"])
     blobs = folder_blobs(tmp_path / "blobs")

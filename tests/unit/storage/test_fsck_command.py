@@ -7,7 +7,7 @@ import pytest
 from services.hosting.composition import RECORDS
 from services.hosting.embedded import alone
 from shared.adapters.clock_system import SystemClock
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.runtime import compose
 from tests.builders.backups import Installation
 from tests.platform_kit import fake_sign

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.storage.domain.records import Job, JobState
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.storage.room import ACTOR, Room, context
 from tests.builders.storage.site import HERE, Site, form_token, post
 
@@ -99,7 +99,7 @@ def test_a_destroyed_case_and_an_outstanding_copy_are_shown(site: Site):
 
 def test_a_keyring_without_a_mirror_is_warned_about(room: Room):
     """One copy that no backup may hold is too few."""
-    from shared.adapters.keyring_blobs import BlobKeyring
+    from shared.adapters.keyring.blobs import BlobKeyring
 
     room.keyring = BlobKeyring(room.copies[0])
     assert "one copy only" in Site(room).client("per-admin", ADMIN).get("/keys").text

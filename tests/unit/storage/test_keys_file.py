@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from shared.adapters.keys_file import FileKeys, load_or_create_signing_key, read_passphrase
+from shared.adapters.keys.file import FileKeys, load_or_create_signing_key, read_passphrase
 from shared.crypto.passphrase import Cost
 from shared.domain.errors import Corrupt, Invalid, LockgateError, Refused, Unavailable
 from tests.builders.storage.room import Killed

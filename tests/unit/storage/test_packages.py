@@ -11,8 +11,8 @@ import pytest
 
 from services.commands.packages.opening import open_package
 from services.storage.domain.records import LogLeaf, RecipientKey
-from services.storage.handlers import recipient_keys
-from services.storage.handlers.recipient_keys import MOST_KEYS
+from services.storage.handlers.releases import recipient_keys
+from services.storage.handlers.releases.recipient_keys import MOST_KEYS
 from services.storage.transparency.log import read_facts
 from shared.crypto.packages import PackageReader
 from shared.crypto.recipients import RecipientSecret, Suite

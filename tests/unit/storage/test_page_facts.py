@@ -9,13 +9,13 @@ from pathlib import Path
 
 import pytest
 
-from services.intake.pages._page_answers import get_answers, make_blueprint
-from shared.adapters import _page_facts_http as questions
-from shared.adapters.service_http import ServiceClient
+from services.intake.pages.page_answers import get_answers, make_blueprint
+from shared.adapters.between_services import page_facts as questions
+from shared.adapters.between_services.client import ServiceClient
 from shared.contracts.inner_wire import ACCESS, RELAYED_RETURNS, RETURNS, SENDER
+from shared.domain.access.policy import Role, Target
 from shared.domain.errors import Invalid, Unavailable
-from shared.domain.policy import Role, Target
-from shared.web.tokens import service_token
+from shared.web.access.tokens import service_token
 from tests.builders.intake.room import MANAGER
 from tests.builders.intake.site import Site as Intake
 from tests.builders.storage.room import Room, service

@@ -12,12 +12,12 @@ import lxml.html
 import pytest
 from PIL import Image, ImageChops
 
-from services.redaction.editions.pdf_writer import PagePdf, Placed
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
 from services.storage.domain.reader_records import IndexSegment, SearchIndex
 from services.storage.domain.records import LogLeaf
 from services.storage.domain.search import Query, citation_in, folded
 from services.storage.handlers.search_index import Indexer
-from services.storage.web.reader import highlights
+from services.storage.web.reader.reading import highlights
 from shared.domain.errors import Refused
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor

@@ -8,11 +8,11 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.text_edition import build_text_edition
+from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.storage.domain.records import Release
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX

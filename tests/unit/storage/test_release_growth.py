@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.storage.web.desk import Desk
-from services.storage.web.packaging import Packaging
+from services.storage.web.downloads.packaging import Packaging
 from shared.adapters.tables import RecordTable
 from tests.builders.storage.releases import active, all_releases, reader
 from tests.builders.storage.room import Room

@@ -13,10 +13,11 @@ from services.storage.domain.records import (
     ReleaseState,
 )
 from services.storage.domain.releases import item_name, receives
-from services.storage.handlers import reading, releases
+from services.storage.handlers.reader import reading
+from services.storage.handlers.releases import lifecycle as releases
+from shared.domain.access.policy import Role, Subject
 from shared.domain.calendar import end_of_day
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused
-from shared.domain.policy import Role, Subject
 from tests.builders.storage.releases import active, all_releases, logged, reader
 from tests.builders.storage.room import ACTOR, Room, context
 

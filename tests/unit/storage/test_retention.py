@@ -16,10 +16,10 @@ from services.storage.domain.records import (
     Release,
     ReleaseState,
 )
-from services.storage.web.retention_desk import RetentionDesk
+from services.storage.web.retention.desk import RetentionDesk
 from shared.crypto.receipts import verify_receipt
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused, Unavailable
-from shared.domain.policy import Role
 from shared.web.problems import problem_of, respond
 from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of, full
 from tests.builders.storage.room import READER, Killed, Room, context, dying_at

@@ -11,9 +11,9 @@ from dataclasses import replace
 import pytest
 
 from services.storage.domain.records import Release, ReleaseState
-from services.storage.handlers.logbook import Line, Question, answer
+from services.storage.handlers.audit.logbook import Line, Question, answer
+from shared.domain.access.policy import Role
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Role
 from shared.sealed.label_roles import seal_roles
 from tests.build_once import SANDBOX
 from tests.builders.storage.reader import Recipient, at_rest, edition_of

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.storage.sealing.case_keys import HELD_KEYS, HELD_SECONDS, Ring
-from shared.adapters.keyring_blobs import BlobKeyring
+from shared.adapters.keyring.blobs import BlobKeyring
 from shared.domain.errors import Corrupt, Refused
 from tests.builders.storage.room import MemoryCopy, root_keys
 

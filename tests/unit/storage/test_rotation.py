@@ -25,10 +25,10 @@ from services.storage.fsck.log import LogKey, verify_rows
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
 from services.storage.maintenance.key_jobs import KeyJobs
-from shared.adapters.blobs_folder import FolderBlobs
-from shared.adapters.keyring_blobs import BlobKeyring
-from shared.adapters.keyring_record import key_place
-from shared.adapters.keys_transit import TransitKeys, TransitPlace
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.keyring.blobs import BlobKeyring
+from shared.adapters.keyring.record import key_place
+from shared.adapters.keys.transit import TransitKeys, TransitPlace
 from shared.crypto.sealed import read_key_id, value_key_id
 from shared.crypto.wrap import case_key_context
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from services.storage.domain.records import CaseKey, UnmovedKey
-from shared.adapters.db import open_engine, scrub, writing
+from shared.adapters.database.engines import open_engine, scrub, writing
 from shared.adapters.migrate import migrate
 from shared.crypto.wrap import case_key_context
 from tests.builders.storage.room import ACTOR, READER, Room, context, root_keys, sqlite_url

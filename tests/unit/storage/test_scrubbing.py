@@ -19,7 +19,7 @@ from services.storage.domain.records import (
 )
 from services.storage.maintenance.scrubbing import ROUND, SAFE_AGE, Scrubber
 from services.storage.transparency.log import read_facts
-from shared.adapters.keyring_record import key_place
+from shared.adapters.keyring.record import key_place
 from shared.adapters.migrate import migrate
 from shared.domain.errors import Invalid, Unavailable
 from shared.observe.metrics import Metrics

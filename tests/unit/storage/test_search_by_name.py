@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from flask.testing import FlaskClient
 
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, LogEntry
 from tests.builders.storage.room import Room, context
 from tests.builders.storage.site import Site, post

@@ -17,12 +17,12 @@ from flask.testing import FlaskClient
 from lxml import html
 
 from services.storage.fsck import public
-from services.storage.handlers import viewings
-from services.storage.handlers.seen import shows
+from services.storage.handlers.audit import viewings
+from services.storage.handlers.audit.seen import shows
 from shared.crypto.receipts import verify_receipt
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Role, Target
 from shared.domain.errors import Invalid, Unavailable
-from shared.domain.policy import Role, Target
 from shared.ports.vault import RELEASE_READ, Actor
 from tests.builders.storage.room import Room, context
 from tests.builders.storage.room import service as made

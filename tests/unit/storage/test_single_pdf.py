@@ -9,13 +9,13 @@ import pypdfium2
 import pytest
 from PIL import Image
 
-from services.commands.demo import files
-from services.commands.demo.cast import register_json
-from services.redaction.editions.pdf_writer import PagePdf, Placed
+from services.commands.demo.stories import files
+from services.commands.demo.stories.cast import register_json
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
 from services.redaction.proof.verify import verify_files
-from services.storage.handlers import download_rules
-from services.storage.web import single_pdf
-from services.storage.web.encrypted_file import EncryptedFile
+from services.storage.handlers.releases import download_rules
+from services.storage.web.downloads import single_pdf
+from services.storage.web.downloads.encrypted_file import EncryptedFile
 from shared.domain.errors import Corrupt
 from tests.builders.storage.reader import Recipient, edition_of, site
 

@@ -20,7 +20,7 @@ from services.storage.fsck.account import account
 from services.storage.fsck.stores import folder_blobs
 from services.storage.fsck.tables import open_tables
 from services.storage.maintenance.key_jobs import KeyJobs
-from shared.adapters.blobs_folder import FolderBlobs
+from shared.adapters.blobs.folder import FolderBlobs
 from shared.crypto.receipts import verify_receipt
 from shared.domain.errors import Conflict, Refused
 from tests.builders.storage.retention import PAGE, REFERENCE, A, B, desk_of

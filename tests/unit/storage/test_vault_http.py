@@ -10,12 +10,12 @@ import requests
 
 from services.storage.bootstrap import build
 from services.storage.domain.records import LogLeaf
-from shared.adapters.vault_http import HttpVault
+from shared.adapters.between_services.vault import HttpVault
 from shared.contracts.vault_wire import BIGGEST_FRAME, error_from_json, frames, unframed
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
 from shared.ports.vault import LogEntry
+from shared.web.access.tokens import service_token
 from shared.web.settings import WebSettings
-from shared.web.tokens import service_token
 from tests.builders.storage.room import ACTOR, ORIGIN, READER, Room, context
 from tests.platform_kit import fake_sign, fake_verify, served
 
@@ -215,7 +215,7 @@ def test_nobody_but_a_service_is_answered(room: Room, url: str, token: str):
     """People, forgeries, tokens for another service and old tokens get nothing."""
     from datetime import timedelta
 
-    from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+    from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
     from tests.builders.storage.room import StillClock
 
     now = int(room.clock.now().timestamp())

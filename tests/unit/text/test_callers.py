@@ -8,20 +8,29 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.intake.domain.letter_names import mark_names, use_labels
 from services.intake.domain.register_people import RegisteredPerson
+from services.intake.domain.requests.letter_names import mark_names, use_labels
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.people.mentions import read_mentions
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import labelled
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import labelled
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine.passage_keys import FilePassages
-from services.redaction.engine.reported_speech import reported
-from services.redaction.engine.retellings import stem_sentences
-from services.redaction.engine.secret_matching import FoldedText, find_words, widen_to_sentence
-from services.redaction.engine.taken_words import Taken, TakenWords, find_taken, index_words
-from services.redaction.handlers.rules.case_terms import widen_to_quotation
+from services.redaction.engine.case_table.taken_words import (
+    Taken,
+    TakenWords,
+    find_taken,
+    index_words,
+)
+from services.redaction.engine.passages.reported_speech import reported
+from services.redaction.engine.second_reading.passage_keys import FilePassages
+from services.redaction.engine.withholding.retellings import stem_sentences
+from services.redaction.engine.withholding.secret_matching import (
+    FoldedText,
+    find_words,
+    widen_to_sentence,
+)
+from services.redaction.handlers.rules.case_table.case_terms import widen_to_quotation
 from services.storage.domain.passages import find_selection
 from services.storage.domain.search import Query
 from shared.text.folding import fold_case, fold_letters

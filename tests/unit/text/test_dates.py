@@ -7,8 +7,8 @@ import pytest
 
 from services.redaction.chronology.when import find_date, read_when
 from services.redaction.detectors.base import detect
-from services.redaction.domain.date_labels import DateLabels
-from services.redaction.domain.register import DateStyle, Register, load_register
+from services.redaction.domain.dates.date_labels import DateLabels
+from services.redaction.domain.register.entries import DateStyle, Register, load_register
 from services.redaction.domain.spans import Category
 from shared.text.date_lists import find_dates, parse_date, read_dates
 from shared.text.dates import PartialDate, read_date

@@ -7,15 +7,15 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain import reading_json
-from services.redaction.domain.file_sentences import split_paragraph
-from services.redaction.domain.policy import labelled
 from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading import serialising
+from services.redaction.domain.recipients.policy import labelled
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.register import Register
-from services.redaction.domain.secret_records import Wording
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.file_sentences import split_paragraph
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine.retellings import Ranking, stem_sentences
+from services.redaction.domain.withholding.secret_records import Wording
+from services.redaction.engine.withholding.retellings import Ranking, stem_sentences
 from services.redaction.handlers.documents.labels import LABELS, open_labels, with_labels
 from services.redaction.handlers.reading.destroyed_files import on_document_deleted
 from tests.builders.redaction.case_table import table
@@ -113,11 +113,11 @@ def test_a_wrong_childs_file_takes_its_earlier_spellings_with_it(table) -> None:
 )
 def test_a_stored_reading_keeps_the_sentences_of_its_release(is_earlier, sentences) -> None:
     """It does so when it is stored again, too."""
-    stored = json.loads(reading_json.to_bytes(paragraphs("Seen in Sept. 2024 at home.")))
+    stored = json.loads(serialising.to_bytes(paragraphs("Seen in Sept. 2024 at home.")))
     if is_earlier:
         del stored["sentences"]
-    reading = reading_json.from_bytes(json.dumps(stored).encode())
-    reading = reading_json.from_bytes(reading_json.to_bytes(reading))
+    reading = serialising.from_bytes(json.dumps(stored).encode())
+    reading = serialising.from_bytes(serialising.to_bytes(reading))
     ranges = split_paragraph(reading, 0, len(reading.text))
     assert [reading.text[start:end] for start, end in ranges] == sentences
 

@@ -12,7 +12,7 @@ import pytest
 
 from services.redaction.detectors.registered.numbers import kind_of
 from services.redaction.domain.spans import Category
-from shared.text._identifier_fields import CategoryName
+from shared.text.identifier_fields import CategoryName
 from shared.text.identifiers import KINDS
 
 # The detectors read the table as they are imported, so the row is added in a process of its own.
@@ -36,10 +36,10 @@ identifiers.KINDS += (
 from services.intake.words import number_called
 from services.redaction.detectors import plugged
 from services.redaction.detectors.base import detect
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
-from shared.domain.audience import Audience
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import Entry, EntryKind, Identifier, Register
+from shared.domain.copies.audience import Audience
 
 child = Entry("Child A", EntryKind.PERSON, names=("Tilly Marsh",), identifiers=(Identifier("ferry", "7319"),))
 register = Register("case-1", (child,))

@@ -11,7 +11,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint, read
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint, read
 from shared.domain.errors import Refused
 from tests.security.matrix import Keyring
 

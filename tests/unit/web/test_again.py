@@ -8,12 +8,12 @@ from functools import partial
 import flask
 import pytest
 
+from shared.domain.access.policy import Action
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Action
 from shared.observe.changes import note_change
 from shared.web import retry
+from shared.web.access.guard import guarded
 from shared.web.app import create_app
-from shared.web.guard import guarded
 from shared.web.settings import WebSettings
 from tests.platform_kit import FakeClock
 from tests.security.matrix import Keyring

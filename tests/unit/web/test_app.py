@@ -11,15 +11,15 @@ import pytest
 import structlog
 from marshmallow import RAISE, Schema, fields
 
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Action, Membership, Role
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.domain.policy import Action, Membership, Role
-from shared.web import assets
-from shared.web.access import Standing
+from shared.web.access.guard import guarded, identity
+from shared.web.access.identity import Standing
+from shared.web.access.tokens import service_token
 from shared.web.app import create_app
-from shared.web.guard import guarded, identity
+from shared.web.pages import assets
 from shared.web.settings import WebSettings
-from shared.web.tokens import service_token
 from tests.builders.access import Access
 from tests.platform_kit import FakeClock
 from tests.security.matrix import Keyring

@@ -13,7 +13,7 @@ from cheroot.makefile import MakeFile
 from hypothesis import given
 from hypothesis import strategies as some
 
-from shared.web.body import ChunkedBody
+from shared.web.server.body import ChunkedBody
 
 END = b"0\r\n\r\n"
 

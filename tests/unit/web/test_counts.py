@@ -5,7 +5,7 @@ import threading
 import pytest
 from limits.storage import MemoryStorage, storage_from_string
 
-from shared.web.counts import COUNTS_URI
+from shared.web.access.counts import COUNTS_URI
 
 
 def count_two_at_once(storage: MemoryStorage) -> int:
@@ -32,6 +32,6 @@ def test_two_requests_at_once_are_both_counted():
 
 
 def test_the_library_alone_fails_one_of_them():
-    """When this does not hold any more, `shared/web/counts.py` can go."""
+    """When this does not hold any more, `shared/web/access/counts.py` can go."""
     with pytest.raises(RuntimeError, match="started once"):
         count_two_at_once(MemoryStorage())

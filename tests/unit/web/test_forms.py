@@ -5,7 +5,7 @@ from __future__ import annotations
 from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import MultiDict
 
-from shared.web.forms import error_list, read_form
+from shared.web.pages.forms import error_list, read_form
 
 
 class Example(Schema):

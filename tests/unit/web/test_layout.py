@@ -1,6 +1,6 @@
 """The layout: what every page has alike is drawn once."""
 
-from shared.web.layout import once
+from shared.web.pages.layout import once
 
 
 def test_a_component_is_drawn_once_for_the_same_parameters():

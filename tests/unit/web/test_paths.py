@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from shared.web.paths import safe_next
+from shared.web.access.paths import safe_next
 
 
 @pytest.mark.parametrize("path", ["/", "/cases", "/cases/c-1?page=2&x=%20", "/a/b-c_d.e~f"])

@@ -7,9 +7,9 @@ import itertools
 import pytest
 
 from shared.contracts.envelope import Event
+from shared.domain.access.policy import Membership, Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Membership, Role
-from shared.web.projection import RECORDS, ProjectedAccess, consumers
+from shared.web.access.projection import RECORDS, ProjectedAccess, consumers
 from tests.platform_kit import START
 
 

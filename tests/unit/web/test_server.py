@@ -11,8 +11,8 @@ from http.client import HTTPConnection
 import flask
 import pytest
 
-from shared.web import server as web_server
-from shared.web.server import make_server
+from shared.web.server import serving as web_server
+from shared.web.server.serving import make_server
 
 
 @pytest.fixture

@@ -16,14 +16,14 @@ from queue import Queue
 import flask
 import pytest
 
-from services.intake.domain.uploads import PART_SIZE
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
-from shared.domain.policy import Action, Role
-from shared.web import server as web_server
+from services.intake.domain.documents.uploads import PART_SIZE
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.policy import Action, Role
+from shared.web.access.guard import guarded
+from shared.web.access.tokens import service_token
 from shared.web.app import create_app
-from shared.web.guard import guarded
+from shared.web.server import serving as web_server
 from shared.web.settings import WebSettings
-from shared.web.tokens import service_token
 from tests.builders.access import Access
 from tests.builders.intake.room import START
 from tests.builders.intake.site import Site

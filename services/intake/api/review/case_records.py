@@ -11,19 +11,19 @@ from marshmallow import Schema, fields
 from services.intake.api import uploads
 from services.intake.api.schemas import Input
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values
-from services.intake.domain.uploads import MAX_SIZE
+from services.intake.domain.documents.uploads import MAX_SIZE
 from services.intake.front import Front, actor
 from services.intake.handlers import case_records, text_checks
 from services.intake.handlers.case_records import Kind
-from services.intake.review.handlers.own_documents import Sending, send_file
+from services.intake.review.handlers.papers.own_documents import Sending, send_file
 from services.intake.review.kinds import declared
-from services.intake.views._changes_seen import require_changes_seen
+from services.intake.views.changes_seen import require_changes_seen
 from services.intake.views.held_texts import find_held_texts
 from services.intake.views.record_cards import Card, cards_of
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
-from shared.web._descriptions import BYTES
-from shared.web.guard import guarded, may, subject
+from shared.web.access.guard import guarded, may, subject
+from shared.web.descriptions import BYTES
 
 _FORMATS = {FieldType.DAY: {"format": "date"}, FieldType.INSTANT: {"format": "date-time"}}
 

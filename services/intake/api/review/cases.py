@@ -11,15 +11,16 @@ from marshmallow import Schema, fields
 
 from services.intake.api import schemas
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockFact
+from services.intake.domain.deadlines.clocks import ClockFact
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
-from services.intake.review.handlers import board, cases
-from services.intake.review.handlers.threshold import check_decides
+from services.intake.review.handlers.overview import board
+from services.intake.review.handlers.start import cases
+from services.intake.review.handlers.start.threshold import check_decides
+from shared.domain.access.policy import Action
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web._descriptions import IDEMPOTENCY_KEY
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
+from shared.web.descriptions import IDEMPOTENCY_KEY
 
 
 class WhichClocksSchema(Schema):

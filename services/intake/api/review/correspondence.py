@@ -10,9 +10,9 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.intake.front import Front
-from services.intake.review.handlers.dispatch import mailings_of
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from services.intake.review.handlers.correspondence.dispatch import mailings_of
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 class DispatchSchema(Schema):

@@ -11,7 +11,7 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.intake.api import schemas
-from services.intake.domain.decisions import (
+from services.intake.domain.decision.decisions import (
     Answer,
     Content,
     DecisionState,
@@ -20,12 +20,14 @@ from services.intake.domain.decisions import (
     unsigned,
 )
 from services.intake.front import Front, actor
-from services.intake.review.handlers import decisions, marks, seating, seats, signing
+from services.intake.review.handlers import seats
+from services.intake.review.handlers.decision import decisions, marks, signing
+from services.intake.review.handlers.team import seating
 from shared.contracts.marks import MAX_MARKS
+from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action
 from shared.ports.retry import commit_with_retry
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
 
 
 class SeatNameSchema(schemas.Input):

@@ -12,12 +12,12 @@ from services.intake.api import schemas, uploads
 from services.intake.api.review.case_records import schema_of
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
-from services.intake.handlers.folders import FileState, list_folder, start_folder_upload
-from services.intake.review.handlers.existing_cases import EXISTING_FIELDS, bring_in_case
+from services.intake.handlers.documents.folders import FileState, list_folder, start_folder_upload
+from services.intake.review.handlers.start.existing_cases import EXISTING_FIELDS, bring_in_case
+from shared.domain.access.policy import Action
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web._descriptions import IDEMPOTENCY_KEY
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
+from shared.web.descriptions import IDEMPOTENCY_KEY
 
 
 class FolderFileSchema(schemas.Input):

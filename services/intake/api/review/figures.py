@@ -10,14 +10,14 @@ from marshmallow import Schema, fields
 from services.intake.api.schemas import Input
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers import figures
-from services.intake.review.handlers.case_timeline import case_timeline
-from services.intake.review.handlers.deadline_calendar import deadline_calendar
-from services.intake.review.handlers.whole_record import whole_record
-from services.intake.review.handlers.yearly_workbook import XLSX, workbook
+from services.intake.review.handlers.figures import counting as figures
+from services.intake.review.handlers.figures.case_timeline import case_timeline
+from services.intake.review.handlers.figures.deadline_calendar import deadline_calendar
+from services.intake.review.handlers.figures.whole_record import whole_record
+from services.intake.review.handlers.figures.yearly_workbook import XLSX, workbook
 from services.intake.review.kinds import declared
-from shared.domain.policy import Action
-from shared.web.guard import guarded, subject
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, subject
 
 _FILE = {"type": "string", "format": "binary"}
 

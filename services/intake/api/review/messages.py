@@ -10,11 +10,13 @@ from marshmallow import Schema, fields
 from services.intake.api.schemas import Input, RequestSchema
 from services.intake.domain.messages import UNANSWERED, Message, MessageState
 from services.intake.front import Front, actor
-from services.intake.review.handlers import agency_questions, answers, board, messages
-from services.intake.review.handlers.agency_questions import QuestionStage
-from shared.domain.policy import Action
+from services.intake.review.handlers.messages import agency_questions, answers
+from services.intake.review.handlers.messages import from_readers as messages
+from services.intake.review.handlers.messages.agency_questions import QuestionStage
+from services.intake.review.handlers.overview import board
+from shared.domain.access.policy import Action
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
 
 
 class NewMessageSchema(Input):

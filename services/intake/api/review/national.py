@@ -14,12 +14,13 @@ from services.intake.domain.cases import Case
 from services.intake.front import Front, actor
 from services.intake.handlers import national
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers import national_opening, pool
-from services.intake.review.handlers.national_links import shared_with
+from services.intake.review.handlers.national_review import opening as national_opening
+from services.intake.review.handlers.national_review import pool
+from services.intake.review.handlers.national_review.links import shared_with
+from shared.domain.access.policy import Action
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web._descriptions import IDEMPOTENCY_KEY
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
+from shared.web.descriptions import IDEMPOTENCY_KEY
 
 
 class PoolReviewerSchema(Schema):

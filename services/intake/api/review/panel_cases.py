@@ -8,9 +8,9 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 
 from services.intake.front import Front
-from services.intake.review.handlers.panel_cases import panel_cases
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from services.intake.review.handlers.panel.panel_cases import panel_cases
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 class PanelCaseSchema(Schema):

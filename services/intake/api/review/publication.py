@@ -7,9 +7,9 @@ from marshmallow import Schema, fields
 
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.publication_state import PublicationState, state_of
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from services.intake.review.handlers.publication.state import PublicationState, state_of
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 class PublicationSchema(Schema):

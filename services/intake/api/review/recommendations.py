@@ -9,11 +9,11 @@ from marshmallow import Schema, fields
 
 from services.intake.api.review.case_records import schema_of
 from services.intake.front import Front, actor
-from services.intake.review.handlers.learning import State
-from services.intake.review.handlers.own_recommendations import one_owned, owned_by
+from services.intake.review.handlers.learning.own_recommendations import one_owned, owned_by
+from services.intake.review.handlers.learning.recommendations_and_themes import State
 from services.intake.review.kinds.learning import OWNERS_FIELDS, report
-from shared.domain.policy import Action
-from shared.web.guard import guarded, subject
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, subject
 
 
 class OwnUpdateSchema(Schema):

@@ -10,10 +10,10 @@ from marshmallow import Schema, fields
 
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import recording
-from services.intake.review.handlers import fact_checks, report_drafts
-from shared.domain.policy import Action
+from services.intake.review.handlers.local_review import fact_checks, report_drafts
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, subject
 from shared.web.downloads import download
-from shared.web.guard import guarded, subject
 
 
 class DraftReplySchema(Schema):

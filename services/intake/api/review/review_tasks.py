@@ -10,8 +10,8 @@ from marshmallow import Schema, fields
 from services.intake.api.schemas import ClockSchema
 from services.intake.front import Front
 from services.intake.views.review_tasks import own_reviews, review_tasks
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 _API_TITLES = {
     "Upload a draft": "Hand in a draft",

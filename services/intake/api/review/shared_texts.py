@@ -9,11 +9,15 @@ from marshmallow import Schema, fields
 
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
-from services.intake.review.handlers.shared_texts import SHARED_TEXTS, TERMS_TEXT, SharedText
-from services.intake.review.handlers.terms import terms_of
+from services.intake.review.handlers.local_review.shared_texts import (
+    SHARED_TEXTS,
+    TERMS_TEXT,
+    SharedText,
+)
+from services.intake.review.handlers.local_review.terms import terms_of
+from shared.domain.access.policy import Action
 from shared.domain.document_names import title_of
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
 
 
 class SharedTextSchema(Schema):

@@ -11,13 +11,13 @@ from marshmallow import Schema, fields, missing
 
 from services.intake.api.review.case_records import schema_of
 from services.intake.front import Front, actor, own_agency
-from services.intake.review.handlers import referrals
-from services.intake.review.handlers.notification_pack import notification_pack
-from services.intake.review.handlers.threshold import thresholds_of
+from services.intake.review.handlers.start import referrals
+from services.intake.review.handlers.start.notification_pack import notification_pack
+from services.intake.review.handlers.start.threshold import thresholds_of
+from shared.domain.access.policy import Action
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web._descriptions import IDEMPOTENCY_KEY
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
+from shared.web.descriptions import IDEMPOTENCY_KEY
 
 
 class ReferralSchema(Schema):

@@ -15,11 +15,11 @@ from services.intake.api.schemas import Input
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.people.pages.guests import address_of
-from services.intake.review.handlers import taking_part
-from services.intake.review.handlers.taking_part import Participant
+from services.intake.review.handlers.family import taking_part
+from services.intake.review.handlers.family.taking_part import Participant
 from services.intake.review.kinds import taking_part as steps
-from shared.domain.policy import Action
-from shared.web.guard import guarded, subject
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, subject
 
 _OWN, _ALL = "/cases/<case>/taking-part", f"/cases/<case>{steps.OVERVIEW}"
 

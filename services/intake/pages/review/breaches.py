@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from flask import Blueprint, render_template
 
-from services.intake.domain.documents import Document
+from services.intake.domain.documents.accepted import Document
 from services.intake.front import Front, actor
-from services.intake.handlers._held_files import list_named_twins
 from services.intake.handlers.breaches import BREACH, OUTCOME, breaches
 from services.intake.handlers.case_records import Recording
-from services.intake.handlers.wrong_files import find_deletion_state
-from services.intake.review.handlers.board import ShownClock
-from shared.domain.policy import Action
-from shared.web.forms import Form
-from shared.web.guard import guarded
+from services.intake.handlers.documents.held_files import list_named_twins
+from services.intake.handlers.documents.wrong_files import find_deletion_state
+from services.intake.review.handlers.overview.board import ShownClock
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
+from shared.web.pages.forms import Form
 
 
 def add(pages: Blueprint, front: Front) -> None:

@@ -17,7 +17,7 @@ from services.intake.domain.case_records import (
     WrongFields,
     check_values,
 )
-from services.intake.domain.uploads import MAX_SIZE
+from services.intake.domain.documents.uploads import MAX_SIZE
 from services.intake.front import Front, actor
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import (
@@ -29,9 +29,9 @@ from services.intake.handlers.case_records import (
     recording,
 )
 from services.intake.pages.multipart import file_parts
-from services.intake.pages.review._record_part import RecordPart
 from services.intake.pages.review.duplicates import needs_comparing, render_comparison
-from services.intake.pages.review.task_list import first_open
+from services.intake.pages.review.overview.task_list import first_open
+from services.intake.pages.review.record_part import RecordPart
 from services.intake.pages.times import (
     PARTS,
     TypedWrongError,
@@ -40,16 +40,16 @@ from services.intake.pages.times import (
     typed_day_or_instant,
     typed_instant,
 )
-from services.intake.review.handlers.own_documents import Sending, send_file
+from services.intake.review.handlers.papers.own_documents import Sending, send_file
 from services.intake.review.handlers.record_words import answer_in_words
 from services.intake.review.kinds import declared
-from services.intake.views._changes_seen import has_seen_changes, require_changes_seen
+from services.intake.views.changes_seen import has_seen_changes, require_changes_seen
 from services.intake.views.record_cards import Card, cards_of, held_back
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import is_day_only
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action, Role, Target
-from shared.web.forms import Form
-from shared.web.guard import guarded, may, subject
+from shared.web.access.guard import guarded, may, subject
+from shared.web.pages.forms import Form
 
 
 def add(pages: Blueprint, front: Front) -> None:

@@ -6,8 +6,8 @@ from flask import Blueprint, get_flashed_messages, redirect
 from werkzeug.wrappers import Response
 
 from services.intake.front import Front
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 
 
 def add(pages: Blueprint, front: Front) -> None:

@@ -9,16 +9,16 @@ from datetime import date
 from flask import render_template
 
 from services.intake.domain.case_records import Values
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Recording, check_open
 from services.intake.handlers.deadlines import timeline
-from services.intake.review.handlers.case_details import (
+from services.intake.review.handlers.start.case_details import (
     CaseDetails,
     _is_same_child,
     describe_person,
     load_case_details,
 )
-from services.intake.review.handlers.referrals import DUPLICATE
+from services.intake.review.handlers.start.referrals import DUPLICATE
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,16 +9,19 @@ from flask import Blueprint, flash, redirect, render_template, request
 from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import open_case_record
-from services.intake.handlers.naming import names_of
-from services.intake.review.handlers import information_answers as answers
-from services.intake.review.handlers.board import ShownClock
-from services.intake.review.handlers.information_requests import InformationRequest, list_requests
+from services.intake.handlers.documents.naming import names_of
+from services.intake.review.handlers.information_requests import answers
+from services.intake.review.handlers.information_requests.on_record import (
+    InformationRequest,
+    list_requests,
+)
+from services.intake.review.handlers.overview.board import ShownClock
 from services.intake.review.kinds.health_opinions import HEALTH_OPINION, list_shown_fields
 from services.intake.review.kinds.information_requests import KINDS
 from services.intake.views.own_documents import shown
+from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
 
 _HERE = "/cases/<case>/information-requests"
 

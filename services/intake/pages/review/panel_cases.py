@@ -5,10 +5,10 @@ from __future__ import annotations
 from flask import Blueprint, render_template
 
 from services.intake.front import Front
-from services.intake.review.handlers.panel_cases import panel_cases
-from shared.domain.policy import Action
-from shared.web.guard import guarded
-from shared.web.paging import page_number, pagination
+from services.intake.review.handlers.panel.panel_cases import panel_cases
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
+from shared.web.pages.paging import page_number, pagination
 
 ROWS = 50
 

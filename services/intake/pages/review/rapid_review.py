@@ -8,35 +8,40 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.case_records import WrongFields
-from services.intake.domain.decisions import DecisionState
+from services.intake.domain.decision.decisions import DecisionState
+from services.intake.domain.documents.uploads import MAX_SIZE
 from services.intake.domain.drafts import fingerprint
-from services.intake.domain.sections import EQUALITY, SAFETY
-from services.intake.domain.uploads import MAX_SIZE
+from services.intake.domain.rapid_review.sections import EQUALITY, SAFETY
 from services.intake.front import Front
 from services.intake.handlers.case_records import Recording, holding
-from services.intake.handlers.listing import LATELY, select_refused, shown_uploads
-from services.intake.handlers.uploads import FILE_NAME
+from services.intake.handlers.documents.listing import LATELY, select_refused, shown_uploads
+from services.intake.handlers.documents.uploads import FILE_NAME
 from services.intake.pages.multipart import file_parts
-from services.intake.pages.review.drafts import (
+from services.intake.pages.review.papers.drafts import (
     render,
     render_parts,
     save,
     save_parts,
     writing,
 )
-from services.intake.review.handlers import own_documents, rapid_review, word_drafts
-from services.intake.review.handlers.decisions import current_decision
-from services.intake.review.handlers.drafts import Part
-from services.intake.review.handlers.own_documents import Sending, sent_of
-from services.intake.review.handlers.starting_text import list_typed_details, offer_sections
-from services.intake.review.handlers.word_files import fingerprint_of
+from services.intake.review.handlers.decision.decisions import current_decision
+from services.intake.review.handlers.papers import own_documents
+from services.intake.review.handlers.papers.drafts import Part
+from services.intake.review.handlers.papers.own_documents import Sending, sent_of
+from services.intake.review.handlers.papers.word_files import fingerprint_of
+from services.intake.review.handlers.rapid_review import word_drafts
+from services.intake.review.handlers.rapid_review import writing as rapid_review
+from services.intake.review.handlers.rapid_review.starting_text import (
+    list_typed_details,
+    offer_sections,
+)
 from services.intake.views.own_documents import shown
+from shared.domain.access.policy import Action
 from shared.domain.document_names import OTHER_PAPER, RAPID_REVIEW
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Action
-from shared.web.forms import Form
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
+from shared.web.pages.forms import Form
 
 _HERE = "/cases/<case>/rapid-review"
 _RECEIVED = "Received. The checks take a moment: reload this page to see how they went."

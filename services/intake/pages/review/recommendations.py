@@ -9,12 +9,12 @@ from flask import Blueprint, flash, redirect, render_template
 from services.intake.domain.case_records import WrongFields
 from services.intake.front import Front, actor
 from services.intake.pages.review.case_records import sent_as_typed
-from services.intake.review.handlers.own_recommendations import one_owned, owned_by
+from services.intake.review.handlers.learning.own_recommendations import one_owned, owned_by
 from services.intake.review.kinds.learning import OWNERS_FIELDS, STATE, report
+from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict
-from shared.domain.policy import Action
-from shared.web.forms import Form
-from shared.web.guard import guarded, subject
+from shared.web.access.guard import guarded, subject
+from shared.web.pages.forms import Form
 
 
 def add(pages: Blueprint, front: Front) -> None:

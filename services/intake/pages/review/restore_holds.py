@@ -9,11 +9,11 @@ from services.intake.front import Front, actor
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.restore_decisions import decide_holds
 from services.intake.views.restore_holds import describe_own_holds
+from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict
 from shared.domain.ids import is_id
-from shared.domain.policy import Action
-from shared.web.forms import Form
-from shared.web.guard import guarded
+from shared.web.access.guard import guarded
+from shared.web.pages.forms import Form
 
 _PAGE = "/after-restore"
 

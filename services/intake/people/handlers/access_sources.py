@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.documents import ReleaseNote
+from services.intake.domain.documents.accepted import ReleaseNote
 from services.intake.people.guest import Guest
 from services.intake.people.records import Person
 from services.intake.people.relatives import Advocate
-from shared.domain import derived_access
-from shared.domain.audience import AudienceKind
-from shared.domain.derived_access import Access
-from shared.domain.policy import Membership, Role
+from shared.domain.access import derived_access
+from shared.domain.access.derived_access import Access
+from shared.domain.access.policy import Membership, Role
+from shared.domain.copies.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.records.restore_holds import RestoreHold, is_person_held
 

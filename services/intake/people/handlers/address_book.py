@@ -9,12 +9,12 @@ from dataclasses import asdict, dataclass, replace
 from services.intake.people import domain
 from services.intake.people.guest import clean_mobile
 from services.intake.people.handlers.guest_links import Details
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyContact, Person
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Facts, LogEntry
 

@@ -8,19 +8,19 @@ from datetime import datetime, timedelta
 
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
-from services.intake.people.handlers import changes
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.people.handlers.account_changes import changes
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.hashing import DirectoryKey, fresh_secret
 from services.intake.people.records import Agency, ApiToken, Person
-from shared.domain.access_tokens import EVERYBODY, FRONT_DESK, AccessClaims, TokenKind
+from shared.domain.access.access_tokens import EVERYBODY, FRONT_DESK, AccessClaims, TokenKind
+from shared.domain.access.policy import Role
 from shared.domain.errors import Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
-from shared.web.access import API_TOKEN_PREFIX
-from shared.web.tokens import ACCESS_LIFE
+from shared.web.access.identity import API_TOKEN_PREFIX
+from shared.web.access.tokens import ACCESS_LIFE
 
 _LABEL = "api-token-label"
 _NOTED_EVERY = timedelta(minutes=1)

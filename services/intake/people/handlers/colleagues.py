@@ -10,14 +10,15 @@ from dataclasses import replace
 
 from services.intake.notices import send_notice
 from services.intake.people import domain
-from services.intake.people.handlers import agreements, changes, directory, links
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes import agreements, changes, links
 from services.intake.people.handlers.directory import PersonView
 from services.intake.people.hashing import fresh_secret
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership, Change, Invitation, Person, Session
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

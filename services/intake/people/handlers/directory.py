@@ -11,19 +11,11 @@ from services.intake.domain.register_people import check_family_label
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import (
-    agreements,
-    api_tokens,
-    changes,
-    guests,
-    links,
-    reviewer_tokens,
-    sessions,
-    team_leavers,
-    throttle,
-)
+from services.intake.people.handlers import api_tokens, guests, reviewer_tokens, team_leavers
+from services.intake.people.handlers.account_changes import agreements, changes, links
 from services.intake.people.handlers.reviewer_tokens import Ending
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.people.handlers.signing_in import sessions, throttle
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.hashing import DirectoryKey, Passwords, fresh_secret
 from services.intake.people.records import (
     Agency,
@@ -35,9 +27,9 @@ from services.intake.people.records import (
 )
 from services.intake.people.relatives import Advocate
 from services.intake.register_labels import labels_of
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

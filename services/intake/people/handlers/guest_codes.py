@@ -9,13 +9,14 @@ from services.intake.log_entries import log_made_again
 from services.intake.notices import send_notice
 from services.intake.people.domain import MAX_FAILURES, network_of
 from services.intake.people.guest import ASKING_LIMITS, MOST_WRONG, Guest
-from services.intake.people.handlers import access_sources, guest_links, guests, sessions, throttle
-from services.intake.people.handlers.sessions import SignedIn
+from services.intake.people.handlers import access_sources, guest_links, guests
+from services.intake.people.handlers.signing_in import sessions, throttle
+from services.intake.people.handlers.signing_in.sessions import SignedIn
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
-from shared.domain import one_time_codes
+from shared.domain.access import one_time_codes
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, LockgateError, Refused
-from shared.domain.policy import Role
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -5,17 +5,19 @@ from __future__ import annotations
 from dataclasses import dataclass, replace
 from datetime import date
 
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.notices import send_notice
 from services.intake.people import domain
 from services.intake.people.guest import Guest, clean_mobile, link_life
-from services.intake.people.handlers import changes, directory, guests, sessions
+from services.intake.people.handlers import directory, guests
+from services.intake.people.handlers.account_changes import changes
+from services.intake.people.handlers.signing_in import sessions
 from services.intake.people.hashing import fresh_secret
 from services.intake.people.ports import Desk
 from services.intake.people.records import Change, Person
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from services.intake.people.guest import Guest
 from services.intake.people.handlers import directory, guest_links, guests
-from services.intake.people.handlers.sign_in import DIRECTORY
+from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
 from services.intake.people.relatives import Advocate

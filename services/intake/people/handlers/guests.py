@@ -7,7 +7,7 @@ from datetime import datetime
 
 from services.intake.log_entries import log_made_again
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import sessions
+from services.intake.people.handlers.signing_in import sessions
 from services.intake.people.records import Person
 from shared.domain.errors import Conflict
 from shared.ports.clock import Clock

@@ -14,17 +14,18 @@ from typing import Any
 
 from services.intake.log_entries import log_made_again
 from services.intake.people import domain
-from services.intake.people.handlers import access_sources, changes
+from services.intake.people.handlers import access_sources
+from services.intake.people.handlers.account_changes import changes
 from services.intake.people.hashing import DirectoryKey, fresh_secret
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership, Person, ReviewerToken
 from shared.contracts.envelope import Event
-from shared.domain.audience import AudienceKind
+from shared.domain.access.policy import Membership, Role
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
-from shared.domain.policy import Membership, Role
-from shared.ports._reviewer_tokens import PREFIX, TokenHolder
 from shared.ports.retry import commit_with_retry
+from shared.ports.reviewer_tokens import PREFIX, TokenHolder
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

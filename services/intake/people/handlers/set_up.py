@@ -9,11 +9,11 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.intake.domain.decisions import Seat
+from services.intake.domain.decision.decisions import Seat
 from services.intake.people.handlers import team_leavers
 from services.intake.people.handlers.directory import PersonView
 from services.intake.people.records import Agency, AgencyContact, CaseMembership, Person
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
 _TEAM = {Role.REDACTION_OFFICER: 1, Role.REDACTION_APPROVER: 1, Role.SIGNATORY: len(Seat)}

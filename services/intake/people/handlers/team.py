@@ -7,11 +7,12 @@ from dataclasses import replace
 from itertools import combinations
 
 from services.intake.log_entries import log_made_again
-from services.intake.people.handlers import changes, team_leavers
+from services.intake.people.handlers import team_leavers
+from services.intake.people.handlers.account_changes import changes
 from services.intake.people.records import CaseMembership, Person
 from services.intake.people.team import FormerMember, TeamMember
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict
-from shared.domain.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault

@@ -7,10 +7,10 @@ from dataclasses import replace
 from enum import StrEnum
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.facts import ClockFact, FactKind, Timeline
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.people.records import CaseMembership, Person
 from services.intake.people.team import TeamMember
-from shared.domain.access_tokens import FRONT_DESK
+from shared.domain.access.access_tokens import FRONT_DESK
 from shared.ports.unit_of_work import UnitOfWork
 
 

@@ -8,15 +8,16 @@ from typing import Any, cast
 from flask import Blueprint, Response, flash, make_response, redirect, render_template
 from marshmallow import Schema
 
-from services.intake.people.handlers import directory, sessions
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in import sessions
 from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.ports import Desk
 from services.intake.people.records import Session
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.errors import Invalid, Refused
-from shared.domain.policy import Action, Role, Target
-from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, identity
-from shared.web.layout import first_page
+from shared.web.access.guard import TargetOf, guarded, identity
+from shared.web.pages.forms import Form, read_form
+from shared.web.pages.layout import first_page
 
 
 class _ChangePassword(Schema):

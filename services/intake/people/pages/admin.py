@@ -9,21 +9,23 @@ from flask import Blueprint, Response, flash, make_response, redirect, render_te
 from marshmallow import Schema, fields, validate
 
 from services.intake.people import domain
-from services.intake.people.handlers import agreements, api_tokens, directory, links, sessions
+from services.intake.people.handlers import api_tokens, directory
+from services.intake.people.handlers.account_changes import agreements, links
 from services.intake.people.handlers.api_tokens import TokenView
 from services.intake.people.handlers.set_up import list_administrator_steps
-from services.intake.people.pages._token_forms import answer_repeated_form, read_form_key
+from services.intake.people.handlers.signing_in import sessions
 from services.intake.people.pages.agencies import add_agency_routes
 from services.intake.people.pages.labels import ROLES, SCOPES
+from services.intake.people.pages.token_forms import answer_repeated_form, read_form_key
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, ApiToken
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.errors import Conflict, Invalid, LockgateError
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role, Target
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, identity
+from shared.web.access.guard import TargetOf, guarded, identity
+from shared.web.pages.forms import Form, read_form
 
 
 def _text(empty: str = "") -> fields.String:

@@ -14,10 +14,10 @@ from services.intake.people.handlers.guest_links import Details
 from services.intake.people.pages.labels import AGENCY_KINDS
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, AgencyContact, AgencyKind
+from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Unavailable
-from shared.domain.policy import Action, Target
-from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, may, subject
+from shared.web.access.guard import TargetOf, guarded, may, subject
+from shared.web.pages.forms import Form, read_form
 
 _MAX_IMPORT = 2 << 20
 _TWIN = "An agency with this name already exists"

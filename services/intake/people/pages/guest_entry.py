@@ -10,12 +10,12 @@ from services.intake.people.guest import Guest
 from services.intake.people.handlers import guest_codes, guest_links
 from services.intake.people.pages.session import LINK_AGAIN, go
 from services.intake.people.ports import Desk
+from shared.domain.access.one_time_codes import LIFE
+from shared.domain.access.policy import Action
 from shared.domain.errors import Refused
-from shared.domain.one_time_codes import LIFE
-from shared.domain.policy import Action
-from shared.web.forms import Form
-from shared.web.guard import guarded, subject
-from shared.web.tokens import SESSION_PATH, access_cookie, put_cookie, session_cookie
+from shared.web.access.guard import guarded, subject
+from shared.web.access.tokens import SESSION_PATH, access_cookie, put_cookie, session_cookie
+from shared.web.pages.forms import Form
 
 MINUTES = LIFE // timedelta(minutes=1)
 _LINK = f"{guest_links.PATH}/<secret>"

@@ -17,13 +17,13 @@ from services.intake.people.pages.session import go
 from services.intake.people.ports import Desk
 from services.intake.people.records import Agency, CaseMembership
 from services.intake.people.relatives import Advocate, EmailChoice
-from shared.domain.audience import Audience
+from shared.domain.access.one_time_codes import spaced
+from shared.domain.access.policy import Action, Target
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.one_time_codes import spaced
-from shared.domain.policy import Action, Target
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.forms import Form
-from shared.web.guard import TargetOf, guarded, subject
+from shared.web.access.guard import TargetOf, guarded, subject
+from shared.web.pages.forms import Form
 
 _GUEST = "/cases/<case>/guests/<guest>"
 

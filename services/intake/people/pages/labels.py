@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.intake.people.domain import CASE_ROLES, TOKEN_SCOPES
 from services.intake.people.records import AgencyKind, Change
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 
 ROLES: list[tuple[str, str]] = [
     (Role.AGENCY_OFFICER.value, "Agency records officer"),

@@ -9,19 +9,21 @@ from flask import Blueprint, Response, flash, make_response, redirect, render_te
 from marshmallow import Schema
 
 from services.intake.people import domain
-from services.intake.people.handlers import agreements, changes, directory, links, sign_in
-from services.intake.people.handlers.overview import SHOWN_FOR, overview
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes import agreements, changes, links
+from services.intake.people.handlers.account_changes.overview import SHOWN_FOR, overview
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.pages.labels import CHANGES, ROLES
 from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership, Invitation, Person
 from services.intake.people.team import TeamMember
+from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Refused
-from shared.domain.policy import Action, Target
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork
-from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, subject
+from shared.web.access.guard import TargetOf, guarded, subject
+from shared.web.pages.forms import Form, read_form
 
 CHANGES_PAGE = "/account/changes"
 

@@ -9,14 +9,14 @@ from flask import Blueprint, Response, flash, make_response, redirect
 from marshmallow import Schema, fields, validate
 
 from services.intake.people.handlers import colleagues, directory
-from services.intake.people.pages._case_people import render_people
+from services.intake.people.pages.case_people import render_people
 from services.intake.people.pages.guests import case_of
 from services.intake.people.ports import Desk
 from services.intake.people.records import CaseMembership
+from shared.domain.access.policy import Action, Role, Target
 from shared.domain.errors import Conflict, Invalid
-from shared.domain.policy import Action, Role, Target
-from shared.web.forms import Form, read_form
-from shared.web.guard import TargetOf, guarded, identity
+from shared.web.access.guard import TargetOf, guarded, identity
+from shared.web.pages.forms import Form, read_form
 
 __all__ = ["blueprint", "case_of", "case_of_membership", "check_who"]
 

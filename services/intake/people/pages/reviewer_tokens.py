@@ -9,18 +9,19 @@ from flask import Blueprint, Response, flash, make_response, redirect, render_te
 from marshmallow import Schema, fields, validate
 
 from services.intake.domain.cases import Case
-from services.intake.people.handlers import directory, reviewer_tokens, sign_in
+from services.intake.people.handlers import directory, reviewer_tokens
 from services.intake.people.handlers.reviewer_tokens import DAYS_MESSAGE, LONGEST_DAYS, Ending
-from services.intake.people.pages._token_forms import answer_repeated_form, read_form_key
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.pages.secret_fields import make_secret_field
+from services.intake.people.pages.token_forms import answer_repeated_form, read_form_key
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person, ReviewerToken
+from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Refused
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Target
 from shared.ports.retry import commit_with_retry
-from shared.web.forms import Form, read_form
-from shared.web.guard import guarded, may, require, subject
+from shared.web.access.guard import guarded, may, require, subject
+from shared.web.pages.forms import Form, read_form
 
 _PAGE = "/account/tokens"
 _USUAL_DAYS = 28

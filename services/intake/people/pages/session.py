@@ -7,13 +7,13 @@ from urllib.parse import quote
 
 from flask import Blueprint, Response, redirect, render_template, request, session
 
-from services.intake.people.handlers import sessions
+from services.intake.people.handlers.signing_in import sessions
 from services.intake.people.ports import Desk
+from shared.domain.access.policy import Action
 from shared.domain.errors import Refused
-from shared.domain.policy import Action
-from shared.web.guard import guarded
-from shared.web.paths import SIGN_IN, safe_next
-from shared.web.tokens import (
+from shared.web.access.guard import guarded
+from shared.web.access.paths import SIGN_IN, safe_next
+from shared.web.access.tokens import (
     SESSION_PATH,
     access_cookie,
     drop_cookie,

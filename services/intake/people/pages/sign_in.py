@@ -13,19 +13,20 @@ from flask import (
 from marshmallow import Schema, fields, validate
 
 from services.intake.people import domain
-from services.intake.people.handlers import agreements, directory, sign_in
-from services.intake.people.handlers.sessions import SignedIn
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.account_changes import agreements
+from services.intake.people.handlers.signing_in import sign_in
+from services.intake.people.handlers.signing_in.sessions import SignedIn
 from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.pages.session import go
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
+from shared.domain.access.policy import Action
 from shared.domain.errors import Conflict, Invalid, LockgateError, Refused
-from shared.domain.policy import Action
 from shared.ports.retry import commit_with_retry
-from shared.web.forms import Form, read_form
-from shared.web.guard import guarded, identity
-from shared.web.paths import SIGN_IN, safe_next
-from shared.web.tokens import (
+from shared.web.access.guard import guarded, identity
+from shared.web.access.paths import SIGN_IN, safe_next
+from shared.web.access.tokens import (
     DEVICE_PATH,
     SESSION_PATH,
     access_cookie,
@@ -33,6 +34,7 @@ from shared.web.tokens import (
     put_cookie,
     session_cookie,
 )
+from shared.web.pages.forms import Form, read_form
 
 PROVEN_FOR = 600
 """Seconds between password and code."""

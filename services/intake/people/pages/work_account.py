@@ -15,7 +15,8 @@ from urllib.parse import urlencode
 from flask import Blueprint, Response, flash, make_response, render_template, request, session
 from marshmallow import Schema
 
-from services.intake.people.handlers import directory, sign_in, work_accounts
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in import sign_in, work_accounts
 from services.intake.people.pages.secret_fields import make_secret_field
 from services.intake.people.pages.session import go
 from services.intake.people.pages.sign_in import (
@@ -26,14 +27,14 @@ from services.intake.people.pages.sign_in import (
 )
 from services.intake.people.ports import Desk
 from services.intake.people.records import Person
+from shared.domain.access.oauth_errors import CLIENT_REFUSED, translate_oauth_error
+from shared.domain.access.policy import Action
 from shared.domain.errors import Refused, Unavailable
-from shared.domain.oauth_errors import CLIENT_REFUSED, translate_oauth_error
-from shared.domain.policy import Action
 from shared.observe.log import logger
 from shared.ports.identity_provider import IdentityProvider
-from shared.web.forms import Form, read_form
-from shared.web.guard import guarded, subject
-from shared.web.paths import SIGN_IN, safe_next, with_next
+from shared.web.access.guard import guarded, subject
+from shared.web.access.paths import SIGN_IN, safe_next, with_next
+from shared.web.pages.forms import Form, read_form
 
 START = f"{SIGN_IN}/work"
 RETURN = f"{START}/return"

@@ -9,11 +9,11 @@ from services.intake.domain.text_checks import SecretsNote
 from services.intake.handlers import register_people, text_checks
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.notices import send_notice
-from services.intake.review.handlers.answers import ask_for_check
-from services.intake.review.handlers.completing import settle_cover
-from services.intake.review.handlers.messages import log_step
+from services.intake.review.handlers.decision.completing import settle_cover
+from services.intake.review.handlers.messages.answers import ask_for_check
+from services.intake.review.handlers.messages.from_readers import log_step
 from shared.contracts.envelope import Event
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from services.intake.domain._history import CaseStep, was_done
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.documents import EditionNote, OwnDocument
-from services.intake.domain.earlier_steps import CONFIRMATION
-from services.intake.domain.facts import ClockFact, FactKind, drop_taken_back
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, drop_taken_back
+from services.intake.domain.deadlines.history import CaseStep, was_done
+from services.intake.domain.documents.accepted import EditionNote, OwnDocument
+from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.handlers.case_records import holding
 from services.intake.handlers.deadlines import timeline
 from services.intake.review.handlers import proceedings
-from shared.domain.audience import AudienceKind
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import REQUEST_ANSWER
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork

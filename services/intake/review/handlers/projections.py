@@ -7,9 +7,9 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.domain.cases import NOTHING_DUE, Case, CaseState
-from services.intake.domain.clocks import ClockFact, FactKind
-from services.intake.domain.decisions import Decision
-from services.intake.domain.documents import (
+from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.decision.decisions import Decision
+from services.intake.domain.documents.accepted import (
     DeliveryNote,
     Document,
     DocumentProgress,
@@ -25,21 +25,21 @@ from services.intake.handlers.answering import list_senders
 from services.intake.handlers.desk import Desk
 from services.intake.notices import send_notice
 from services.intake.people.guest import Guest
-from services.intake.people.handlers.changes import tell
+from services.intake.people.handlers.account_changes.changes import tell
 from services.intake.people.handlers.guests import erase_guest
 from services.intake.people.records import Person
-from services.intake.review.handlers.decisions import (
+from services.intake.review.handlers.decision.decisions import (
     decision_blocked,
     decision_cleared,
     on_document_proved,
 )
-from services.intake.review.handlers.marks import on_text_checked
-from services.intake.review.handlers.panel import keep_report, settle_receipt
-from services.intake.review.handlers.signing import dissent_blocked, dissent_cleared
+from services.intake.review.handlers.decision.marks import on_text_checked
+from services.intake.review.handlers.decision.signing import dissent_blocked, dissent_cleared
+from services.intake.review.handlers.panel.pack_sent import keep_report, settle_receipt
 from shared.contracts.envelope import Event
-from shared.domain._closing_reasons import IN_WORDS
+from shared.domain.access.policy import Role
+from shared.domain.copies.closing_reasons import IN_WORDS
 from shared.domain.errors import Unavailable
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.records.newest import keep_newest
 

@@ -7,7 +7,7 @@ from typing import Any
 
 from services.intake.domain.case_records import Field, FieldType
 from shared.domain.calendar import is_day_only
-from shared.web.layout import uk_date, uk_time
+from shared.web.pages.layout import uk_date, uk_time
 
 
 def answer_in_words(field: Field, value: Any) -> str:

@@ -7,10 +7,12 @@ from collections.abc import Mapping
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.restore_holds import lift_hold
 from services.intake.people.guest import Guest
-from services.intake.people.handlers import directory, guests, sessions
-from services.intake.review.handlers import pool, publication
+from services.intake.people.handlers import directory, guests
+from services.intake.people.handlers.signing_in import sessions
+from services.intake.review.handlers.national_review import pool
+from services.intake.review.handlers.publication import publishing as publication
+from shared.domain.access.policy import Role
 from shared.domain.errors import Conflict
-from shared.domain.policy import Role
 from shared.records.restore_holds import ENDED_AFTER_RESTORE, HoldKind, RestoreHold
 
 

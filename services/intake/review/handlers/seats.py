@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 
-from services.intake.domain.decisions import (
+from services.intake.domain.decision.decisions import (
     Appointment,
     CaseSeat,
     Decision,

@@ -1,4 +1,8 @@
-"""The kinds of record. Each module here declares some in ``KINDS``; nothing else lists them."""
+"""The kinds of record: each is a form, from which a page, an API route and a log entry follow.
+
+Each module here declares some in ``KINDS``; nothing else lists them. Start with ``contact.py``, a
+small one.
+"""
 
 from __future__ import annotations
 

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from services.intake.handlers._held_files import HELD_FILE
 from services.intake.handlers.breaches import BREACH, OUTCOME
-from services.intake.handlers.wrong_files import DELETION
+from services.intake.handlers.documents.held_files import HELD_FILE
+from services.intake.handlers.documents.wrong_files import DELETION
 
 KINDS = (BREACH, OUTCOME, DELETION, HELD_FILE)

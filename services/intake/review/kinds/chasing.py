@@ -11,13 +11,13 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.answering import officers_for
-from services.intake.handlers.awaited import is_awaited
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import return_clock
+from services.intake.handlers.requests.awaited import is_awaited
 from services.intake.notices import send_notice
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 
 
 def _closed(at: Recording) -> str:

@@ -7,7 +7,7 @@ import re
 from services.intake.domain.case_records import CaseRecord, Field, Values, WrongFields
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, Recording
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 from shared.domain.typed_text import FAMILY_TELEPHONE
 
 _NUMBER = re.compile(r"\+?(?:[ ()-]{0,2}[0-9]){10,15}")

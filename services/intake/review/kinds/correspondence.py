@@ -13,20 +13,25 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockCode
+from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.dispatch import UNSENT, Dispatch, DispatchState
-from services.intake.domain.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding
 from services.intake.handlers.deadlines import clocks_of, timeline
 from services.intake.review.handlers import proceedings
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.dispatch import call_off, dispatch, stand, went_another_way
+from services.intake.review.handlers.correspondence.dispatch import (
+    call_off,
+    dispatch,
+    stand,
+    went_another_way,
+)
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
 from services.intake.review.handlers.proceedings import BOTH, FAMILY, NOTHING, PUBLICATION
-from services.intake.review.handlers.publication import stop_unsent_copy
-from shared.domain.bodies import Body
+from services.intake.review.handlers.publication.publishing import stop_unsent_copy
+from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import add_months, local_date
-from shared.domain.policy import Action, Role
+from shared.domain.organisations.bodies import Body
 
 _DELAY = "delay-notice"
 _MONTHS_TO_THE_NEXT = 3

@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.deadlines import load_facts
-from services.intake.review.handlers.commissioned import not_commissioned
-from shared.domain.policy import Action
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from shared.domain.access.policy import Action
 
 _NAME = "decided-earlier"
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.intake.domain.case_records import Field, FieldType, Values
-from services.intake.domain.earlier_steps import CONFIRMATION
+from services.intake.domain.start.earlier_steps import CONFIRMATION
 from services.intake.handlers.case_records import Kind, Recording
-from services.intake.review.handlers.existing_cases import EARLIER_STEPS
 from services.intake.review.handlers.holds import find_unconfirmed_decision
-from services.intake.review.handlers.partners import speakers
+from services.intake.review.handlers.start.existing_cases import EARLIER_STEPS
+from services.intake.review.handlers.start.partners import speakers
+from shared.domain.access.policy import Action
 from shared.domain.calendar import in_words
-from shared.domain.policy import Action
 
 _DECISION = Field(
     "decision",

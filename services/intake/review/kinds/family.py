@@ -7,8 +7,8 @@ from datetime import date
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
 from services.intake.handlers.case_records import Kind, Notice, Recording
-from services.intake.review.handlers.family import NOT_TOLD, relatives_of
-from shared.domain.policy import Action, Role
+from services.intake.review.handlers.family.letters import NOT_TOLD, relatives_of
+from shared.domain.access.policy import Action, Role
 
 _FAMILY = "family"
 _WHO = Field(

@@ -8,34 +8,34 @@ from functools import partial
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.clocks import ClockCode, ClockState, ClockView, is_over
-from services.intake.domain.facts import WITH_THE_PANEL, FactKind
-from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState, ClockView, is_over
+from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import (
     all_clocks_of,
     timeline,
 )
 from services.intake.handlers.doubted_children import list_handed_children
-from services.intake.review.handlers._duplicate_referrals import (
-    DUPLICATE_REFERRAL,
-    hand_over_referral,
-)
-from services.intake.review.handlers.handed_dates import hand_over_dates
-from services.intake.review.handlers.handed_over import (
+from services.intake.review.handlers.duplicates.handed_dates import hand_over_dates
+from services.intake.review.handlers.duplicates.handed_over import (
     HANDED_OVER,
     HANDED_OVER_ANSWER,
     drop_open_questions,
 )
-from services.intake.review.handlers.referrals import (
+from services.intake.review.handlers.duplicates.referrals import (
+    DUPLICATE_REFERRAL,
+    hand_over_referral,
+)
+from services.intake.review.handlers.duplicates.reopening import REFERRAL_TAKEN_BACK
+from services.intake.review.handlers.start.referrals import (
     DUPLICATE,
     PASSED_ON,
     find_closed_as,
     tell_referrer,
 )
-from services.intake.review.handlers.reopened_duplicates import REFERRAL_TAKEN_BACK
+from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, local_date
-from shared.domain.policy import Action, Role
 
 _F = FactKind
 _DUTIES = (ClockCode.C1, ClockCode.C3, ClockCode.C5)

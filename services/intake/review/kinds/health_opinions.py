@@ -5,15 +5,21 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.intake.domain.case_records import Field, FieldType
-from services.intake.domain.documents import Document, DocumentName, DocumentState
+from services.intake.domain.documents.accepted import Document, DocumentName, DocumentState
 from services.intake.handlers.case_records import TO, Kind, Recording
-from services.intake.handlers.naming import names_of
-from services.intake.review.handlers.health_opinions import AWAITED, HARM, KNOWN, NO_HARM, OPINION
-from services.intake.review.handlers.information_requesters import announce_case
-from services.intake.review.handlers.information_requests import list_requests
+from services.intake.handlers.documents.naming import names_of
+from services.intake.review.handlers.information_requests.health_opinions import (
+    AWAITED,
+    HARM,
+    KNOWN,
+    NO_HARM,
+    OPINION,
+)
+from services.intake.review.handlers.information_requests.on_record import list_requests
+from services.intake.review.handlers.information_requests.requesters import announce_case
+from shared.domain.access.policy import Action
+from shared.domain.copies.health_holds import HEALTH_PURPOSES
 from shared.domain.document_names import REQUEST_ANSWER
-from shared.domain.health_holds import HEALTH_PURPOSES
-from shared.domain.policy import Action
 
 _DOCUMENTS = Field(
     "documents",

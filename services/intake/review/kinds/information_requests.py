@@ -10,19 +10,18 @@ from functools import partial
 from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import TO, Kind, Notice, Recording
 from services.intake.handlers.deadlines import NewFact, record_fact
 from services.intake.handlers.doubted_children import list_offered_labels
-from services.intake.review.handlers.information_answers import (
+from services.intake.review.handlers.information_requests.answers import (
     NEITHER,
     NOT_AUTHORITY,
     NOT_HELD,
     find_next_step,
     load_letter,
 )
-from services.intake.review.handlers.information_requesters import announce_case
-from services.intake.review.handlers.information_requests import (
+from services.intake.review.handlers.information_requests.on_record import (
     ANSWER,
     CLARIFICATION,
     CLOSURE,
@@ -34,12 +33,17 @@ from services.intake.review.handlers.information_requests import (
     list_requests,
     reckon_clocks,
 )
-from services.intake.review.handlers.public_reviews import PUBLIC
-from services.intake.review.handlers.refusal_notices import FOI_EXEMPTIONS, QUALIFIED, REFUSED
-from shared.domain.audience import RELATIVE_LABEL
+from services.intake.review.handlers.information_requests.refusal_notices import (
+    FOI_EXEMPTIONS,
+    QUALIFIED,
+    REFUSED,
+)
+from services.intake.review.handlers.information_requests.requesters import announce_case
+from services.intake.review.handlers.publication.public_reviews import PUBLIC
+from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, start_of_day
+from shared.domain.copies.audience import RELATIVE_LABEL
 from shared.domain.ids import new_id
-from shared.domain.policy import Action, Role
 
 _F = FactKind
 _FACTS: Mapping[str, FactKind] = {

@@ -21,8 +21,15 @@ from services.intake.handlers.case_records import Kind, Link, Recording, add_rec
 from services.intake.handlers.desk import Desk
 from services.intake.handlers.national import linked
 from services.intake.notices import send_notice
-from services.intake.review.handlers.briefing import HEADINGS
-from services.intake.review.handlers.learning import (
+from services.intake.review.handlers.learning.briefing import HEADINGS
+from services.intake.review.handlers.learning.own_recommendations import AUDIENCE, one_owned
+from services.intake.review.handlers.learning.owners import (
+    accounts_with,
+    check_owner,
+    on_case,
+    owner_field,
+)
+from services.intake.review.handlers.learning.recommendations_and_themes import (
     CASE_THEMES,
     PROGRESS,
     RECOMMENDATION,
@@ -30,17 +37,10 @@ from services.intake.review.handlers.learning import (
     State,
     recommendations,
 )
-from services.intake.review.handlers.own_recommendations import AUDIENCE, one_owned
-from services.intake.review.handlers.owners import (
-    accounts_with,
-    check_owner,
-    on_case,
-    owner_field,
-)
-from services.intake.review.handlers.shared_texts import BRIEFING_TEXT
+from services.intake.review.handlers.local_review.shared_texts import BRIEFING_TEXT
+from shared.domain.access.policy import Action, Role
 from shared.domain.document_names import BRIEFING
 from shared.domain.errors import Conflict
-from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 
 PAGE_LINES, LINE_LENGTH = 25, 80

@@ -22,17 +22,17 @@ from services.intake.handlers.case_records import (
     values_of,
 )
 from services.intake.notices import send_notice
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.owners import (
+from services.intake.review.handlers.learning.owners import (
     ACTION,
     ACTION_DONE,
     check_owner,
     on_case,
     owner_field,
 )
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, local_date
 from shared.domain.document_names import MEETING_PAPER
-from shared.domain.policy import Action, Role
 
 _MEETING = "meeting"
 _TEAM = (Role.MANAGER, Role.SIGNATORY, Role.REVIEWER)

@@ -14,11 +14,11 @@ from services.intake.domain.case_records import (
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Kind, Recording, add_record
 from services.intake.handlers.national import is_national, linked
-from services.intake.review.handlers.national_links import ANSWER, AUDIENCE, shared_with
-from services.intake.review.handlers.national_opening import DECISION
-from services.intake.review.handlers.terms import CHANGE
+from services.intake.review.handlers.local_review.terms import CHANGE
+from services.intake.review.handlers.national_review.links import ANSWER, AUDIENCE, shared_with
+from services.intake.review.handlers.national_review.opening import DECISION
 from services.intake.review.kinds.terms import TERMS_AGREED
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 
 _VERSION, *_ANSWER = TERMS_AGREED.fields
 _ELSEWHERE = "The comment is on the page of the linked cases, once it is checked for names."

@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from datetime import datetime
 from functools import partial
 
-from services.intake.domain import notification_form as form
 from services.intake.domain.case_records import (
     CaseRecord,
     Field,
@@ -15,17 +14,21 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.start import notification_form as form
 from services.intake.handlers.case_records import Kind, Recording, add_record, values_of
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.people.handlers import directory
 from services.intake.people.records import Person
-from services.intake.review.handlers.case_details import _load_first_answers, offer_from_referral
-from services.intake.review.handlers.completing import settle_differences
-from services.intake.review.handlers.notification_pack import answers, children
-from services.intake.review.handlers.partners import empty_seats, tell_partners
+from services.intake.review.handlers.decision.completing import settle_differences
+from services.intake.review.handlers.start.case_details import (
+    _load_first_answers,
+    offer_from_referral,
+)
+from services.intake.review.handlers.start.notification_pack import answers, children
+from services.intake.review.handlers.start.partners import empty_seats, tell_partners
+from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Conflict
-from shared.domain.policy import Action, Role
 from shared.sealed.sealed_text import ignore_destroyed_key
 
 _PACK = "/notification-pack"

@@ -14,8 +14,8 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.cases import Case
-from services.intake.domain.clocks import ClockCode, ClockState, headline
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState, headline
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import (
     Kind,
@@ -26,9 +26,9 @@ from services.intake.handlers.case_records import (
 )
 from services.intake.handlers.deadlines import all_clocks_of
 from services.intake.handlers.fact_dates import record_dated_fact
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.reviewers import appointed
-from shared.domain.policy import Action, Role
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.local_review.reviewers import appointed
+from shared.domain.access.policy import Action, Role
 
 _CHECK, _REQUEST, _ANSWER = "review-check", "reviewer-request", "reviewer-answer"
 _DAY = Field("checked_on", "When was it checked?", FieldType.DAY, today=True)

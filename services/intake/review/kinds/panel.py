@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
-from services.intake.domain.clocks import FactKind
+from services.intake.domain.deadlines.clocks import FactKind
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import timeline
-from services.intake.review.handlers.panel import note_pack
+from services.intake.review.handlers.panel.pack_sent import note_pack
 from services.intake.review.kinds.correspondence import HOW_SENT
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 
 
 def _not_notified(at: Recording) -> str:

@@ -16,16 +16,16 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.facts import WITH_THE_PANEL, FactKind
+from services.intake.domain.deadlines.facts import WITH_THE_PANEL, FactKind
 from services.intake.domain.next_step import Status
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.fact_dates import record_dated_fact
 from services.intake.notices import send_notice
+from shared.domain.access.policy import Action
 from shared.domain.calendar import local_date
 from shared.domain.document_names import PANEL_LETTER
-from shared.domain.policy import Action
 
 _DAY = Field("answered_on", "What is its date?", FieldType.DAY, "Enter the date")
 _LETTER = Field("letter", "The Panel's letter", FieldType.FILE, purpose=PANEL_LETTER)

@@ -11,20 +11,25 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.documents import EditionNote, EditionState
-from services.intake.domain.due_dates import earliest_publication
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.due_dates import earliest_publication
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.documents.accepted import EditionNote, EditionState
 from services.intake.domain.next_step import Status
 from services.intake.domain.publication import Outcome, Publication
 from services.intake.handlers.case_records import Kind, Link, Recording, holding, values_of
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.notices import send_notice
-from services.intake.review.handlers import publication
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.dispatch import Body, call_off, dispatch, went_another_way
+from services.intake.review.handlers.correspondence.dispatch import (
+    Body,
+    call_off,
+    dispatch,
+    went_another_way,
+)
 from services.intake.review.handlers.holds import IDENTIFIES, TAKEDOWN, find_unconfirmed_decision
-from services.intake.review.handlers.own_documents import last_good, sent_of
-from services.intake.review.handlers.publication import (
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.papers.own_documents import last_good, sent_of
+from services.intake.review.handlers.publication import publishing as publication
+from services.intake.review.handlers.publication.publishing import (
     COPIED_TO,
     COPIES,
     PLAN,
@@ -35,10 +40,10 @@ from services.intake.review.handlers.publication import (
     published,
     while_online,
 )
-from shared.domain.audience import AudienceKind
+from shared.domain.access.policy import Action, Role
 from shared.domain.calendar import in_words, local_date, start_of_day
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, REASONS_NOT_PUBLISHED
-from shared.domain.policy import Action, Role
 
 _SECTION = "publication"
 _PAGE = "/publishing"

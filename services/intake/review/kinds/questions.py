@@ -9,13 +9,13 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.requests import AgencyRequest, RequestState
+from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.case_records import Kind, Recording, holding
 from services.intake.notices import send_notice
-from services.intake.review.handlers.progress import AGENCY, owed_answers, sides
+from services.intake.review.handlers.overview.progress import AGENCY, owed_answers, sides
+from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Conflict
-from shared.domain.policy import Action, Role
 from shared.ports.unit_of_work import UnitOfWork
 
 

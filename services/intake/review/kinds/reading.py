@@ -2,6 +2,6 @@
 
 from __future__ import annotations
 
-from services.intake.review.handlers.reading import READING
+from services.intake.review.handlers.start.reading import READING
 
 KINDS = (READING,)

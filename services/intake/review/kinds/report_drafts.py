@@ -13,19 +13,19 @@ from services.intake.domain.case_records import (
     WrongFields,
 )
 from services.intake.domain.next_step import Status
-from services.intake.domain.requests import BROUGHT_IN, AgencyRequest, RequestState
+from services.intake.domain.requests.asking import BROUGHT_IN, AgencyRequest, RequestState
 from services.intake.handlers.answering import officers_for
 from services.intake.handlers.case_records import Kind, Link, Notice, Recording, holding, values_of
-from services.intake.handlers.naming import announce_if_final
+from services.intake.handlers.documents.naming import announce_if_final
 from services.intake.notices import send_notice
-from services.intake.review.handlers import fact_checks
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.fact_checks import fact_check
-from services.intake.review.handlers.publication import published
-from services.intake.review.handlers.report_drafts import latest_report, standing_draft
-from shared.domain.audience import AudienceKind
+from services.intake.review.handlers.local_review import fact_checks
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.local_review.fact_checks import fact_check
+from services.intake.review.handlers.local_review.report_drafts import latest_report, standing_draft
+from services.intake.review.handlers.publication.publishing import published
+from shared.domain.access.policy import Action, Role
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import REPORT
-from shared.domain.policy import Action, Role
 
 _REVIEWER = (AudienceKind.REVIEWER.value,)
 _REQUIRED = (

@@ -5,7 +5,6 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import date
 
-from services.intake.domain._history import CaseStep, Done, was_done
 from services.intake.domain.case_records import (
     YES_NO,
     CaseRecord,
@@ -14,10 +13,11 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
+from services.intake.domain.deadlines.facts import FactKind
+from services.intake.domain.deadlines.history import CaseStep, Done, was_done
 from services.intake.domain.dispatch import Dispatch, DispatchState
-from services.intake.domain.facts import FactKind
 from services.intake.domain.next_step import Status
-from services.intake.domain.requests import AgencyRequest
+from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.handlers.case_records import Kind, Recording, holding, list_versions, values_of
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline
 from services.intake.handlers.fact_dates import place_on_day, record_dated_fact
@@ -25,11 +25,11 @@ from services.intake.handlers.national import is_national, linked, pool
 from services.intake.notices import send_notice
 from services.intake.people.handlers import directory
 from services.intake.people.records import CaseMembership, Person
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.dispatch import Body, call_off, dispatch
-from services.intake.review.handlers.owners import accounts_with, as_options, on_case
-from services.intake.review.handlers.reviewers import APPOINTED, REMOVED, appointed
-from shared.domain.policy import Action, Role
+from services.intake.review.handlers.correspondence.dispatch import Body, call_off, dispatch
+from services.intake.review.handlers.learning.owners import accounts_with, as_options, on_case
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.local_review.reviewers import APPOINTED, REMOVED, appointed
+from shared.domain.access.policy import Action, Role
 
 _BODIES = (Body.PANEL, Body.DFE, Body.OFSTED)
 _WHO = Field(

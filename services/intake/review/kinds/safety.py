@@ -6,9 +6,9 @@ from dataclasses import replace
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values
 from services.intake.handlers.case_records import Kind, Notice, Recording, holding
-from services.intake.review.handlers.case_details import load_case_details
-from services.intake.review.handlers.rapid_review import SAFETY_ACTION, SAFETY_SHARED
-from shared.domain.policy import Action, Role
+from services.intake.review.handlers.rapid_review.writing import SAFETY_ACTION, SAFETY_SHARED
+from services.intake.review.handlers.start.case_details import load_case_details
+from shared.domain.access.policy import Action, Role
 
 
 def _no_reminder_when_done(record: CaseRecord, values: Values, at: Recording) -> None:

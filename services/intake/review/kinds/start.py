@@ -11,21 +11,21 @@ from services.intake.domain.case_records import (
     Values,
     WrongFields,
 )
-from services.intake.domain.clocks import is_over
-from services.intake.domain.facts import FactKind
+from services.intake.domain.deadlines.clocks import is_over
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Notice, Recording, holding
 from services.intake.handlers.deadlines import timeline
 from services.intake.handlers.fact_dates import record_dated_fact
 from services.intake.notices import send_notice
-from services.intake.review.handlers.cases import PARTNER_VIEW
-from services.intake.review.handlers.partners import speakers
-from services.intake.review.handlers.referrals import REFERRAL, tell_referrer
-from services.intake.review.handlers.reopened_duplicates import (
+from services.intake.review.handlers.duplicates.reopening import (
     find_readers_page,
     take_back_referral,
 )
 from services.intake.review.handlers.seats import seats_of
-from shared.domain.policy import Action, Role
+from services.intake.review.handlers.start.cases import PARTNER_VIEW
+from services.intake.review.handlers.start.partners import speakers
+from services.intake.review.handlers.start.referrals import REFERRAL, tell_referrer
+from shared.domain.access.policy import Action, Role
 
 VIEW = Field(
     "view",

@@ -18,12 +18,17 @@ from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Link, Recording, add_record
 from services.intake.notices import send_notice
 from services.intake.people.domain import clean_name
-from services.intake.review.handlers import taking_part
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.family import reasons_of, relatives_of
-from services.intake.review.handlers.taking_part import ADD, REMOVE, participant, participants
+from services.intake.review.handlers.family import taking_part
+from services.intake.review.handlers.family.letters import reasons_of, relatives_of
+from services.intake.review.handlers.family.taking_part import (
+    ADD,
+    REMOVE,
+    participant,
+    participants,
+)
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from shared.domain.access.policy import Action, Role
 from shared.domain.errors import Invalid
-from shared.domain.policy import Action, Role
 
 OVERVIEW = "/family-part"
 WHO = Field("who", "Which relative?", FieldType.CHOICE, "Choose a relative")

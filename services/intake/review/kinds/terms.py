@@ -15,9 +15,9 @@ from services.intake.domain.next_step import Status
 from services.intake.handlers.case_records import Kind, Link, Recording, holding, values_of
 from services.intake.handlers.national import is_national
 from services.intake.notices import send_notice
-from services.intake.review.handlers.commissioned import not_commissioned
-from services.intake.review.handlers.shared_texts import TERMS_TEXT
-from services.intake.review.handlers.terms import (
+from services.intake.review.handlers.local_review.commissioned import not_commissioned
+from services.intake.review.handlers.local_review.shared_texts import TERMS_TEXT
+from services.intake.review.handlers.local_review.terms import (
     AGREE,
     AGREED,
     CHANGE,
@@ -26,7 +26,7 @@ from services.intake.review.handlers.terms import (
     parties_of,
     terms_of,
 )
-from shared.domain.policy import Action, Role
+from shared.domain.access.policy import Action, Role
 
 _VERSION = Field("version", "Which version?", FieldType.CHOICE, "Choose the version that you read")
 _ANSWER = (

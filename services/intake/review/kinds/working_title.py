@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from services.intake.domain.case_records import Field
 from services.intake.handlers.case_records import Kind
-from shared.domain.policy import Action
+from shared.domain.access.policy import Action
 
 WORKING_TITLE = Kind(
     "working-title",

@@ -1,1 +1,4 @@
-"""Tables as detection reads them: cells, the headings that speak for them, boxes, seams."""
+"""Tables as detection reads them: cells, the headings that speak for them, boxes, seams.
+
+Start with ``tabled.py``.
+"""

@@ -14,9 +14,9 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
 from services.redaction.detectors.tables.function_words import DETERMINERS
 from services.redaction.detectors.text.seams import Fit, Range, Seam, find_seams
-from services.redaction.domain.overlap import PEOPLE, READ_BY_SOME, SURE, moved, resolve
+from services.redaction.domain.detection.overlap import PEOPLE, READ_BY_SOME, SURE, moved, resolve
 from services.redaction.domain.ranges import merge_ranges
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold
 

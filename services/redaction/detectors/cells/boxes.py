@@ -8,9 +8,9 @@ from string import ascii_uppercase
 from typing import NamedTuple
 
 from services.redaction.detectors.cells import headings
-from services.redaction.detectors.cells._values import count_figures
 from services.redaction.detectors.cells.columns import Row
 from services.redaction.detectors.cells.headings import Heading, Holds, is_plain
+from services.redaction.detectors.cells.values import count_figures
 
 _FEWEST, _FEWEST_UNNAMED = 2, 4
 _GROUP = re.compile(r"[0-9]{2,4}")

@@ -18,7 +18,7 @@ from services.redaction.detectors.cells import headings
 from services.redaction.detectors.cells.headings import _NO_ANSWER, Heading, Holds
 from services.redaction.detectors.cells.rows import Range
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.reading import Block
+from services.redaction.domain.reading.model import Block
 
 _FIGURE = re.compile(r"[0-9]")
 _DATE = re.compile(r"(?i)^date\b(?!.*\b(?:not|unknown|tbc)\b)|(?<!\bno) date$")

@@ -6,10 +6,10 @@ import re
 from enum import Enum, auto
 from typing import NamedTuple
 
-from services.redaction.detectors.entities.name_shape import NO_NAME
+from services.redaction.detectors.entities.names.shape import NO_NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.structured import labelled
-from services.redaction.detectors.structured.illegible import announces_birth
+from services.redaction.detectors.structured.identifiers import labelled_values
+from services.redaction.detectors.structured.identifiers.illegible import announces_birth
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
@@ -108,7 +108,7 @@ def heading(cell: str) -> Heading | None:
         return None
     if holds := _of_a_person(cell, said, line):
         return Heading(holds, "Address" if holds is Holds.ADDRESS else "Name")
-    numbered = not _COUNTED.issuperset(said) and labelled.before(f"{line}: ", len(line) + 2)
+    numbered = not _COUNTED.issuperset(said) and labelled_values.before(f"{line}: ", len(line) + 2)
     return Heading(Holds.NUMBER, line) if numbered else None
 
 

@@ -13,17 +13,17 @@ from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import accumulate
 
-from services.redaction.detectors.cells._kinds import names_a_measure
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import heading, of_people
+from services.redaction.detectors.cells.kinds import names_a_measure
 from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.registered.naming import NAME as REGISTER
-from services.redaction.detectors.structured import labelled
-from services.redaction.detectors.structured._same_numbers import IDENTIFIERS
-from services.redaction.detectors.structured.identifiers import NAME as RULES
-from services.redaction.detectors.structured.measurements import is_measurement
-from services.redaction.detectors.text._gaps import Gap, Gaps
+from services.redaction.detectors.structured.identifiers import labelled_values
+from services.redaction.detectors.structured.identifiers.detector import NAME as RULES
+from services.redaction.detectors.structured.identifiers.measurements import is_measurement
+from services.redaction.detectors.structured.identifiers.same_numbers import IDENTIFIERS
 from services.redaction.detectors.text.field_names import words_of
+from services.redaction.detectors.text.gaps import Gap, Gaps
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Span
 from shared.text.identifiers import ACCESS_CODE
@@ -88,22 +88,22 @@ class _Layout:
             return False
         if span.category is Category.PHONE and _can_be_dialled(values):
             return False
-        if labelled.before(text, span.start):
+        if labelled_values.before(text, span.start):
             return self._has_stray_cue(span.start, is_short=True)
-        return not labelled.named_before(text, span.start)
+        return not labelled_values.named_before(text, span.start)
 
     def _has_stray_cue(self, start: int, *, is_short: bool) -> bool:
         """Return whether the word that announces a value ends another cell, and names no field.
 
         Only a short value can be taken for a count without a heading that says so.
         """
-        cue = labelled.before(self._text, start)
+        cue = labelled_values.before(self._text, start)
         if cue is None or cue.joined or any(rule.is_clear for rule in cue.rules):
             return False
         cell = words_of(self._read_cell_before(start))
         if not cell:
             return False
-        is_only_the_cue = " ".join(cell) in labelled.RULES
+        is_only_the_cue = " ".join(cell) in labelled_values.RULES
         title, is_sure, position = self._find_title(start)
         if _OVER_ANSWERS.isdisjoint(words_of(title)) and names_a_measure(title):
             return is_sure or not is_only_the_cue

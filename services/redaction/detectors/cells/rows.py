@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from services.redaction.domain.reading import Block, BlockKind, Page, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Page, Reading
 
 Range = tuple[int, int]
 

@@ -3,7 +3,7 @@
 The rules read the text once, with every row closed so that nothing reaches into the next. A cell
 that a heading speaks for and that is still open is then read as a line of a form would be
 ("Date of birth: 09/03/2016"), and so is a value in boxes. A finding is cut where cells part, so
-that each keeps a label of its own. Each column then has its say, by its kind (``_kinds``). What the
+that each keeps a label of its own. Each column then has its say, by its kind (``kinds``). What the
 register holds is never excused.
 """
 
@@ -17,29 +17,29 @@ from itertools import groupby, islice, pairwise
 from operator import attrgetter, itemgetter
 
 from services.redaction.detectors.cells import headings
-from services.redaction.detectors.cells._kinds import (
+from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
+from services.redaction.detectors.cells.columns import Columns, Row
+from services.redaction.detectors.cells.headings import Heading, Holds
+from services.redaction.detectors.cells.kinds import (
     Column,
     Kind,
     list_columns,
 )
-from services.redaction.detectors.cells._values import is_first_name, is_only_a_name
-from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
-from services.redaction.detectors.cells.columns import Columns, Row
-from services.redaction.detectors.cells.headings import Heading, Holds
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
 from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
+from services.redaction.detectors.cells.values import is_first_name, is_only_a_name
 from services.redaction.detectors.scoring.allow_list import is_whole_name
-from services.redaction.detectors.structured.access_codes import (
+from services.redaction.detectors.structured.identifiers.access_codes import (
     asks_for_secret,
     find_secrets_under,
     make_access_code,
 )
-from services.redaction.detectors.structured.identifiers import name_by_heading
-from services.redaction.detectors.structured.illegible import covered
-from services.redaction.domain.birth_dates import BIRTH, UNCLEAR, list_days
-from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, moved
-from services.redaction.domain.reading import Block
-from services.redaction.domain.register import Register
+from services.redaction.detectors.structured.identifiers.detector import name_by_heading
+from services.redaction.detectors.structured.identifiers.illegible import covered
+from services.redaction.domain.dates.birth_dates import BIRTH, UNCLEAR, list_days
+from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, moved
+from services.redaction.domain.reading.model import Block
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 
 Read = Callable[[str], list[Span]]

@@ -1,1 +1,1 @@
-"""Finds people, places and organisations that are not registered."""
+"""Finds people, places and organisations that are not registered. Start with ``proper.py``."""

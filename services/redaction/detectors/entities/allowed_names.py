@@ -16,7 +16,7 @@ from services.redaction.detectors.scoring.context import after, is_deed
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.domain.overlap import DROP_BELOW, LISTED
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 
 HELD, _CALLED, _FAMOUS = RULES = ("allowed.held", "allowed.called", "allowed.famous")

@@ -2,7 +2,7 @@
 
 A post is read whole, and its last words say what it is: a "Principal Social Worker" is no
 headteacher. A post that only stands near a name ("Tom Reid - GP appointment") is nobody's, nor is
-one in another cell: ``people._row_posts`` reads those by their headings. Initials are no post.
+one in another cell: ``people.row_posts`` reads those by their headings. Initials are no post.
 """
 
 from __future__ import annotations

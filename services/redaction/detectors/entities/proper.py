@@ -16,18 +16,19 @@ from dataclasses import dataclass, field
 
 from services.redaction.detectors.entities.allowed_names import RULES as ALLOWED_RULES
 from services.redaction.detectors.entities.allowed_names import find_allowed_names
-from services.redaction.detectors.entities.cued import RULES as CUED_RULES
-from services.redaction.detectors.entities.cued import cued
-from services.redaction.detectors.entities.initials import initialled, introduced
-from services.redaction.detectors.entities.lettered import letters_for_people
-from services.redaction.detectors.entities.linked import RULES as LINKED_RULES
-from services.redaction.detectors.entities.linked import linked
-from services.redaction.detectors.entities.messages import named_in_messages
-from services.redaction.detectors.entities.name_lists import listed_people
-from services.redaction.detectors.entities.name_positions import placed_names
-from services.redaction.detectors.entities.organisations import kind_follows
-from services.redaction.detectors.entities.persons import PersonRules
-from services.redaction.detectors.entities.places import PlaceRules, area_bodies, hospitals
+from services.redaction.detectors.entities.names.cued import RULES as CUED_RULES
+from services.redaction.detectors.entities.names.cued import cued
+from services.redaction.detectors.entities.names.initials import initialled, introduced
+from services.redaction.detectors.entities.names.lettered import letters_for_people
+from services.redaction.detectors.entities.names.linked import RULES as LINKED_RULES
+from services.redaction.detectors.entities.names.linked import linked
+from services.redaction.detectors.entities.names.lists import listed_people
+from services.redaction.detectors.entities.names.persons import PersonRules
+from services.redaction.detectors.entities.names.positions import placed_names
+from services.redaction.detectors.entities.names.speakers import greeted, speakers
+from services.redaction.detectors.entities.places.organisations import kind_follows
+from services.redaction.detectors.entities.places.streets import addresses
+from services.redaction.detectors.entities.places.towns import PlaceRules, area_bodies, hospitals
 from services.redaction.detectors.entities.prefilter import idle, makes_kind, uneventful
 from services.redaction.detectors.entities.repeat_mentions import heard, named_again, recalled
 from services.redaction.detectors.entities.runs import (
@@ -38,16 +39,15 @@ from services.redaction.detectors.entities.runs import (
     numbered,
     tokens,
 )
-from services.redaction.detectors.entities.smallcase import (
+from services.redaction.detectors.entities.small_letters.messages import named_in_messages
+from services.redaction.detectors.entities.small_letters.smallcase import (
     in_file_names,
     small_given,
     small_pairs,
     small_titles,
     turned,
 )
-from services.redaction.detectors.entities.smallkin import small_kin, small_said
-from services.redaction.detectors.entities.speakers import greeted, speakers
-from services.redaction.detectors.entities.streets import addresses
+from services.redaction.detectors.entities.small_letters.smallkin import small_kin, small_said
 from services.redaction.detectors.entities.traits import traits
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.false_names import without_false_names
@@ -55,7 +55,7 @@ from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinar
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.tables.nations import COUNTRIES, PEOPLES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Span, stamped
 
 _LINK = (

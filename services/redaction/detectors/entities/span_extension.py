@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from services.redaction.detectors.entities.linked import CAPITAL, PEOPLE
-from services.redaction.detectors.entities.name_shape import OPENERS, whole
+from services.redaction.detectors.entities.names.linked import CAPITAL, PEOPLE
+from services.redaction.detectors.entities.names.shape import OPENERS, whole
 from services.redaction.detectors.entities.runs import LINKING, NAME
-from services.redaction.detectors.entities.small_surnames import small_surnames
+from services.redaction.detectors.entities.small_letters.small_surnames import small_surnames
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import VERBS, before, opens_sentence
 from services.redaction.detectors.scoring.names import TITLES
@@ -24,8 +24,8 @@ from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.overlap import moved
-from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.detection.overlap import moved
+from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span, stamped
 
 _LINE_END = re.compile(

@@ -1,1 +1,4 @@
-"""The trained sequence tagger: its features, weights and detector."""
+"""Lockgate's own small sequence tagger, which proposes what the rules miss.
+
+Its features and trained weights are here too. Start with ``detector.py``.
+"""

@@ -42,8 +42,8 @@ from services.redaction.detectors.tables.care_words import CARE_WORDS
 from services.redaction.detectors.tables.common_words import COMMON_WORDS
 from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.birth_dates import UNCLEAR
-from services.redaction.domain.register import Register
+from services.redaction.domain.dates.birth_dates import UNCLEAR
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import SHORT_MONTH
 

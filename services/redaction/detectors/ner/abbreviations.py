@@ -10,7 +10,7 @@ from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding
 from services.redaction.detectors.ner.words import is_everyday, is_function_word
 from services.redaction.detectors.scoring.context import BEFORE_PERSON, after, before, is_deed
-from services.redaction.domain.overlap import DROP_BELOW, LISTED
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Span
 from shared.text.folding import fold_word

@@ -13,7 +13,7 @@ from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 
 from services.redaction.detectors.cells.rows import rows_of
-from services.redaction.detectors.entities.initials import (
+from services.redaction.detectors.entities.names.initials import (
     is_post,
     propose_initials,
     propose_unclear_initials,
@@ -24,10 +24,10 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.vocabulary import listed
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.domain.name_forms import name_form, shortens
-from services.redaction.domain.overlap import PEOPLE, moved
+from services.redaction.domain.detection.overlap import PEOPLE, moved
+from services.redaction.domain.names.name_forms import name_form, shortens
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Span, stamped
 
 _HEADING = re.compile(

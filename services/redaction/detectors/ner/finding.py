@@ -39,7 +39,7 @@ from services.redaction.detectors.tables.function_words import WELSH
 from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
 from services.redaction.detectors.tables.places import CITIES, TOWNS
 from services.redaction.detectors.text.folding import lowered
-from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word

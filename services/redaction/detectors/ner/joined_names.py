@@ -18,7 +18,7 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.scoring.vocabulary import surname_word
-from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, READ_BY_SOME, SURE
+from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, READ_BY_SOME, SURE
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.date_lists import parse_date

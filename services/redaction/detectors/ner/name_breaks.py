@@ -13,8 +13,8 @@ from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.ner.words import is_given_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES
-from services.redaction.domain.overlap import PEOPLE, moved
-from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.detection.overlap import PEOPLE, moved
+from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold_word
 

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterable, Sequence
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner.scores import BELIEVED, DOUBTED, Scores
 from services.redaction.detectors.ner.words import is_cued, is_given_name, is_role, is_town
-from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -15,7 +15,13 @@ from services.redaction.detectors.ner.words import (
 from services.redaction.detectors.registered.naming import NAME as BY_REGISTER
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.vocabulary import surname_word
-from services.redaction.domain.overlap import DROP_BELOW, PEOPLE, READ_BY_SOME, SURE, moved
+from services.redaction.domain.detection.overlap import (
+    DROP_BELOW,
+    PEOPLE,
+    READ_BY_SOME,
+    SURE,
+    moved,
+)
 from services.redaction.domain.spans import Category, Span, made_by
 from shared.text.spelling import (
     Said,

@@ -13,7 +13,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterable, Iterator
 
-from services.redaction.detectors.entities.name_shape import OPENERS, SHORT
+from services.redaction.detectors.entities.names.shape import OPENERS, SHORT
 from services.redaction.detectors.entities.runs import LINKING
 from services.redaction.detectors.ner.joined_names import find_disguised_mentions
 from services.redaction.detectors.ner.scores import Scores
@@ -32,12 +32,15 @@ from services.redaction.detectors.scoring import function_names
 from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.context import after, before, judge, opens_sentence
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
-from services.redaction.detectors.structured._same_numbers import find_numbers, list_forms
+from services.redaction.detectors.structured.identifiers.same_numbers import (
+    find_numbers,
+    list_forms,
+)
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
-from services.redaction.domain.name_forms import name_form
-from services.redaction.domain.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE
+from services.redaction.domain.names.name_forms import name_form
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.folding import fold_word

@@ -7,10 +7,10 @@ from collections.abc import Sequence
 
 from services.redaction.detectors.cells.headings import is_field, of_people
 from services.redaction.detectors.cells.rows import rows_of
-from services.redaction.detectors.entities.persons import _GREETS
+from services.redaction.detectors.entities.names.persons import _GREETS
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
-from services.redaction.detectors.ner._judging import opens_line
+from services.redaction.detectors.ner.judging import opens_line
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import (
     is_cued,
@@ -22,7 +22,7 @@ from services.redaction.detectors.ner.words import (
 from services.redaction.detectors.scoring.context import after, before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.field_names import words_of
-from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

@@ -29,7 +29,7 @@ from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.domain.overlap import DROP_BELOW, LISTED, PEOPLE
+from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
 from shared.text.folding import fold_word
 from shared.text.words import LETTER_WORD

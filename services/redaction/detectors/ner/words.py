@@ -4,13 +4,6 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.scoring._known_names import (
-    is_given_name as is_given_name,  # noqa: PLC0414 - part of this module's interface
-)
-from services.redaction.detectors.scoring._known_names import (
-    is_listed_name as is_listed_name,  # noqa: PLC0414
-)
-from services.redaction.detectors.scoring._known_names import is_town as is_town  # noqa: PLC0414
 from services.redaction.detectors.scoring.context import (
     ARTICLES,
     BEFORE_PERSON,
@@ -19,6 +12,13 @@ from services.redaction.detectors.scoring.context import (
     before,
     opens_sentence,
 )
+from services.redaction.detectors.scoring.known_names import (
+    is_given_name as is_given_name,  # noqa: PLC0414 - part of this module's interface
+)
+from services.redaction.detectors.scoring.known_names import (
+    is_listed_name as is_listed_name,  # noqa: PLC0414
+)
+from services.redaction.detectors.scoring.known_names import is_town as is_town  # noqa: PLC0414
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary
 from services.redaction.detectors.tables import cues

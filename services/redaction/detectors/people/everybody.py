@@ -9,12 +9,12 @@ from rapidfuzz.distance import OSA
 
 from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Fit, Person, describe_entry
-from services.redaction.domain.labels import without_number
-from services.redaction.domain.name_forms import NameForm, owners, shortens
-from services.redaction.domain.person_names import list_pieces
-from services.redaction.domain.register import Entry, EntryKind
+from services.redaction.domain.names.labels import without_number
+from services.redaction.domain.names.name_forms import NameForm, owners, shortens
+from services.redaction.domain.names.person_names import list_pieces
+from services.redaction.domain.names.uncertain_labels import is_uncertain
+from services.redaction.domain.register.entries import Entry, EntryKind
 from services.redaction.domain.spans import Category
-from services.redaction.domain.uncertain_labels import is_uncertain
 
 _SHORTEST_NEAR = 3  # letters
 ALSO_KNOWN = "also known as"

@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.ner.words import is_given_name, is_listed_name
-from services.redaction.detectors.people._name_fields import (
+from services.redaction.detectors.people.name_fields import (
     OTHERS,
     Field,
     Part,
@@ -18,12 +18,12 @@ from services.redaction.detectors.people._name_fields import (
     is_row_of_answers,
 )
 from services.redaction.detectors.registered.name_fit import split_name
-from services.redaction.detectors.structured.nominals import NOMINAL
+from services.redaction.detectors.structured.dates.nominals import NOMINAL
 from services.redaction.detectors.tables import cues, heads
-from services.redaction.domain.kinship import name_kin
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.name_forms import NameForm
-from services.redaction.domain.person_labels import forms_in
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.names.name_forms import NameForm
+from services.redaction.domain.names.person_labels import forms_in
+from services.redaction.domain.register.kinship import name_kin
 from services.redaction.domain.spans import Span
 from shared.text.sentences import split_sentences
 

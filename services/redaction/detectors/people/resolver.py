@@ -17,7 +17,7 @@ from services.redaction.detectors.people.everybody import Everybody
 from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Fit, Person
 from services.redaction.detectors.tables import cues
-from services.redaction.domain.person_names import list_pieces
+from services.redaction.domain.names.person_names import list_pieces
 
 _RECENT = 3  # sentences
 _MOST_SLIPS = 2  # a spelling that comes more often is a name of its own

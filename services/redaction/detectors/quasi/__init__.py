@@ -1,1 +1,4 @@
-"""Finds quasi-identifiers: what points to somebody without naming them."""
+"""Finds quasi-identifiers: events and kinship that point to somebody without naming them.
+
+Start with ``events.py``.
+"""

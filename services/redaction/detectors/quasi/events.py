@@ -14,7 +14,7 @@ from collections.abc import Iterable, Iterator
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import by_word, leading
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import MONTHS, SHORT_MONTH
 

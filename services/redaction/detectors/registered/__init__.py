@@ -1,1 +1,1 @@
-"""Finds the values on the case register."""
+"""Finds the values on the case register, however they are written. Start with ``matcher.py``."""

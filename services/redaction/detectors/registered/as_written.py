@@ -17,7 +17,7 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.text.folding import squash
 from services.redaction.detectors.text.windows import near
-from services.redaction.domain.register import EntryKind, Register
+from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import Span
 from shared.text.folding import fold
 

@@ -18,7 +18,7 @@ from services.redaction.detectors.scoring.names import TITLE
 from services.redaction.detectors.scoring.never_names import is_when
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.text.phonetics import LOOKS_LIKE
-from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.names.person_names import PARTICLES
 
 _NOBODY: frozenset[int] = frozenset()
 _PARTS = frozenset((FormKind.GIVEN, FormKind.SURNAME, FormKind.NICK, FormKind.MIDDLE))

@@ -15,8 +15,8 @@ from services.redaction.detectors.scoring.names import parse_name
 from services.redaction.detectors.scoring.vocabulary import ordinary, wordy
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.folding import squash
-from services.redaction.domain.person_names import PARTICLES
-from services.redaction.domain.register import Entry, EntryKind
+from services.redaction.domain.names.person_names import PARTICLES
+from services.redaction.domain.register.entries import Entry, EntryKind
 
 _LONG_JOINED = 8
 _LEAST_OF_BODY = 3  # letters

@@ -14,7 +14,7 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.names import TITLE
 from services.redaction.detectors.scoring.never_names import WEEKDAYS, is_when
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.overlap import PEOPLE, moved, registered_people
+from services.redaction.domain.detection.overlap import PEOPLE, moved, registered_people
 from services.redaction.domain.spans import Span
 
 _APART = re.compile(r", ?| & | ")

@@ -15,7 +15,7 @@ from itertools import accumulate, chain
 
 import ahocorasick
 
-from services.redaction.detectors.entities.lettered import is_door, lone_letters
+from services.redaction.detectors.entities.names.lettered import is_door, lone_letters
 from services.redaction.detectors.registered.acronyms import without_acronyms
 from services.redaction.detectors.registered.beside import Beside
 from services.redaction.detectors.registered.index import (
@@ -50,7 +50,7 @@ from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
 from services.redaction.detectors.text.windows import places
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.register import EntryKind, Register
+from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.folding import fold
 from shared.text.spelling import Said, find_runs, join

@@ -19,7 +19,7 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.names.person_names import PARTICLES
 from shared.text.date_names import month_number
 
 PERSONAL = frozenset(

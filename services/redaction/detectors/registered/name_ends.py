@@ -21,7 +21,7 @@ from services.redaction.detectors.tables.function_words import ENGLISH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.heads import FIELDS
 from services.redaction.detectors.tables.word_names import CARRY_ON, WORD_NAMES
-from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.spans import Span
 
 _FULL = 0.95  # how sure the register is of two parts of a name

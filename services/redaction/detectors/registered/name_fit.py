@@ -12,12 +12,12 @@ from rapidfuzz.distance import OSA
 from services.redaction.detectors.scoring.names import parse_name, parts
 from services.redaction.detectors.tables import cues, heads
 from services.redaction.detectors.tables.nicknames import NICKNAMES
-from services.redaction.domain.kinship import name_kin
-from services.redaction.domain.labels import without_number
-from services.redaction.domain.name_forms import NameForm, shortens
-from services.redaction.domain.person_names import join_like, list_pieces, tidy_mention
-from services.redaction.domain.register import Entry
-from services.redaction.domain.roles import is_professional
+from services.redaction.domain.names.labels import without_number
+from services.redaction.domain.names.name_forms import NameForm, shortens
+from services.redaction.domain.names.person_names import join_like, list_pieces, tidy_mention
+from services.redaction.domain.register.entries import Entry
+from services.redaction.domain.register.kinship import name_kin
+from services.redaction.domain.register.roles import is_professional
 
 _SEXES = {
     **dict.fromkeys((*cues.MALE_KIN, "male", "mr", "master", "sir", "lord"), "m"),

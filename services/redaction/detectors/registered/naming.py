@@ -9,8 +9,8 @@ from services.redaction.detectors.registered.mentions import PERSONAL, Hit
 from services.redaction.detectors.registered.name_fit import describe_entry, split_name
 from services.redaction.detectors.registered.variants import FormKind
 from services.redaction.detectors.tables import cues
-from services.redaction.domain.register import Entry, EntryKind
-from services.redaction.domain.roles import is_professional
+from services.redaction.domain.register.entries import Entry, EntryKind
+from services.redaction.domain.register.roles import is_professional
 from services.redaction.domain.spans import Category, Reason, Span
 
 NAME = "register"

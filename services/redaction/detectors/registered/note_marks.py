@@ -10,7 +10,7 @@ import re
 
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.text.rescan import again
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Span
 from shared.text.folding import fold
 

@@ -21,7 +21,7 @@ from services.redaction.detectors.registered.naming import NAME, Naming
 from services.redaction.detectors.registered.variants import POSTCODE, FormKind
 from services.redaction.detectors.scoring.names import plain
 from services.redaction.detectors.text.folding import squash
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.identifiers import KINDS
 

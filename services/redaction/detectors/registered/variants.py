@@ -19,8 +19,8 @@ from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.tables.nicknames import NICKNAMES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.person_names import PersonName
-from services.redaction.domain.register import Entry, EntryKind
+from services.redaction.domain.names.person_names import PersonName
+from services.redaction.domain.register.entries import Entry, EntryKind
 
 
 class FormKind(IntEnum):

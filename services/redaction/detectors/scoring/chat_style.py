@@ -15,7 +15,7 @@ from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, DONE, LEADS, QUALITIES
 from services.redaction.detectors.wordlist import words
-from services.redaction.domain.kinship import select_kin
+from services.redaction.domain.register.kinship import select_kin
 from shared.text.date_names import SHORT_MONTH
 
 _LONGEST = 300  # characters of a message looked at on either side

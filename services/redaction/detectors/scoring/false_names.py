@@ -20,8 +20,8 @@ from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.tables.function_words import POLITE_YOU, WELSH
 from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
-from services.redaction.domain.overlap import PEOPLE, moved
-from services.redaction.domain.person_names import PARTICLES
+from services.redaction.domain.detection.overlap import PEOPLE, moved
+from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import SHORT_MONTH
 from shared.text.folding import fold

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.scoring._known_names import is_given_name, is_listed_name
 from services.redaction.detectors.scoring.context import VERBS, after, before, is_deed
+from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.function_words import AUXILIARIES, ENGLISH, FULL_VERBS

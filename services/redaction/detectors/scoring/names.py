@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from services.redaction.detectors.tables import cues
 from services.redaction.detectors.tables.surname_spellings import SPELLINGS
-from services.redaction.domain.person_names import NAMES_TOO, PARTICLES, PersonName, read_name
+from services.redaction.domain.names.person_names import NAMES_TOO, PARTICLES, PersonName, read_name
 from shared.text.folding import fold
 
 TITLES = cues.TITLES

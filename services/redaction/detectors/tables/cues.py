@@ -11,8 +11,8 @@ from collections.abc import Iterable
 
 from services.redaction.detectors.tables import heads
 from services.redaction.detectors.wordlist import WordFile
-from services.redaction.domain.kinship import select_kin
-from services.redaction.domain.titles import select_titles
+from services.redaction.domain.names.titles import select_titles
+from services.redaction.domain.register.kinship import select_kin
 
 _FILE = WordFile("cues")
 

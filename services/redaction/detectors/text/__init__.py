@@ -1,1 +1,1 @@
-"""Normalising and searching text."""
+"""Normalises text and searches it quickly, for all detectors. Start with ``windows.py``."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator
 
-from services.redaction.domain.overlap import moved
+from services.redaction.domain.detection.overlap import moved
 from services.redaction.domain.spans import Span
 
 _STEP = 64  # characters compared at once

@@ -1,1 +1,4 @@
-"""The second reading: who waits for what, the questions, approvals, and their withdrawal."""
+"""The second reading: who waits for what, the questions, approvals, and their withdrawal.
+
+Start with ``approvals.py``.
+"""

@@ -10,12 +10,12 @@ import hashlib
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from services.redaction.domain._approved_copies import ApprovedCopy
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import (
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.marks.decisions import (
     require_other_person,
     require_submittable,
 )
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -25,22 +25,31 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.residual import RiskKind
-from services.redaction.domain.second_reading import Approval, NamedPlace, Reopening, SendBack, Why
-from services.redaction.handlers.approving._approved_selections import approve_selections
-from services.redaction.handlers.approving._needless_marks import take_out_needless_marks
-from services.redaction.handlers.approving._told_work import tell_intake, tell_officers
-from services.redaction.handlers.approving.clearance import Clearance, require_clear
-from services.redaction.handlers.approving.picture_editions import withdraw_for_new_pictures
+from services.redaction.domain.second_reading.records import (
+    Approval,
+    NamedPlace,
+    Reopening,
+    SendBack,
+    Why,
+)
+from services.redaction.domain.second_reading.residual import RiskKind
+from services.redaction.handlers.approving.approved_selections import approve_selections
+from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
+from services.redaction.handlers.approving.board.waiting_work import announce_sent_back
+from services.redaction.handlers.approving.board.work_queue import Stage, work_on
+from services.redaction.handlers.approving.copies.picture_editions import withdraw_for_new_pictures
+from services.redaction.handlers.approving.needless_marks import take_out_needless_marks
+from services.redaction.handlers.approving.questions.clearance import Clearance, require_clear
 from services.redaction.handlers.approving.second_reading import copies_of
-from services.redaction.handlers.approving.waiting_work import announce_sent_back
-from services.redaction.handlers.approving.work_queue import Stage, work_on
-from services.redaction.handlers.deciding._passage_lifting import end_stopped_passages
-from services.redaction.handlers.documents._proved_documents import announce_if_proved
-from services.redaction.handlers.documents.authorship import require_approvable
-from services.redaction.handlers.documents.decision_hashes import item_decisions
-from services.redaction.handlers.documents.recipients import note_approved
-from services.redaction.handlers.documents.reopenings import note_reopening
+from services.redaction.handlers.deciding.withholding.lifting import end_stopped_passages
+from services.redaction.handlers.documents.copies.proved_documents import announce_if_proved
+from services.redaction.handlers.documents.copies.withdrawals import (
+    announce_approved,
+    announce_submitted,
+    withdraw_edition,
+)
+from services.redaction.handlers.documents.papers.authorship import require_approvable
+from services.redaction.handlers.documents.recipients.choices import note_approved
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
@@ -48,18 +57,18 @@ from services.redaction.handlers.documents.reviews import (
     document_authors,
     unreadable,
 )
-from services.redaction.handlers.documents.withdrawals import (
-    announce_approved,
-    announce_submitted,
-    withdraw_edition,
-)
-from services.redaction.handlers.rules._copy_records import (
+from services.redaction.handlers.documents.second_reading.decision_hashes import item_decisions
+from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
+from services.redaction.handlers.rules.copies.records import (
     record_approved_copies,
     record_older_copies,
 )
-from services.redaction.handlers.rules.checked_pages import keep_relied_on, require_still_checked
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from shared.domain.audience import Audience
+from services.redaction.handlers.rules.repeats.checked_pages import (
+    keep_relied_on,
+    require_still_checked,
+)
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock

@@ -13,18 +13,18 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import Any
 
-from services.redaction.domain.likeness import Seen, Visible, visible_elsewhere
 from services.redaction.domain.records import Item, Proposal, ProposalState, Review, ReviewState
-from services.redaction.domain.second_reading import NamedPlace, Why
+from services.redaction.domain.repeats.likeness import Seen, Visible, visible_elsewhere
+from services.redaction.domain.second_reading.records import NamedPlace, Why
 from services.redaction.domain.spans import BY_HAND, BY_SENDER
 from services.redaction.handlers.approving.approvals import send_back
-from services.redaction.handlers.approving.near_copies import (
+from services.redaction.handlers.approving.questions.near_copies import (
     CaseFile,
     find_near_copies,
     make_compared,
 )
 from services.redaction.handlers.documents.case_files import list_files_with_reviews
-from services.redaction.handlers.documents.reopenings import note_reopening
+from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.reading.open_files import OpenFile
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -9,17 +9,9 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import NamedTuple
 
-from services.redaction.domain._passage_changes import (
-    WithheldPlace,
-    list_losers,
-    name_readers,
-    subtract_passages,
-    write_losers,
-)
-from services.redaction.domain._selection_records import SelectionState
-from services.redaction.domain._selections import EVERYTHING, SHOWN, parse_choices
-from services.redaction.domain.passages import EVERY_RELATIVE
-from services.redaction.domain.recipients import RecipientChoice
+from services.redaction.domain.passages.selection_records import SelectionState
+from services.redaction.domain.passages.selections import EVERYTHING, SHOWN, parse_choices
+from services.redaction.domain.recipients.choices import RecipientChoice
 from services.redaction.domain.records import (
     Edition,
     EditionState,
@@ -29,19 +21,27 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.second_reading import Holder, Look
-from services.redaction.handlers.approving._approved_selections import load_selections
-from services.redaction.handlers.documents.decision_hashes import is_for_requester
-from services.redaction.handlers.documents.recipients import CaseRecipients, list_chosen
-from services.redaction.handlers.documents.relatives import list_relatives
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.records import Holder, Look
+from services.redaction.domain.withholding.changes import (
+    WithheldPlace,
+    list_losers,
+    name_readers,
+    subtract_passages,
+    write_losers,
+)
+from services.redaction.domain.withholding.withheld import EVERY_RELATIVE
+from services.redaction.handlers.approving.approved_selections import load_selections
+from services.redaction.handlers.documents.recipients.choices import CaseRecipients, list_chosen
+from services.redaction.handlers.documents.recipients.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import (
     current_items,
     current_proposals,
     find_typed_titles,
 )
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_for_requester
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
 

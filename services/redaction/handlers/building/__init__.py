@@ -1,1 +1,4 @@
-"""From an approval to a proved edition, and what is read or listed of editions."""
+"""From an approval to a proved edition, and what is read or listed of editions.
+
+Start with ``editions.py``.
+"""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.redaction.domain.case_reading import CaseReading
+from services.redaction.domain.recipients.case_reading import CaseReading
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -6,16 +6,24 @@ from functools import partial
 
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.when import find_date
-from services.redaction.domain.file_titles import is_attached
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import is_everything
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.copies.file_titles import is_attached
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Edition, Item, Review
-from services.redaction.engine import pipeline
-from services.redaction.handlers.deciding.file_titles import PURPOSE, CheckTitle, choose_file_title
-from services.redaction.handlers.deciding.own_titles import OwnTitle, find_order, write_own_title
-from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.domain.withholding.withheld import is_everything
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.deciding.copies.file_titles import (
+    PURPOSE,
+    CheckTitle,
+    choose_file_title,
+)
+from services.redaction.handlers.deciding.copies.own_titles import (
+    OwnTitle,
+    find_order,
+    write_own_title,
+)
 from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_requesters_copy
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.edition_titles import ATTACHED, ContentsEntry

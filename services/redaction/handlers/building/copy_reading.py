@@ -10,29 +10,35 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from services.redaction.domain import copy_confirmations
-from services.redaction.domain.copy_confirmations import PageContents, is_read_as_copy
-from services.redaction.domain.passages import WITHHELD
-from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Page as PrintedPage
+from services.redaction.domain.reading.model import Page as PrintedPage
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import Edition, Item, Review
-from services.redaction.domain.second_reading import CopyConfirmation
+from services.redaction.domain.second_reading import copy_confirmations
+from services.redaction.domain.second_reading.copy_confirmations import (
+    PageContents,
+    is_read_as_copy,
+)
+from services.redaction.domain.second_reading.records import CopyConfirmation
 from services.redaction.domain.spans import Replacement
-from services.redaction.domain.terms import derive_id
+from services.redaction.domain.withholding.withheld import WITHHELD
 from services.redaction.editions.apply import is_withheld
-from services.redaction.editions.pixels import Region
-from services.redaction.engine import pipeline
-from services.redaction.engine.copy_words import list_words, trace_pages
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.second_reading.copy_words import list_words, trace_pages
 from services.redaction.handlers.building.contents_entries import choose_draft_title
 from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter
-from services.redaction.handlers.documents.authorship import writers_of
-from services.redaction.handlers.documents.decision_hashes import is_for_requester, item_decisions
-from services.redaction.handlers.documents.own_papers import is_paper_file
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from services.redaction.handlers.documents.papers.authorship import writers_of
+from services.redaction.handlers.documents.papers.own_papers import is_paper_file
+from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import current_items, document_authors
-from services.redaction.handlers.documents.stored_register import open_salt
-from services.redaction.handlers.documents.withdrawals import LIVE
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents.second_reading.decision_hashes import (
+    is_for_requester,
+    item_decisions,
+)
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -12,17 +12,17 @@ from datetime import timedelta
 from functools import cached_property, partial
 from typing import Any, TypeVar
 
-from services.redaction._cache import Cache
-from services.redaction.domain.papers import Publisher
-from services.redaction.domain.passages import is_everything
-from services.redaction.domain.reading import Reading
+from services.redaction.cache import Cache
+from services.redaction.domain.papers.publications import Publisher
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Item, Review
-from services.redaction.editions.pixels import Region
-from services.redaction.engine import pipeline
-from services.redaction.engine.proved_pictures import ProvedPictures, find_places
+from services.redaction.domain.withholding.withheld import is_everything
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.proved_pictures import ProvedPictures, find_places
 from services.redaction.handlers.building.editions import build_draft, plan_draft, reserved_labels
 from services.redaction.handlers.documents.reviews import current_items, open_reading
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource

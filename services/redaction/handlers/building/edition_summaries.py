@@ -5,21 +5,21 @@ It is noted when the edition is built, because a schedule opens no document.
 
 from __future__ import annotations
 
-from services.redaction.domain.comparison import under_boxes
-from services.redaction.domain.decisions import accepted_spans
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import TO_THE_END, WITHHELD, concerns
-from services.redaction.domain.policy import Treatment, replacements, treatment
+from services.redaction.domain.copies.comparison import under_boxes
+from services.redaction.domain.copies.taken_out import list_taken_out
+from services.redaction.domain.marks.decisions import accepted_spans
+from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.recipients.policy import Treatment, replacements, treatment
 from services.redaction.domain.records import Edition, Item, Proposal, Region, Review
-from services.redaction.domain.register import Register
-from services.redaction.domain.second_reading import EditionSummary
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.records import EditionSummary
 from services.redaction.domain.spans import Replacement
-from services.redaction.domain.taken_out import list_taken_out
-from services.redaction.engine.pipeline import Wanted
+from services.redaction.domain.withholding.withheld import TO_THE_END, WITHHELD, concerns
+from services.redaction.engine.copies.pipeline import Wanted
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
 _MAY_ASK = frozenset({AudienceKind.FAMILY, AudienceKind.PUBLIC})

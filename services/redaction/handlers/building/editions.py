@@ -17,13 +17,13 @@ from contextlib import ExitStack
 from dataclasses import dataclass, replace
 from functools import partial
 
-from services.redaction.domain._approved_copies import ApprovedCopy
 from services.redaction.domain.chronology_records import ChronologyFile
-from services.redaction.domain.decisions import matches_register
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.papers import UNNAMED, Publisher
-from services.redaction.domain.policy import POLICY_VERSION, replacements
-from services.redaction.domain.reading import EditionKind, Reading
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.marks.decisions import matches_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.papers.publications import UNNAMED, Publisher
+from services.redaction.domain.reading.model import EditionKind, Reading
+from services.redaction.domain.recipients.policy import POLICY_VERSION, replacements
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -36,59 +36,59 @@ from services.redaction.domain.records import (
     Spot,
     SpotState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.second_reading import EditionSummary
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.records import EditionSummary
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.pixels import cover_spot
-from services.redaction.engine import pipeline
-from services.redaction.engine._grounds import Grounds, list_typed_pages
-from services.redaction.engine._stops import locate_stops
-from services.redaction.engine.line_states import count_lines
-from services.redaction.engine.proved_pictures import ProvedPictures
-from services.redaction.engine.resolution import choose_dpi
-from services.redaction.engine.signing import SignPdf
+from services.redaction.editions.pages.drawing.pixels import cover_spot
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.line_states import count_lines
+from services.redaction.engine.copies.proved_pictures import ProvedPictures
+from services.redaction.engine.copies.resolution import choose_dpi
+from services.redaction.engine.copies.signing import SignPdf
+from services.redaction.engine.copies.stops import locate_stops
+from services.redaction.engine.proving.grounds import Grounds, list_typed_pages
 from services.redaction.handlers.approving.approvals import retire_earlier
-from services.redaction.handlers.approving.edition_plans import wanted_for
-from services.redaction.handlers.approving.picture_editions import (
+from services.redaction.handlers.approving.copies.edition_plans import wanted_for
+from services.redaction.handlers.approving.copies.picture_editions import (
     announce_left_pictures,
     find_picture_editions,
     is_left_to_holder,
 )
-from services.redaction.handlers.approving.text_checker import Prove
+from services.redaction.handlers.approving.typed_text.text_checker import Prove
 from services.redaction.handlers.building.build_caches import SealedBuildCache
 from services.redaction.handlers.building.contents_entries import make_entry
 from services.redaction.handlers.building.edition_summaries import summarise_edition
 from services.redaction.handlers.building.papers import add_paper, is_picture_of_paper
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
-from services.redaction.handlers.deciding.file_titles import CheckTitle
-from services.redaction.handlers.documents._proved_documents import announce_if_proved
-from services.redaction.handlers.documents._sealed_stops import seal_stops
-from services.redaction.handlers.documents.decision_hashes import item_decisions
+from services.redaction.handlers.deciding.copies.file_titles import CheckTitle
+from services.redaction.handlers.documents.copies.proved_documents import announce_if_proved
+from services.redaction.handlers.documents.copies.sealed_stops import seal_stops
+from services.redaction.handlers.documents.copies.withdrawals import LIVE, announce_end
 from services.redaction.handlers.documents.labels import reserving
-from services.redaction.handlers.documents.own_papers import list_unchosen, reopen_unchosen
+from services.redaction.handlers.documents.papers.own_papers import list_unchosen, reopen_unchosen
+from services.redaction.handlers.documents.register.stored_register import linked_part
 from services.redaction.handlers.documents.reviews import (
     edition_context,
     open_reading,
     source_context,
 )
-from services.redaction.handlers.documents.stored_register import linked_part
-from services.redaction.handlers.documents.withdrawals import LIVE, announce_end
-from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
-from services.redaction.handlers.reading.verifier_readings import (
+from services.redaction.handlers.documents.second_reading.decision_hashes import item_decisions
+from services.redaction.handlers.reading.detection.verifier_readings import (
     VerifierReadings,
     add_missed,
     list_kept_as_read,
 )
-from services.redaction.handlers.rules._live_copies import announce_questioned
-from services.redaction.handlers.rules.case_secrets import get_version
+from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
+from services.redaction.handlers.rules.copies.live import announce_questioned
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.secret_origins import announce_secrets
+from services.redaction.handlers.rules.withholding.case_secrets import get_version
+from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from services.redaction.metrics import measured
 from services.redaction.proof.certificate import Lines, Provenance, Signer, issue_certificate
 from services.redaction.proof.report import Report
 from services.redaction.readers.host.client import RenderedPage, render_pages
 from shared.contracts.envelope import Event, canonical
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Corrupt, Invalid
 from shared.ports.clock import Clock
 from shared.ports.retry import commit_with_retry

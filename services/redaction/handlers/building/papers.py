@@ -5,19 +5,25 @@ from __future__ import annotations
 from collections.abc import Callable
 from dataclasses import replace
 
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.labels import Labeller, normal
-from services.redaction.domain.papers import OPENINGS, UNNAMED, Opening, Paper, Publisher
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.names.labels import Labeller, normal
+from services.redaction.domain.papers.authorship import PARTNERSHIP
+from services.redaction.domain.papers.publications import (
+    OPENINGS,
+    UNNAMED,
+    Opening,
+    Paper,
+    Publisher,
+)
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.recipients.policy import replacements
 from services.redaction.domain.records import CaseRegister, Item, Review
-from services.redaction.editions.paper_edition import LONGEST_PAPER
-from services.redaction.engine import pipeline
-from services.redaction.handlers.approving.picture_editions import find_holder
-from services.redaction.handlers.documents.decision_hashes import is_for_requester
+from services.redaction.editions.papers.paper_edition import LONGEST_PAPER
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.approving.copies.picture_editions import find_holder
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_for_requester
 from services.redaction.handlers.rules.reconciling import open_rules
-from shared.domain.audience import AudienceKind
 from shared.domain.calendar import local_date
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
 from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

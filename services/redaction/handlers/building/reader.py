@@ -14,8 +14,8 @@ from enum import StrEnum
 
 from PIL import Image
 
-from services.redaction.domain.guesses import make_quoter
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.copies.guesses import make_quoter
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
@@ -24,9 +24,9 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.editions.fixed_width import with_fixed_lines
+from services.redaction.editions.typeset.fixed_width.finding import with_fixed_lines
 from services.redaction.handlers.building.case_reading import allows_names
-from services.redaction.handlers.deciding.withholding import is_withheld
+from services.redaction.handlers.deciding.withholding.passages import is_withheld
 from services.redaction.handlers.documents.reviews import (
     current_items,
     edition_context,
@@ -34,7 +34,7 @@ from services.redaction.handlers.documents.reviews import (
     source_context,
 )
 from services.redaction.readers.host.client import render_pages
-from shared.domain.audience import AudienceKind
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Invalid
 from shared.domain.purposes import REDACTED_COPY, WITH_NAMES
 from shared.ports.sandbox import Sandbox

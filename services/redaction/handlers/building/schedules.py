@@ -10,9 +10,8 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.redaction.domain._selection_records import Selection
-from services.redaction.domain._selections import parse_choices
-from services.redaction.domain.passages import concerns, is_asked_afresh
+from services.redaction.domain.passages.selection_records import Selection
+from services.redaction.domain.passages.selections import parse_choices
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Edition,
@@ -20,21 +19,22 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.handlers.approving._choosing import REASONS_TO_LEAVE_OUT
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.withholding.withheld import concerns, is_asked_afresh
+from services.redaction.handlers.approving.passages.choosing import REASONS_TO_LEAVE_OUT
 from services.redaction.handlers.approving.second_reading import Copies, find_copies
 from services.redaction.handlers.building.edition_summaries import find_taken_out
-from services.redaction.handlers.documents._selections import find_selection
-from services.redaction.handlers.documents.authorship import addressee_of
-from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
-from services.redaction.handlers.documents.own_papers import is_paper
-from services.redaction.handlers.documents.recipients import CaseRecipients
-from services.redaction.handlers.documents.requesters import is_requester
+from services.redaction.handlers.documents.papers.authorship import addressee_of
+from services.redaction.handlers.documents.papers.own_papers import is_paper
+from services.redaction.handlers.documents.recipients.choices import CaseRecipients
+from services.redaction.handlers.documents.recipients.requesters import is_requester
 from services.redaction.handlers.documents.reviews import current_items, current_proposals
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.selections import find_selection
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.taken_out import TakenOut
 from shared.domain.document_names import REQUEST_ANSWER
-from shared.domain.taken_out import TakenOut
 from shared.ports.unit_of_work import UnitOfWork
 from shared.web.titles import titles_of
 

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from services.redaction.domain.boxes import find_moved_marks
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import is_everything
+from services.redaction.domain.copies.boxes import find_moved_marks
+from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reader_notes import list_notes
-from services.redaction.domain.reading import Page, Reading
-from services.redaction.domain.recognised import Range, list_guesses, overlaps
+from services.redaction.domain.reading.model import Page, Reading
+from services.redaction.domain.reading.reader_notes import list_notes
+from services.redaction.domain.reading.recognised import Range, list_guesses, overlaps
 from services.redaction.domain.records import CaseRegister, Item, Proposal, Region
-from services.redaction.editions.pixels import Region as Box
-from services.redaction.editions.table_edition import as_csv
+from services.redaction.domain.withholding.withheld import is_everything
+from services.redaction.editions.pages.drawing.pixels import Region as Box
+from services.redaction.editions.spreadsheets.table_edition import as_csv
 from services.redaction.editions.withheld import with_covers
-from services.redaction.engine import pipeline
-from services.redaction.handlers.documents.stored_register import linked_part
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.documents.register.stored_register import linked_part
 from services.redaction.proof.report import Report
 from shared.observe.log import logger
 from shared.ports.unit_of_work import UnitOfWorkFactory

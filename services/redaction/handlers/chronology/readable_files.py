@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from services.redaction.domain.authorship import PARTNERSHIP
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import UNDER_REVIEW, Edition, EditionState, Item, Review
 from services.redaction.handlers.building.reader import AUDIENCES, View
-from services.redaction.handlers.deciding.withholding import is_withheld
+from services.redaction.handlers.deciding.withholding.passages import is_withheld
 from services.redaction.handlers.documents.wrong_child import list_twin_items
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.document_names import sender_of
 from shared.ports.releases import Released
 from shared.ports.unit_of_work import UnitOfWork

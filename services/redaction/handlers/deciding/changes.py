@@ -13,10 +13,10 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, cast
 
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.birth_dates import QUESTIONS, is_confirmed
-from services.redaction.domain.boxes import is_handwritten
-from services.redaction.domain.decisions import (
+from services.redaction.domain.case_table.terms import IN_PLACE, MarkKey
+from services.redaction.domain.copies.boxes import is_handwritten
+from services.redaction.domain.dates.birth_dates import QUESTIONS, is_confirmed
+from services.redaction.domain.marks.decisions import (
     BY_RULES,
     by_hand,
     confirm_birth,
@@ -26,10 +26,12 @@ from services.redaction.domain.decisions import (
     reaches,
     relabelled,
 )
-from services.redaction.domain.groups import NAMED
-from services.redaction.domain.passages import TO_THE_END, Passage
-from services.redaction.domain.person_labels import list_labelled
-from services.redaction.domain.pictures import make_mark
+from services.redaction.domain.marks.groups import NAMED
+from services.redaction.domain.marks.pictures import make_mark
+from services.redaction.domain.marks.term_records import FOR_CASE, TermDecision
+from services.redaction.domain.marks.workbench_records import AppliedChange
+from services.redaction.domain.names.person_labels import list_labelled
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -41,37 +43,31 @@ from services.redaction.domain.records import (
     Review,
     Spot,
 )
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
-from services.redaction.domain.term_records import FOR_CASE, TermDecision
-from services.redaction.domain.terms import IN_PLACE, MarkKey
-from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.handlers.deciding import (
-    _columns,
-    page_views,
-    proposals,
-    renaming,
-    withholding,
-)
-from services.redaction.handlers.deciding._undoing import Undoing, note_still_decided
+from services.redaction.domain.withholding.withheld import TO_THE_END, Passage
 from services.redaction.handlers.deciding.finishing import finish_change
-from services.redaction.handlers.deciding.label_changes import LabelsAhead, run_reading_ahead
-from services.redaction.handlers.deciding.term_decisions import Deciding, find_deciders
-from services.redaction.handlers.deciding.typed_labels import refuse_secret_labels
+from services.redaction.handlers.deciding.marks import columns, page_views, proposals
+from services.redaction.handlers.deciding.marks.term_decisions import Deciding, find_deciders
+from services.redaction.handlers.deciding.names import renaming
+from services.redaction.handlers.deciding.names.label_changes import LabelsAhead, run_reading_ahead
+from services.redaction.handlers.deciding.names.typed_labels import refuse_secret_labels
+from services.redaction.handlers.deciding.undo.undoing import Undoing, note_still_decided
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
+from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.register.stored_register import SALT
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.spots import check_id
-from services.redaction.handlers.documents.stored_register import SALT
-from services.redaction.handlers.reading import ambiguous_names
+from services.redaction.handlers.reading.detection import ambiguous_names
 from services.redaction.handlers.reading.open_files import OpenFile
-from services.redaction.handlers.rules.case_secrets import name_words
-from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
-from services.redaction.handlers.rules.closing import Closings
+from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
+from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.older_decisions import has_older_decisions
 from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.handlers.rules.taken_words import add_chosen_words
+from services.redaction.handlers.rules.withholding.case_secrets import name_words
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -472,7 +468,7 @@ def _take_out_column(work: _Work, change: Change) -> int:
     by, uow = work.by, work.uow
     record = uow.get(CaseRegister, work.review.case)
     salt = by.vault.open_value(record.id, SALT, record.sealed_salt)
-    return _columns.take_out_column(
+    return columns.take_out_column(
         work.file(change["item"]), change["start"], salt, person=by.person, uow=uow, clock=by.clock
     )
 

@@ -6,11 +6,11 @@ from collections.abc import Collection
 from datetime import datetime
 from itertools import starmap
 
-from services.redaction.domain.term_records import TermConfirmation, TermDecision
+from services.redaction.domain.marks.term_records import TermConfirmation, TermDecision
 from services.redaction.handlers.deciding.undo_log import UndoLog
 from services.redaction.handlers.documents.case_files import list_undecided
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.word_rules import load_decisions
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

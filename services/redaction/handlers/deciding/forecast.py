@@ -17,8 +17,7 @@ from services.redaction.detectors.registered.index import initials_of
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.registered.variants import forms_of
-from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.linked import LinkedRegister
+from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     CaseRegister,
@@ -28,24 +27,28 @@ from services.redaction.domain.records import (
     Proposal,
     Review,
 )
-from services.redaction.domain.register import Entry, Register
-from services.redaction.domain.register_additions import only_adds_people
+from services.redaction.domain.register.entries import Entry, Register
+from services.redaction.domain.register.linked import LinkedRegister
+from services.redaction.domain.register_changes.additions import only_adds_people
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine.taken_words import Taken, TakenWords
-from services.redaction.engine.verifier_matches import with_disputed
+from services.redaction.engine.case_table.taken_words import Taken, TakenWords
+from services.redaction.engine.detection.verifier_matches import with_disputed
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import find_files, pass_over
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
 from services.redaction.handlers.documents.labels import open_labels
+from services.redaction.handlers.documents.register.stored_register import (
+    CaseSecrets,
+    open_register,
+)
 from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
-from services.redaction.handlers.documents.withdrawals import LIVE
 from services.redaction.handlers.reading.destroyed_files import try_surviving_copies
 from services.redaction.handlers.reading.readings import READER, ReadFile, ReadItem, propose
-from services.redaction.handlers.reading.registers import list_readers, save_register
+from services.redaction.handlers.reading.register.registers import list_readers, save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
+from services.redaction.handlers.rules.case_table.taken_words import find_index_key
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.taken_words import find_index_key
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 

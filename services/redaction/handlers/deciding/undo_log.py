@@ -16,7 +16,13 @@ from enum import Enum
 from functools import cache, cached_property
 from typing import Any, cast, get_type_hints
 
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.marks.term_records import (
+    FOR_CASE,
+    TermConfirmation,
+    TermDecision,
+    WordDecision,
+)
+from services.redaction.domain.marks.workbench_records import CaseDecision
 from services.redaction.domain.records import (
     PageCheck,
     Proposal,
@@ -26,13 +32,7 @@ from services.redaction.domain.records import (
     ReviewState,
     Spot,
 )
-from services.redaction.domain.term_records import (
-    FOR_CASE,
-    TermConfirmation,
-    TermDecision,
-    WordDecision,
-)
-from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.domain.withholding.withheld import Passage
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -16,7 +16,7 @@ from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, TypeVar, cast
 
-from services.redaction._cache import MINUTE, Cache
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
 from services.redaction.handlers.documents.transactions import _concatenate
 from shared.ports.records import ChangeToken

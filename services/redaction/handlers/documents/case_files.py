@@ -6,8 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 
-from services.redaction.domain.reader_notes import Range
-from services.redaction.domain.reading_json import extract_notes, extract_text
+from services.redaction.domain.reading.reader_notes import Range
+from services.redaction.domain.reading.serialising import extract_notes, extract_text
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     Item,

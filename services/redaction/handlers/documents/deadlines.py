@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from services.redaction.domain.second_reading import Deadline
+from services.redaction.domain.second_reading.records import Deadline
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
 from shared.records.newest import keep_newest

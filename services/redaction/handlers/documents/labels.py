@@ -14,9 +14,9 @@ from typing import TypeVar
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.domain.decisions import span_of
-from services.redaction.domain.groups import NAMED
-from services.redaction.domain.labels import (
+from services.redaction.domain.marks.decisions import span_of
+from services.redaction.domain.marks.groups import NAMED
+from services.redaction.domain.names.labels import (
     EARLIER,
     EARLIER_READING,
     NO_LABEL,
@@ -24,12 +24,12 @@ from services.redaction.domain.labels import (
     has_name,
     note_earlier_names,
 )
-from services.redaction.domain.person_labels import in_use
-from services.redaction.domain.policy import labelled
+from services.redaction.domain.names.person_labels import in_use
+from services.redaction.domain.recipients.policy import labelled
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import BY_RESOLVER
-from services.redaction.engine.verifier_matches import with_disputed
+from services.redaction.engine.detection.verifier_matches import with_disputed
 from shared.domain.errors import Invalid
 from shared.ports.retry import COMMIT_RACES, is_write_conflict, retry_transaction
 from shared.ports.unit_of_work import UnitOfWorkFactory

@@ -11,9 +11,9 @@ from collections.abc import Callable, Hashable
 from typing import Any, TypeVar, TypeVarTuple, cast
 from weakref import WeakValueDictionary
 
-from services.redaction._cache import MINUTE, Cache
-from services.redaction.domain.reading import Reading
-from services.redaction.domain.reading_json import from_bytes
+from services.redaction.cache import MINUTE, Cache
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.reading.serialising import from_bytes
 
 T = TypeVar("T")
 Arguments = TypeVarTuple("Arguments")

@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from operator import attrgetter
 
-from services.redaction.domain._paper_records import Rewording
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import authors
-from services.redaction.domain.file_titles import FileTitle
-from services.redaction.domain.passages import Passage
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.copies.file_titles import FileTitle
+from services.redaction.domain.marks.decisions import authors
+from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.papers.authorship import PARTNERSHIP
+from services.redaction.domain.papers.records import Rewording
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import (
     Edition,
     Item,
@@ -20,7 +20,7 @@ from services.redaction.domain.records import (
     Review,
     Spot,
 )
-from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.parsed_readings import parse_reading
 from shared.ports.unit_of_work import UnitOfWork

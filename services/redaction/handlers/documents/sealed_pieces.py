@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any
 
-from services.redaction.domain.term_records import FileTerms, SealedWords
+from services.redaction.domain.marks.term_records import FileTerms, SealedWords
 from shared.ports.vault import Vault
 
 _PIECE = 24_000  # bytes: a hundred sealed values are opened in one request

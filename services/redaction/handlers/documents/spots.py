@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
+from services.redaction.domain.marks.regions import cover_id, cover_of
 from services.redaction.domain.records import PageCheck, Region, Spot, SpotState
-from services.redaction.domain.regions import cover_id, cover_of
 from shared.ports.unit_of_work import UnitOfWork
 
 

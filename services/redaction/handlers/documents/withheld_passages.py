@@ -5,12 +5,12 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Callable, Sequence
 
-from services.redaction.domain.passages import Passage, concerns, withheld_in
 from services.redaction.domain.records import Review
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
+from services.redaction.domain.withholding.withheld import Passage, concerns, withheld_in
 from shared.contracts.envelope import canonical
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from services.redaction.domain._closed_items import ClosedItem
+from services.redaction.domain.closed_items import ClosedItem
 from services.redaction.domain.records import Item, Review, ReviewState
-from shared.domain._wrong_child import FileAccess
+from shared.domain.wrong_child import FileAccess
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD
 

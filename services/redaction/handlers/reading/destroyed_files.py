@@ -6,16 +6,19 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 
-from services.redaction._cache import MINUTE, Cache
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.domain._closed_items import ClosedItem
-from services.redaction.domain._paper_records import Rewording
-from services.redaction.domain._selection_records import Selection
-from services.redaction.domain.decisions import fingerprint, is_unsure, matches_register
-from services.redaction.domain.file_titles import FileTitle
-from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.labels import EARLIER
+from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.closed_items import ClosedItem
+from services.redaction.domain.copies.file_titles import FileTitle
+from services.redaction.domain.detection.found_names import FileFindings
+from services.redaction.domain.marks.decisions import fingerprint, is_unsure, matches_register
+from services.redaction.domain.marks.term_records import FileTerms
+from services.redaction.domain.marks.workbench_records import AppliedChange, PageCopy
+from services.redaction.domain.names.labels import EARLIER
+from services.redaction.domain.papers.records import Rewording
+from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -27,41 +30,38 @@ from services.redaction.domain.records import (
     Review,
     RiskAnswer,
 )
-from services.redaction.domain.second_reading import PassageAnswer, SendBack
-from services.redaction.domain.secret_records import Likeness
+from services.redaction.domain.second_reading.records import PassageAnswer, SendBack
 from services.redaction.domain.spans import Category
-from services.redaction.domain.term_records import FileTerms
-from services.redaction.domain.terms import derive_id
-from services.redaction.domain.workbench_records import AppliedChange, PageCopy
-from services.redaction.engine.kept_values import select_hidden
+from services.redaction.domain.withholding.secret_records import Likeness
+from services.redaction.engine.copies.kept_values import select_hidden
 from services.redaction.handlers.documents.case_files import is_source
-from services.redaction.handlers.documents.decision_hashes import is_requesters_copy
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.dry_run import DryRun
 from services.redaction.handlers.documents.labels import open_labels, with_labels
+from services.redaction.handlers.documents.register.searching import announce_searched
+from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import edition_context
-from services.redaction.handlers.documents.searching import announce_searched
-from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.documents.withdrawals import LIVE
-from services.redaction.handlers.reading._stored_passages import delete_passages
 from services.redaction.handlers.reading.readings import ReadFile
-from services.redaction.handlers.rules._copy_records import note_failed_checks
-from services.redaction.handlers.rules._left_out import forget_left_out
+from services.redaction.handlers.reading.stored_passages import delete_passages
 from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.case_terms import load_terms
-from services.redaction.handlers.rules.closing import Closings, announce_closed
-from services.redaction.handlers.rules.reconciling import open_rules, reconcile_case
-from services.redaction.handlers.rules.taken_words import (
+from services.redaction.handlers.rules.case_table.case_terms import load_terms
+from services.redaction.handlers.rules.case_table.taken_words import (
     find_index_key,
     open_index_key,
     store_hidden_words,
 )
-from services.redaction.handlers.rules.word_rules import load_word_rules
+from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
+from services.redaction.handlers.rules.copies.closing import Closings, announce_closed
+from services.redaction.handlers.rules.copies.records import note_failed_checks
+from services.redaction.handlers.rules.passages.left_out import forget_left_out
+from services.redaction.handlers.rules.reconciling import open_rules, reconcile_case
 from shared.contracts.envelope import Event
-from shared.domain._closing_reasons import ClosingReason
-from shared.domain._wrong_child import FileAccess
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.closing_reasons import ClosingReason
 from shared.domain.errors import Corrupt, Invalid
+from shared.domain.wrong_child import FileAccess
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault

@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.redaction._cache import MINUTE, Cache, T
-from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.reading import Reading
+from services.redaction.cache import MINUTE, Cache, T
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Item
 from services.redaction.handlers.documents.reviews import open_reading, reading_context
 from shared.ports.clock import Clock

@@ -7,9 +7,8 @@ from dataclasses import replace
 from functools import partial
 from itertools import chain
 
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.copies import find_stretches, list_moved
-from services.redaction.domain.passages import Passage, list_unnamed
+from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -18,21 +17,25 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.secret_records import SecretSearch
-from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.domain.repeats.repeated_pages import find_stretches, list_moved
+from services.redaction.domain.withholding.secret_records import SecretSearch
+from services.redaction.domain.withholding.withheld import Passage, list_unnamed
 from services.redaction.handlers.documents.case_files import list_files, pass_over
-from services.redaction.handlers.documents.own_papers import list_altered_papers, reopen_unchosen
-from services.redaction.handlers.documents.stored_register import open_register, own_part
-from services.redaction.handlers.documents.withdrawals import (
+from services.redaction.handlers.documents.copies.withdrawals import (
     LIVE,
 )
-from services.redaction.handlers.reading.copies import OpenWords
-from services.redaction.handlers.reading.ended_versions import supersede
-from services.redaction.handlers.rules._copy_records import list_unrecorded, record_older_copies
-from services.redaction.handlers.rules.checked_pages import reopen_unseen
-from services.redaction.handlers.rules.closing import Closings, list_copies, name_copies
-from services.redaction.handlers.rules.name_search import index_file
+from services.redaction.handlers.documents.papers.own_papers import (
+    list_altered_papers,
+    reopen_unchosen,
+)
+from services.redaction.handlers.documents.register.stored_register import open_register, own_part
+from services.redaction.handlers.reading.repeats.repeated_pages import OpenWords
+from services.redaction.handlers.reading.versions.ended_versions import supersede
+from services.redaction.handlers.rules.copies.closing import Closings, list_copies, name_copies
+from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
+from services.redaction.handlers.rules.names.search import index_file
 from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.repeats.checked_pages import reopen_unseen
 from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -18,15 +18,15 @@ from datetime import datetime
 from functools import partial
 
 from services.redaction.chronology.lines import has_rows_or_dated_notes
-from services.redaction.domain._selection_records import Selection
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.decisions import (
+from services.redaction.domain.detection.found_names import FileFindings
+from services.redaction.domain.marks.decisions import (
     carry_forward,
     taken_out_if_certain,
 )
-from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.pagination import Pagination
-from services.redaction.domain.passages import Passage
+from services.redaction.domain.marks.workbench_records import PageViews
+from services.redaction.domain.papers.authorship import PARTNERSHIP
+from services.redaction.domain.passages.selection_records import Selection
+from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import (
     CaseRegister,
     Item,
@@ -36,14 +36,25 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.domain.spans import Detect
-from services.redaction.domain.workbench_records import PageViews
-from services.redaction.handlers.documents.own_papers import is_paper
-from services.redaction.handlers.documents.recipients import CaseRecipients, announce_needed
+from services.redaction.domain.withholding.withheld import Passage
+from services.redaction.handlers.documents.copies.withdrawals import withdraw_editions
+from services.redaction.handlers.documents.papers.own_papers import is_paper
+from services.redaction.handlers.documents.recipients.choices import CaseRecipients, announce_needed
+from services.redaction.handlers.documents.register.stored_register import (
+    CaseSecrets,
+    open_register,
+)
 from services.redaction.handlers.documents.reviews import unreadable
-from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
-from services.redaction.handlers.documents.withdrawals import withdraw_editions
-from services.redaction.handlers.reading._carried_selections import carry_selections
-from services.redaction.handlers.reading._file_tree import (
+from services.redaction.handlers.reading.detection.proposing import (
+    Detected,
+    add_findings,
+    detect_in_files,
+    item_print,
+    list_spots,
+    propose,
+)
+from services.redaction.handlers.reading.detection.verifier_readings import VerifierReadings
+from services.redaction.handlers.reading.file_tree import (
     MAX_DEPTH,
     MAX_ITEMS,
     READER,
@@ -53,25 +64,26 @@ from services.redaction.handlers.reading._file_tree import (
     ReadItem,
     TreeReader,
 )
-from services.redaction.handlers.reading._paper_answers import (
+from services.redaction.handlers.reading.papers.answers import (
     carry_answers,
     choose_detection,
     prepare_marks,
 )
-from services.redaction.handlers.reading._proposing import (
-    Detected,
-    add_findings,
-    detect_in_files,
-    item_print,
-    list_spots,
-    propose,
+from services.redaction.handlers.reading.register.registers import new_register
+from services.redaction.handlers.reading.repeats.carrying_over import carry_over
+from services.redaction.handlers.reading.repeats.repeated_pages import (
+    Comparison,
+    find_recognised_reading,
+    list_printed_files,
 )
-from services.redaction.handlers.reading._twins import (
+from services.redaction.handlers.reading.twins import (
     hold_files_inside,
     must_be_unpacked,
     settle_twins,
 )
-from services.redaction.handlers.reading._version_before import (
+from services.redaction.handlers.reading.versions.carried_selections import carry_selections
+from services.redaction.handlers.reading.versions.ended_versions import supersede
+from services.redaction.handlers.reading.versions.version_before import (
     ByHand,
     carry_boxes,
     compare_with_last_reading,
@@ -79,22 +91,13 @@ from services.redaction.handlers.reading._version_before import (
     find_withheld_before,
     list_added_by_hand,
 )
-from services.redaction.handlers.reading.carrying_over import carry_over
-from services.redaction.handlers.reading.copies import (
-    Comparison,
-    find_recognised_reading,
-    list_printed_files,
-)
-from services.redaction.handlers.reading.ended_versions import supersede
-from services.redaction.handlers.reading.registers import new_register
-from services.redaction.handlers.reading.verifier_readings import VerifierReadings
-from services.redaction.handlers.rules.case_terms import store_words
-from services.redaction.handlers.rules.following import end_outdated_keeps
-from services.redaction.handlers.rules.name_search import search_new_files
-from services.redaction.handlers.rules.namesakes import identify_proposals
+from services.redaction.handlers.rules.case_table.case_terms import store_words
+from services.redaction.handlers.rules.case_table.following import end_outdated_keeps
+from services.redaction.handlers.rules.names.namesakes import identify_proposals
+from services.redaction.handlers.rules.names.search import search_new_files
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.handlers.rules.secret_search import search_files
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
+from services.redaction.handlers.rules.withholding.secret_search import search_files
 from shared.contracts.envelope import Event
 from shared.domain.errors import Invalid, Unavailable
 from shared.ports.retry import commit_with_retry, is_lost_race, retry_transaction

@@ -10,14 +10,16 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from services.redaction.domain.decisions import carry_forward, span_of
-from services.redaction.domain.former_entries import unregister_unmatched
-from services.redaction.domain.found_names import BY_CASE, FileFindings
-from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.person_labels import owned
-from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
+from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.detection.taken_names import keep_names_in_pieces
+from services.redaction.domain.detection.taken_numbers import drop_marks_in_taken_numbers
+from services.redaction.domain.marks.decisions import carry_forward, span_of
+from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.names.person_labels import owned
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import (
     UNDER_REVIEW,
     CaseRegister,
@@ -31,44 +33,45 @@ from services.redaction.domain.records import (
     ReviewState,
     Spot,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.second_reading import Why
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.register_changes.former_entries import unregister_unmatched
+from services.redaction.domain.second_reading.records import Why
 from services.redaction.domain.spans import BY_HAND, SPREAD, Detect
-from services.redaction.domain.taken_names import keep_names_in_pieces
-from services.redaction.domain.taken_numbers import drop_marks_in_taken_numbers
-from services.redaction.domain.workbench_records import PageCopy
 from services.redaction.handlers.documents.case_files import is_source
-from services.redaction.handlers.documents.decision_hashes import (
+from services.redaction.handlers.documents.copies.withdrawals import SHOWS_LESS
+from services.redaction.handlers.documents.register.searching import announce_searched
+from services.redaction.handlers.documents.register.stored_register import (
+    CaseSecrets,
+    open_register,
+)
+from services.redaction.handlers.documents.reviews import (
+    current_proposals,
+    open_reading,
+)
+from services.redaction.handlers.documents.second_reading.decision_hashes import (
     hash_decisions,
     is_as_approved,
     is_requesters_copy,
     mark_for_requester,
 )
-from services.redaction.handlers.documents.reopenings import note_reopening
-from services.redaction.handlers.documents.reviews import (
-    current_proposals,
-    open_reading,
-)
-from services.redaction.handlers.documents.searching import announce_searched
-from services.redaction.handlers.documents.stored_register import CaseSecrets, open_register
-from services.redaction.handlers.documents.withdrawals import SHOWS_LESS
+from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.documents.wrong_child import list_twin_items
-from services.redaction.handlers.reading._paper_answers import choose_detection, prepare_marks
-from services.redaction.handlers.reading.model_answers import keep_answers
-from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
-from services.redaction.handlers.reading.verifier_readings import (
+from services.redaction.handlers.reading.detection.model_answers import keep_answers
+from services.redaction.handlers.reading.detection.verifier_readings import (
     VerifierReadings,
     add_new_spots,
     propose_missed,
 )
-from services.redaction.handlers.rules._copy_records import record_older_copies
-from services.redaction.handlers.rules.name_search import describe_findings, renew_findings
-from services.redaction.handlers.rules.namesakes import identify_proposals
+from services.redaction.handlers.reading.papers.answers import choose_detection, prepare_marks
+from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
+from services.redaction.handlers.rules.case_table.taken_words import open_index_key
+from services.redaction.handlers.rules.copies.records import record_older_copies
+from services.redaction.handlers.rules.names.namesakes import identify_proposals
+from services.redaction.handlers.rules.names.search import describe_findings, renew_findings
 from services.redaction.handlers.rules.reconciling import reconcile_case
-from services.redaction.handlers.rules.taken_words import open_index_key
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
 from shared.contracts.envelope import Event
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Corrupt, Invalid, LockgateError, Unavailable
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault

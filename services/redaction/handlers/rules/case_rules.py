@@ -9,14 +9,14 @@ from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from services.redaction.domain._unasked import changes_a_copy
-from services.redaction.domain.case_table import Row
-from services.redaction.domain.decisions import BY_RULES, is_given
-from services.redaction.domain.generic import GENERIC
-from services.redaction.domain.overlap import DETAILS
-from services.redaction.domain.passages import LEFT_OUT, concerns
-from services.redaction.domain.pictures import PICTURE
-from services.redaction.domain.policy import (
+from services.redaction.domain.case_table.rows import Row
+from services.redaction.domain.case_table.terms import KEPT_BY_SENTENCE, MarkKey, Term
+from services.redaction.domain.detection.overlap import DETAILS
+from services.redaction.domain.marks.decisions import BY_RULES, is_given
+from services.redaction.domain.marks.pictures import PICTURE
+from services.redaction.domain.marks.term_records import name_for_public
+from services.redaction.domain.marks.unasked import changes_a_copy
+from services.redaction.domain.recipients.policy import (
     PARTLY_READ,
     READ_AS_WRITTEN,
     Treatment,
@@ -24,23 +24,31 @@ from services.redaction.domain.policy import (
     treatment,
 )
 from services.redaction.domain.records import CaseRegister, Proposal, Review
-from services.redaction.domain.register import Register
-from services.redaction.domain.secret_records import Secret, SecretPlace, Wording
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.register.generic_words import GENERIC
 from services.redaction.domain.spans import BY_EVERYDAY, BY_HAND, Category, Reason, Span
-from services.redaction.domain.term_records import name_for_public
-from services.redaction.domain.terms import KEPT_BY_SENTENCE, MarkKey, Term
-from services.redaction.engine._repeated_sentences import SentenceIndex
-from services.redaction.engine.secret_matching import FoldedText, SecretMatcher, make_matcher
-from services.redaction.engine.taken_words import Taken, find_in_text, is_certain
+from services.redaction.domain.withholding.secret_records import Secret, SecretPlace, Wording
+from services.redaction.domain.withholding.withheld import LEFT_OUT, concerns
+from services.redaction.engine.case_table.taken_words import Taken, find_in_text, is_certain
+from services.redaction.engine.passages.repeated_sentences import SentenceIndex
+from services.redaction.engine.withholding.secret_matching import (
+    FoldedText,
+    SecretMatcher,
+    make_matcher,
+)
 from services.redaction.handlers.documents.case_files import SEARCHER
-from services.redaction.handlers.documents.stored_register import open_register
-from services.redaction.handlers.rules._left_out import load_left_out
-from services.redaction.handlers.rules.case_secrets import open_wordings
-from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.handlers.rules.word_rules import WordRules, load_decisions, load_word_rules
+from services.redaction.handlers.documents.register.stored_register import open_register
+from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.case_table.word_rules import (
+    WordRules,
+    load_decisions,
+    load_word_rules,
+)
+from services.redaction.handlers.rules.passages.left_out import load_left_out
+from services.redaction.handlers.rules.withholding.case_secrets import open_wordings
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, WITHHELD, Mark
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 

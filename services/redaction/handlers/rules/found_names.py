@@ -15,16 +15,16 @@ from functools import cache, partial
 from itertools import chain
 from typing import NamedTuple
 
-from services.redaction.detectors.structured._same_numbers import IDENTIFIERS
-from services.redaction.domain.decisions import list_covering
-from services.redaction.domain.found_names import (
+from services.redaction.detectors.structured.identifiers.same_numbers import IDENTIFIERS
+from services.redaction.domain.case_table.terms import SOUGHT
+from services.redaction.domain.detection.found_names import (
     BY_CASE,
     FileFindings,
     shorten_fingerprint,
     unpack_numbers,
 )
-from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.passages import TO_THE_END, Passage, concerns
+from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.marks.decisions import list_covering
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import (
     UNDER_REVIEW,
@@ -35,12 +35,12 @@ from services.redaction.domain.records import (
     Review,
     RiskAnswer,
 )
-from services.redaction.domain.residual import Risk, RiskKind, make_risk
+from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
 from services.redaction.domain.spans import BY_SENDER, SPREAD
-from services.redaction.domain.terms import SOUGHT
+from services.redaction.domain.withholding.withheld import TO_THE_END, Passage, concerns
 from services.redaction.handlers.documents.by_document import derive_from_documents
-from services.redaction.handlers.documents.withdrawals import LIVE
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from shared.domain.copies.audience import Audience
 from shared.ports.unit_of_work import UnitOfWork
 
 _ELSEWHERE = "another document"

@@ -9,24 +9,24 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from services.redaction.domain.case_reading import CaseReading
-from services.redaction.domain.case_table import Decisions
-from services.redaction.domain.name_choices import NameChoice
-from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.passages import concerns
+from services.redaction.domain.case_table.rows import Decisions
+from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.marks.term_records import TermDecision
+from services.redaction.domain.recipients.case_reading import CaseReading
+from services.redaction.domain.recipients.name_choices import NameChoice
 from services.redaction.domain.records import UNDER_REVIEW, CaseRegister, Item, Proposal, Review
-from services.redaction.domain.term_records import TermDecision
-from services.redaction.domain.terms import derive_id
+from services.redaction.domain.withholding.withheld import concerns
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions
 from services.redaction.handlers.rules.role_changes import store_names_digest
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.handlers.rules.word_rules import load_decisions
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.contracts.envelope import Event
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.access.policy import Role
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.ids import NATIONAL
-from shared.domain.policy import Role
 from shared.ports.unit_of_work import UnitOfWork
 from shared.service import Consumer
-from shared.web.projection import MembershipFact
+from shared.web.access.projection import MembershipFact
 
 _REVIEWER = Audience(AudienceKind.REVIEWER)
 _MARK_COLUMNS = ("item", "fingerprint", "category", "label", "entry", "detector", "state")

@@ -7,23 +7,23 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.redaction.domain.case_table import RowState
+from services.redaction.domain.case_table.rows import RowState
+from services.redaction.domain.case_table.terms import MarkKey, Term
+from services.redaction.domain.marks.term_records import WORD_PURPOSE, TermDecision, WordDecision
+from services.redaction.domain.marks.workbench_records import CaseDecision
 from services.redaction.domain.records import CaseRegister, Edition, Item
-from services.redaction.domain.secret_records import Secret, SecretKind
 from services.redaction.domain.spans import BY_HAND, Category
-from services.redaction.domain.term_records import WORD_PURPOSE, TermDecision, WordDecision
-from services.redaction.domain.terms import MarkKey, Term
-from services.redaction.domain.workbench_records import CaseDecision
+from services.redaction.domain.withholding.secret_records import Secret, SecretKind
 from services.redaction.handlers.documents.case_files import SEARCHER
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.labels import REMOVED
-from services.redaction.handlers.documents.stored_register import open_stored
+from services.redaction.handlers.documents.register.stored_register import open_stored
 from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.documents.withdrawals import LIVE
-from services.redaction.handlers.rules.case_secrets import name_words, open_wordings
-from services.redaction.handlers.rules.case_terms import CaseTerms, load_terms
-from services.redaction.handlers.rules.confirmations import confirm_row
-from services.redaction.handlers.rules.taken_words import add_chosen_words
-from shared.domain.audience import AudienceKind
+from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
+from services.redaction.handlers.rules.case_table.confirmations import confirm_row
+from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
+from services.redaction.handlers.rules.withholding.case_secrets import name_words, open_wordings
+from shared.domain.copies.audience import AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

@@ -17,11 +17,11 @@ from functools import partial
 from typing import TypeVar
 from weakref import WeakValueDictionary
 
-from services.redaction.domain._copy_comparison import find_reason_to_close, list_newly_withheld
-from services.redaction.domain._selection_records import Selection, SelectionState
-from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.linked import LinkedRegister
-from services.redaction.domain.passages import concerns
+from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.copies.closing import find_reason_to_close, list_newly_withheld
+from services.redaction.domain.detection.found_names import FileFindings
+from services.redaction.domain.marks.workbench_records import PageCopy
+from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.records import (
     CaseRegister,
     Edition,
@@ -30,10 +30,10 @@ from services.redaction.domain.records import (
     Review,
     ReviewState,
 )
-from services.redaction.domain.register import Register
-from services.redaction.domain.secret_records import Secret, SecretsVersion
-from services.redaction.domain.terms import derive_id
-from services.redaction.domain.workbench_records import PageCopy
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.register.linked import LinkedRegister
+from services.redaction.domain.withholding.secret_records import Secret, SecretsVersion
+from services.redaction.domain.withholding.withheld import concerns
 from services.redaction.handlers.documents.case_files import (
     SEARCHER,
     find_files,
@@ -42,47 +42,53 @@ from services.redaction.handlers.documents.case_files import (
     list_undecided,
     pass_over,
 )
-from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.documents.stored_register import open_salt
-from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.documents.withdrawals import (
+from services.redaction.handlers.documents.copies.withdrawals import (
     LIVE,
     announce_submitted,
     withdraw_edition,
 )
-from services.redaction.handlers.rules._copy_records import record_older_copies
-from services.redaction.handlers.rules._live_copies import (
+from services.redaction.handlers.documents.register.stored_register import open_salt
+from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.documents.transactions import join_transaction
+from services.redaction.handlers.rules.case_rules import CaseRules
+from services.redaction.handlers.rules.case_table.following import follow_rules
+from services.redaction.handlers.rules.case_table.word_rules import WordRules, load_word_rules
+from services.redaction.handlers.rules.copies.closing import (
+    Closings,
+    announce_closed,
+    replace_telling_labels,
+)
+from services.redaction.handlers.rules.copies.live import (
     ReadAhead,
     leave_open,
     list_changed_documents,
     list_due_copies,
 )
-from services.redaction.handlers.rules._paper_marks import settle_papers
-from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.case_secrets import store_wordings
-from services.redaction.handlers.rules.checked_pages import reopen_twins
-from services.redaction.handlers.rules.closing import (
-    Closings,
-    announce_closed,
-    replace_telling_labels,
-)
-from services.redaction.handlers.rules.due_files import list_due_files
-from services.redaction.handlers.rules.following import follow_rules
+from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
-from services.redaction.handlers.rules.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.name_changes import note_name_changes
-from services.redaction.handlers.rules.name_search import index_file, search_file
-from services.redaction.handlers.rules.namesakes import follow_namesakes
+from services.redaction.handlers.rules.names.due_files import list_due_files
+from services.redaction.handlers.rules.names.namesakes import follow_namesakes
+from services.redaction.handlers.rules.names.search import index_file, search_file
 from services.redaction.handlers.rules.older_decisions import (
     adopt_older_decisions,
     has_older_decisions,
 )
+from services.redaction.handlers.rules.papers.marks import settle_papers
+from services.redaction.handlers.rules.passages.left_out_labels import add_new_labels
+from services.redaction.handlers.rules.repeats.checked_pages import reopen_twins
 from services.redaction.handlers.rules.role_changes import note_role_changes
-from services.redaction.handlers.rules.secret_origins import announce_secrets, list_withheld
-from services.redaction.handlers.rules.secret_search import list_unsearched, search_stored_files
-from services.redaction.handlers.rules.word_rules import WordRules, load_word_rules
-from shared.domain._closing_reasons import ClosingReason
-from shared.domain.audience import Audience
+from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
+from services.redaction.handlers.rules.withholding.secret_origins import (
+    announce_secrets,
+    list_withheld,
+)
+from services.redaction.handlers.rules.withholding.secret_search import (
+    list_unsearched,
+    search_stored_files,
+)
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.closing_reasons import ClosingReason
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault

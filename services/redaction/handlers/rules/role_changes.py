@@ -9,19 +9,19 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from services.redaction.domain.case_table import Row, RowState
-from services.redaction.domain.found_names import derive_key
-from services.redaction.domain.overlap import PEOPLE
+from services.redaction.domain.case_table.rows import Row, RowState
+from services.redaction.domain.case_table.terms import Owner, derive_id
+from services.redaction.domain.detection.found_names import derive_key
+from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.recipients.role_records import RolesVersion
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.register import Register
-from services.redaction.domain.register_rows import ROLES
-from services.redaction.domain.role_records import RolesVersion
-from services.redaction.domain.terms import Owner, derive_id
-from services.redaction.engine.case_names import list_open_words
-from services.redaction.engine.taken_words import find_in_text
-from services.redaction.handlers.documents.stored_register import open_salt
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.register_changes.rows import ROLES
+from services.redaction.engine.case_table.taken_words import find_in_text
+from services.redaction.engine.names.case_names import list_open_words
+from services.redaction.handlers.documents.register.stored_register import open_salt
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions, load_word_rules
 from services.redaction.handlers.rules.found_names import CaseNames
-from services.redaction.handlers.rules.word_rules import load_decisions, load_word_rules
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 

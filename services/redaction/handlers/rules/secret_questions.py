@@ -7,10 +7,23 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
 from services.redaction.domain import earlier_text
-from services.redaction.domain.decisions import BY_RULES, accepted_spans
-from services.redaction.domain.found_names import FileFindings
-from services.redaction.domain.overlap import resolve
-from services.redaction.domain.passages import (
+from services.redaction.domain.detection.found_names import FileFindings
+from services.redaction.domain.detection.overlap import resolve
+from services.redaction.domain.marks.decisions import BY_RULES, accepted_spans
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.recipients.policy import Treatment, is_own, treatment
+from services.redaction.domain.records import Item, Proposal, ProposalState, RiskAnswer
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
+from services.redaction.domain.spans import Category, Replacement
+from services.redaction.domain.withholding.secret_records import (
+    Match,
+    Secret,
+    SecretHit,
+    SecretKind,
+    Wording,
+)
+from services.redaction.domain.withholding.withheld import (
     LEFT_OUT,
     TO_THE_END,
     LiftedPassage,
@@ -19,23 +32,20 @@ from services.redaction.domain.passages import (
     is_asked_afresh,
     is_everything,
 )
-from services.redaction.domain.policy import Treatment, is_own, treatment
-from services.redaction.domain.ranges import Covered
-from services.redaction.domain.records import Item, Proposal, ProposalState, RiskAnswer
-from services.redaction.domain.register import Register
-from services.redaction.domain.residual import Risk, RiskKind, make_risk
-from services.redaction.domain.secret_records import Match, Secret, SecretHit, SecretKind, Wording
-from services.redaction.domain.spans import Category, Replacement
-from services.redaction.engine._passage_hashes import list_runs_to_verify
-from services.redaction.engine.secret_matching import FoldedText, find_words, widen_to_sentence
-from services.redaction.engine.taken_words import Taken, find_in_text, is_certain
+from services.redaction.engine.case_table.taken_words import Taken, find_in_text, is_certain
+from services.redaction.engine.withholding.passage_hashes import list_runs_to_verify
+from services.redaction.engine.withholding.secret_matching import (
+    FoldedText,
+    find_words,
+    widen_to_sentence,
+)
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.case_secrets import describe_words
-from services.redaction.handlers.rules.secret_origins import list_withheld
-from services.redaction.proof.case_secrets import Secrets
-from shared.domain.audience import Audience, name_audiences
+from services.redaction.handlers.rules.withholding.case_secrets import describe_words
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
+from services.redaction.proof.passages.case_secrets import Secrets
+from shared.domain.copies.audience import Audience, name_audiences
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 

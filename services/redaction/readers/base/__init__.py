@@ -1,1 +1,4 @@
-"""What all readers share."""
+"""What all readers build a reading with: its blocks, lines, tables, pictures and warnings.
+
+Start with ``assemble.py``.
+"""

@@ -1,8 +1,8 @@
 """Building a reading piece by piece and sending it out while it grows.
 
-Keeps the promises of ``services.redaction.domain.reading``: blocks in order with exactly one line
-feed between them, cells parted by one tab, clean characters only. Nothing is kept in memory that
-has already been sent, so a long document costs no more than its longest page.
+Keeps the promises of ``services.redaction.domain.reading.model``: blocks in order with exactly one
+line feed between them, cells parted by one tab, clean characters only. Nothing is kept in memory
+that has already been sent, so a long document costs no more than its longest page.
 """
 
 from __future__ import annotations
@@ -15,16 +15,20 @@ from itertools import chain, repeat
 from operator import mul
 from typing import Any, NamedTuple
 
-from services.redaction.domain.formatting import UNFORMATTED, ParagraphStyle, dump_formatting
 from services.redaction.domain.ranges import merge_ranges
-from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
-from services.redaction.domain.sheets import Sheet
+from services.redaction.domain.reading.formatting import (
+    UNFORMATTED,
+    ParagraphStyle,
+    dump_formatting,
+)
+from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.domain.reading.sheets import Sheet
 from services.redaction.readers.base.completeness import LEFT_OUT, Completeness
 from services.redaction.readers.base.formatting_record import UNSTYLED, FormattingRecord
 from services.redaction.readers.base.lines import around
 from services.redaction.readers.base.portal_notices import LONGEST_NOTICE, is_portal_notice
 from services.redaction.readers.base.warnings import WARNINGS
-from shared.domain.filetypes import PICTURES
+from shared.domain.file_types.filetypes import PICTURES
 from shared.office.control_characters import clean as clean  # noqa: PLC0414 - readers take it here
 from shared.office.formatting import (
     BLACKED,

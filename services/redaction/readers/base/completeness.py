@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator
 from html import unescape
 from typing import TYPE_CHECKING
 
-from services.redaction.domain.reading import BlockKind, EditionKind, Reading
+from services.redaction.domain.reading.model import BlockKind, EditionKind, Reading
 from shared.ports.program import ProgramRefusal
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
-from shared.domain.delimited import MOST_TITLES, heading_row
+from shared.domain.file_types.delimited import MOST_TITLES, heading_row
 from shared.office import colours
 from shared.office.colours import Colour
 from shared.office.formatting import BLACKED, is_answer, name_look, strip_signs

@@ -12,8 +12,13 @@ from functools import partial
 from types import MappingProxyType
 from typing import NamedTuple
 
-from services.redaction.domain.formatting import LEVEL_FROM, MOST_BLANKS, CellStyle, ParagraphStyle
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.formatting import (
+    LEVEL_FROM,
+    MOST_BLANKS,
+    CellStyle,
+    ParagraphStyle,
+)
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.base.formatting_record import UNSTYLED

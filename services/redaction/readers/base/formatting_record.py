@@ -6,7 +6,7 @@ import re
 from collections.abc import Hashable, Sequence
 from typing import Any
 
-from services.redaction.domain.formatting import (
+from services.redaction.domain.reading.formatting import (
     LONGEST,
     LONGEST_LEAD,
     MOST_COLUMNS,

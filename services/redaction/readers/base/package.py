@@ -14,7 +14,7 @@ from dataclasses import dataclass
 from typing import IO, Any, cast
 from xml.etree.ElementTree import Element
 
-from shared.domain.ziptable import BadZip, ZipEntry, bomb_reason, read_table
+from shared.domain.file_types.ziptable import BadZip, ZipEntry, bomb_reason, read_table
 from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal, ProgramSource
 

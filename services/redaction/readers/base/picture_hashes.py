@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable
 
 from PIL import Image, ImageChops
 
-from services.redaction.domain.reading import SpotKind
+from services.redaction.domain.reading.model import SpotKind
 from services.redaction.readers.base.assemble import Found
 
 DPI = 150

@@ -13,7 +13,7 @@ from typing import NamedTuple
 
 from PIL import ExifTags, Image, ImageDraw
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
 from services.redaction.readers.base.package import Package
 from shared.office.colours import Colour

@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, islice
 
-from services.redaction.domain.formatting import CellStyle
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.formatting import CellStyle
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.serial_dates import read_serial_dates
-from shared.domain.delimited import MOST_TITLES, heading_row
+from shared.domain.file_types.delimited import MOST_TITLES, heading_row
 from shared.office.formatting import strip_signs
 from shared.office.notes import drop_notes
 from shared.ports.program import ProgramRefusal

@@ -1,1 +1,4 @@
-"""Readers of e-mail and its containers."""
+"""Readers of e-mail and its containers: EML, Outlook's MSG, winmail.dat and S/MIME.
+
+Start with ``mail.py``.
+"""

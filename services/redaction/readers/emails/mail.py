@@ -23,8 +23,8 @@ from urllib.parse import unquote
 
 from PIL import Image
 
-from services.redaction.domain.reader_headings import MAIL_HEADINGS
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.domain.reading.reader_headings import MAIL_HEADINGS
 from services.redaction.readers.base.assemble import Assembly, clean, pieces_of
 from services.redaction.readers.base.pictures_inside import is_ornament, is_placed
 from services.redaction.readers.base.uk_time import convert_date_header

@@ -14,7 +14,7 @@ from uuid import UUID
 
 from oxmsg.domain import constants
 
-from services.redaction.domain.reader_headings import MeetingHeading
+from services.redaction.domain.reading.reader_headings import MeetingHeading
 from services.redaction.readers.base.uk_time import convert_to_uk
 from shared.office.notes import write_note
 from shared.text.date_names import WEEKDAYS

@@ -1,1 +1,4 @@
-"""The trusted side: starts the reader in the sandbox and checks what it answers."""
+"""The trusted side: starts the reader in the sandbox and checks what it answers.
+
+Start with ``client.py``.
+"""

@@ -9,8 +9,8 @@ from base64 import b64decode
 from operator import le, lt
 from typing import Any, cast
 
-from services.redaction.domain.formatting import UNFORMATTED, load_formatting
-from services.redaction.domain.reading import (
+from services.redaction.domain.reading.formatting import UNFORMATTED, load_formatting
+from services.redaction.domain.reading.model import (
     MOST_TILT,
     Block,
     BlockKind,
@@ -23,14 +23,14 @@ from services.redaction.domain.reading import (
     Stamp,
     Words,
 )
-from services.redaction.domain.sheets import DIMMEST_LIGHT, LIGHT_GRID, Sheet
+from services.redaction.domain.reading.sheets import DIMMEST_LIGHT, LIGHT_GRID, Sheet
 from services.redaction.readers.base.assemble import MAX_SPOTS, WHOLE
 from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.formatting_check import is_formatting
 from services.redaction.readers.recognition.ocr import ENGINE
 from shared.domain.errors import Invalid
-from shared.domain.filetypes import READABLE
-from shared.domain.refusals import refusal_message
+from shared.domain.file_types.filetypes import READABLE
+from shared.domain.file_types.refusals import refusal_message
 
 _UNCLEAN = re.compile("[\x00-\x08\x0b-\x1f\x7f\ud800-\udfff]")
 _HASH = re.compile("(?:[0-9a-f]{64})?")

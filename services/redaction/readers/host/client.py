@@ -1,7 +1,7 @@
 """The trusted side of reading: runs the program in the sandbox and checks all that comes back.
 
 Every value from the sandbox is ``untrusted_`` until its type, range and order have been checked
-against what ``services.redaction.domain.reading`` promises; anything else is a crash of the
+against what ``services.redaction.domain.reading.model`` promises; anything else is a crash of the
 program, because an honest one never sends it.
 """
 
@@ -16,7 +16,7 @@ from typing import Any, Self
 
 from PIL import Image
 
-from services.redaction.domain.reading import Page, Reading
+from services.redaction.domain.reading.model import Page, Reading
 from services.redaction.readers.base.turning import Turn
 from services.redaction.readers.host.checking import (
     ReadingCheck,
@@ -26,7 +26,7 @@ from services.redaction.readers.host.checking import (
 )
 from services.redaction.readers.host.recognition_pool import RecognisingSource
 from shared.domain.errors import Invalid
-from shared.domain.refusals import refusal_message
+from shared.domain.file_types.refusals import refusal_message
 from shared.ports.sandbox import Frame, Limits, Sandbox
 from shared.ports.source import Source
 

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from itertools import pairwise
 from typing import Any
 
-from services.redaction.domain.formatting import (
+from services.redaction.domain.reading.formatting import (
     ALIGNMENTS,
     ALL_SIDES,
     LONGEST,

@@ -10,8 +10,8 @@ import json
 import math
 from functools import partial
 
-from services.redaction.readers.host._wrapped_source import WrappedSource
 from services.redaction.readers.host.checking import crash
+from services.redaction.readers.host.wrapped_source import WrappedSource
 from services.redaction.readers.recognition.ppocr.program import PAGE
 from services.redaction.readers.recognition.prefetch import MOST_JOBS
 from shared.domain.errors import Invalid

@@ -1,1 +1,4 @@
-"""The reader of picture files."""
+"""The reader of picture files, which also finds the sheet of paper in a photograph.
+
+Start with ``pictures.py``.
+"""

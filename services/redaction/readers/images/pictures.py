@@ -13,23 +13,23 @@ from typing import IO, Any, cast
 from PIL import Image, ImageOps, UnidentifiedImageError
 from PIL.ExifTags import Base
 
-from services.redaction.domain.reading import EditionKind, PageSource
+from services.redaction.domain.reading.model import EditionKind, PageSource
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import RawWord, lines_of
 from services.redaction.readers.base.picture_hashes import hash_pictures
 from services.redaction.readers.base.turning import Size, Turn
 from services.redaction.readers.images import heif
-from services.redaction.readers.images._sheet_reading import read_photographed_sheet
+from services.redaction.readers.images.sheet_reading import read_photographed_sheet
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.marks.wording import insert_marks, place_marked
 from services.redaction.readers.pdfs.pdf_file import usable_dpi
 from services.redaction.readers.recognition import ocr as recognition
-from services.redaction.readers.recognition import unread_regions
-from services.redaction.readers.recognition._print_beside import PrintBeside
-from services.redaction.readers.recognition._stamps import add_stamps
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.prefetch import MOST_PIXELS, Drawing, ScanPrefetch
-from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
+from services.redaction.readers.recognition.regions import unread_regions
+from services.redaction.readers.recognition.regions.print_beside import PrintBeside
+from services.redaction.readers.recognition.regions.scanned_marks import find_scanned_marks
+from services.redaction.readers.recognition.stamps.finding import add_stamps
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
 _FORMATS = ("PNG", "JPEG", "TIFF", "GIF", "WEBP")

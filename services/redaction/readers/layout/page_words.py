@@ -11,7 +11,7 @@ from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise
 from statistics import median
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.lines import BULLET, Box, Line, RawWord
 from services.redaction.readers.layout.cell_paragraphs import CellParagraphs

@@ -1,1 +1,4 @@
-"""What a page shows besides its words: found in its pixels, and put into words."""
+"""What a page shows besides its words, such as a highlight: found in pixels, and put into words.
+
+Start with ``mark.py``.
+"""

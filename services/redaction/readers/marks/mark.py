@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from services.redaction.domain.sender_marks import BLACKED_OUT
+from services.redaction.domain.detection.sender_marks import BLACKED_OUT
 from services.redaction.readers.base.lines import Box, RawWord
 
 COVER = BLACKED_OUT

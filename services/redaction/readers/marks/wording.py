@@ -13,7 +13,7 @@ from dataclasses import replace
 from itertools import groupby
 from statistics import median
 
-from services.redaction.domain.reading import EditionKind
+from services.redaction.domain.reading.model import EditionKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.lines import Box, Line, RawWord
 from services.redaction.readers.layout.page_words import Placed, place

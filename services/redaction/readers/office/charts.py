@@ -9,9 +9,9 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element, SubElement
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly
-from services.redaction.readers.office.cell_values import CellFormats
+from services.redaction.readers.office.cell_formats.cell_values import CellFormats
 from shared.office.notes import write_note
 from shared.office.word_text import DRAWING
 

@@ -1,1 +1,4 @@
-"""The reader and renderer of PDFs."""
+"""The reader and renderer of PDFs, with their annotations, form answers and attached files.
+
+Start with ``pdf.py``.
+"""

@@ -16,7 +16,7 @@ from typing import Any
 
 from PIL import Image
 
-from services.redaction.domain.reading import BlockKind, EditionKind, PageSource, SpotKind
+from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource, SpotKind
 from services.redaction.readers.base import picture_hashes
 from services.redaction.readers.base.assemble import Assembly, Found
 from services.redaction.readers.base.lines import Line, RawWord, lines_of
@@ -34,10 +34,19 @@ from services.redaction.readers.layout.page_order import (
 from services.redaction.readers.marks import mark
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.marks.wording import insert_marks, place_marked
-from services.redaction.readers.pdfs import font_sample, pdf_marks, word_visibility
-from services.redaction.readers.pdfs.drawn_regions import recognise_around
-from services.redaction.readers.pdfs.extraction_check import SecondOpinion
-from services.redaction.readers.pdfs.ligatures import Ligatures
+from services.redaction.readers.pdfs.marks import page_marks
+from services.redaction.readers.pdfs.marks.struck_lines import with_strikes
+from services.redaction.readers.pdfs.marks.tick_boxes import read_ticks
+from services.redaction.readers.pdfs.marks.typed_codes import (
+    are_writing,
+    list_blocks,
+    may_show_code,
+)
+from services.redaction.readers.pdfs.marks.underlines import (
+    Underline,
+    find_underlines,
+    select_answers,
+)
 from services.redaction.readers.pdfs.pdf_annotations import ICON, LINK, TYPED
 from services.redaction.readers.pdfs.pdf_answers import Answer
 from services.redaction.readers.pdfs.pdf_extras import Extras
@@ -56,34 +65,34 @@ from services.redaction.readers.pdfs.pdf_file import (
     usable_dpi,
 )
 from services.redaction.readers.pdfs.pdf_shapes import box_of
-from services.redaction.readers.pdfs.pdf_words import PageText, ViewMatrix, read_words
 from services.redaction.readers.pdfs.plain_prose import is_plain_prose
-from services.redaction.readers.pdfs.scanned_pages import (
+from services.redaction.readers.pdfs.scans.drawn_regions import recognise_around
+from services.redaction.readers.pdfs.scans.scanned_pages import (
     FINE_DPI,
     SCAN_SHARE,
     draw_ahead,
     draw_scan,
     needs_enlarging,
 )
-from services.redaction.readers.pdfs.sheets_of_writing import find_sheets
-from services.redaction.readers.pdfs.struck_lines import with_strikes
-from services.redaction.readers.pdfs.tick_boxes import read_ticks
-from services.redaction.readers.pdfs.typed_codes import are_writing, list_blocks, may_show_code
-from services.redaction.readers.pdfs.underlines import Underline, find_underlines, select_answers
+from services.redaction.readers.pdfs.scans.sheets_of_writing import find_sheets
+from services.redaction.readers.pdfs.words import font_sample, word_visibility
+from services.redaction.readers.pdfs.words.extraction import PageText, ViewMatrix, read_words
+from services.redaction.readers.pdfs.words.extraction_check import SecondOpinion
+from services.redaction.readers.pdfs.words.ligatures import Ligatures
 from services.redaction.readers.recognition import ocr as recognition
-from services.redaction.readers.recognition import unread_regions
-from services.redaction.readers.recognition._pictured_ticks import (
+from services.redaction.readers.recognition.ocr import GreyImage
+from services.redaction.readers.recognition.prefetch import ScanPrefetch
+from services.redaction.readers.recognition.regions import unread_regions
+from services.redaction.readers.recognition.regions.codes import find_codes
+from services.redaction.readers.recognition.regions.print_beside import PrintBeside
+from services.redaction.readers.recognition.regions.scanned_marks import find_scanned_marks
+from services.redaction.readers.recognition.scans.page import read_ringed_scan
+from services.redaction.readers.recognition.scans.pictured_ticks import (
     is_made_of,
     is_small,
     read_small_pictures,
 )
-from services.redaction.readers.recognition._print_beside import PrintBeside
-from services.redaction.readers.recognition._stamps import add_stamps
-from services.redaction.readers.recognition.codes import find_codes
-from services.redaction.readers.recognition.ocr import GreyImage
-from services.redaction.readers.recognition.prefetch import ScanPrefetch
-from services.redaction.readers.recognition.scanned_marks import find_scanned_marks
-from services.redaction.readers.recognition.scans import read_ringed_scan
+from services.redaction.readers.recognition.stamps.finding import add_stamps
 from shared.ports.program import ProgramSource
 
 _LOGO_SHARE = 0.03
@@ -387,11 +396,11 @@ class _PageReader:
             written = set(map(id, text.words))
             known += [mark.pad_box(mark.get_box(w), 3) for w in ticked if id(w) not in written]
         size = (self._view.width, self._view.height)
-        if drawn.covering and usable_dpi(*size, pdf_marks.DPI) < pdf_marks.DPI:
+        if drawn.covering and usable_dpi(*size, page_marks.DPI) < page_marks.DPI:
             self._warnings.add("drawings")  # too large to be searched
             self._found = [((0, 0, *size), SpotKind.PICTURE)]
         elif drawn.covering:
-            page = pdf_marks.TypedMarks(self._page, drawn, text, known + self._fields, self._ticks)
+            page = page_marks.TypedMarks(self._page, drawn, text, known + self._fields, self._ticks)
             recognised = self._shared.ocr and recognition.engine() is not None
             self._marks, self._found = page.find_marks(recognised=recognised)
             links = self._find_notes(LINK)  # the ground of one is a button

@@ -7,12 +7,12 @@ from typing import Any, BinaryIO, cast
 
 import pikepdf
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, pieces_of
 from services.redaction.readers.marks.mark import Mark
-from services.redaction.readers.pdfs._print_settings import is_print_settings
 from services.redaction.readers.pdfs.pdf_annotations import describe_annotation
 from services.redaction.readers.pdfs.pdf_answers import Answer, answers_on
+from services.redaction.readers.pdfs.print_settings import is_print_settings
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _MAX_ITEMS = 20_000

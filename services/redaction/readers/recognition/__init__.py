@@ -1,1 +1,1 @@
-"""Text recognition (OCR), and the preparation of scans for it."""
+"""Text recognition (OCR), and the preparation of scans for it. Start with ``ocr.py``."""

@@ -9,7 +9,7 @@ from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.base.turning import Turn
 from services.redaction.readers.marks.mark import Mark
 from services.redaction.readers.recognition.ocr import GreyImage
-from services.redaction.readers.recognition.scans import read_ringed_scan
+from services.redaction.readers.recognition.scans.page import read_ringed_scan
 from shared.ports.program import ProgramStopped
 
 Drawing = tuple[GreyImage, float]

@@ -1,1 +1,1 @@
-"""Readers of plain text, CSV and HTML."""
+"""Readers of plain text, CSV and HTML. Start with ``plain.py``."""

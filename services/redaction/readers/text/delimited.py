@@ -5,7 +5,7 @@ from __future__ import annotations
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.tables import MAX_CELLS, MAX_ROWS, Tables, check_size
 from services.redaction.readers.text.plain import decode
-from shared.domain.delimited import delimiter_of, records
+from shared.domain.file_types.delimited import delimiter_of, records
 from shared.ports.program import ProgramSource
 
 _NONE = "\0"  # no clean text has it

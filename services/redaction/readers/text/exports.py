@@ -15,7 +15,7 @@ from html import unescape
 from zoneinfo import ZoneInfo
 
 from services.redaction.readers.base.uk_time import convert_to_uk
-from shared.domain.filetypes import CARD
+from shared.domain.file_types.filetypes import CARD
 from shared.office.notes import write_note
 from shared.text.date_names import WEEKDAYS
 

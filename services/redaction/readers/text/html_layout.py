@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 
-from services.redaction.domain.formatting import CellStyle
+from services.redaction.domain.reading.formatting import CellStyle
 from services.redaction.readers.text.style_sheets import find_borders, find_width
 from shared.office.colours import BLACK, Colour, name_colour, write_fill
 from shared.office.formatting import Format

@@ -5,12 +5,12 @@ from __future__ import annotations
 import codecs
 import re
 
-from services.redaction.domain.formatting import LONGEST_LEAD, ParagraphStyle
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.formatting import LONGEST_LEAD, ParagraphStyle
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly, clean
 from services.redaction.readers.text.exports import as_meant
-from shared.domain import encodings
-from shared.domain.filetypes import text_encoding
+from shared.domain.file_types import text_encodings
+from shared.domain.file_types.filetypes import text_encoding
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _GAP = re.compile(r"\n(?:[ \t]*+\n)+")
@@ -29,7 +29,7 @@ def decode_bytes(data: bytes) -> str:
     """Bytes as text in the encoding they show. Raises ProgramRefusal ``file-damaged``."""
     if text_encoding(data) is None:
         raise ProgramRefusal("file-damaged")
-    return clean(encodings.decode_text(data))
+    return clean(text_encodings.decode_text(data))
 
 
 def decode_declared(data: bytes, declared: str) -> str:
@@ -42,14 +42,14 @@ def decode_declared(data: bytes, declared: str) -> str:
         if name not in _SAID_OF_ANYTHING:
             return data.decode(declared, "replace")
         text = decode_western(data)
-        return text if name == "utf-8" else encodings.as_windows(text)
+        return text if name == "utf-8" else text_encodings.as_windows(text)
     except (LookupError, ValueError):
         return decode_bytes(data)
 
 
 def decode_western(data: bytes) -> str:
     """UTF-8, and every byte that is none as Windows-1252."""
-    return encodings.decode_western(data)
+    return text_encodings.decode_western(data)
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # noqa: ARG001

@@ -10,7 +10,14 @@ import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 
-from services.redaction.domain.formatting import ALIGNMENTS, ALL_SIDES, BOTTOM, LEFT, RIGHT, TOP
+from services.redaction.domain.reading.formatting import (
+    ALIGNMENTS,
+    ALL_SIDES,
+    BOTTOM,
+    LEFT,
+    RIGHT,
+    TOP,
+)
 from shared.office.colours import Colour, parse_colour
 from shared.office.formatting import Format
 

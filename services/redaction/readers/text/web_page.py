@@ -10,8 +10,8 @@ from html.parser import HTMLParser
 from typing import NamedTuple
 from urllib.parse import unquote
 
-from services.redaction.domain.formatting import ParagraphStyle
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.formatting import ParagraphStyle
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.completeness import shown_in_html
 from services.redaction.readers.base.flowing import (

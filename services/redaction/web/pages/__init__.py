@@ -1,35 +1,29 @@
-"""The redaction service's pages: queue, board, register, people, review of a document, release."""
+"""Gathers every subject's pages into one blueprint, and holds the working screens' keys.
+
+Start with ``__init__.py``.
+"""
 
 from __future__ import annotations
 
 from flask import Blueprint
 
+from services.redaction.web import queue_page, relatives_links
+from services.redaction.web.board import page as board
+from services.redaction.web.case_table import people, words
+from services.redaction.web.copies import schedule
 from services.redaction.web.desk import Desk
-from services.redaction.web.pages import (
-    _case_passages,
-    _checking,
-    _choosing,
-    _keys,
-    _relatives_links,
-    _unasked_copies,
-    _wording,
-    board,
-    papers,
-    paragraphs,
-    people,
-    queue,
-    read,
-    read_again,
-    read_copies,
-    register,
-    release,
-    review,
-    reviewer_names,
-    schedule,
-    who,
-    words,
-)
-from services.redaction.web.pages._other_services import NOT_CONNECTED, OtherServices
+from services.redaction.web.marks import review
+from services.redaction.web.names import who
+from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
+from services.redaction.web.pages import keys
+from services.redaction.web.papers import listing as papers
+from services.redaction.web.papers import wording
+from services.redaction.web.passages import checking, choosing, paragraphs, unasked_copies
+from services.redaction.web.reading import read_again
+from services.redaction.web.recipients import read, reviewer_names
+from services.redaction.web.register import page as register
+from services.redaction.web.second_reading import read_copies, release
+from services.redaction.web.withholding import case_passages
 from shared.ports.queue_names import QueueNames, find_no_names
 
 
@@ -38,7 +32,7 @@ def blueprint(
 ) -> Blueprint:
     """Every page of the service."""
     pages = Blueprint("redaction", __name__, template_folder="../../templates")
-    queue.add(pages, desk)
+    queue_page.add(pages, desk)
     board.add(pages, desk, find_names, others)
     register.add(pages, desk)
     people.add(pages, desk)
@@ -48,14 +42,14 @@ def blueprint(
     read_copies.add(pages, desk)
     read.add(pages, desk)
     papers.add(pages, desk)
-    _wording.add(pages, desk)
-    _choosing.add(pages, desk)
-    _checking.add(pages, desk)
-    _keys.add(pages)
-    _relatives_links.add(pages, desk)
+    wording.add(pages, desk)
+    choosing.add(pages, desk)
+    checking.add(pages, desk)
+    keys.add(pages)
+    relatives_links.add(pages, desk)
     paragraphs.add(pages, desk)
-    _unasked_copies.add(pages, desk)
-    _case_passages.add(pages, desk)
+    unasked_copies.add(pages, desk)
+    case_passages.add(pages, desk)
     who.add(pages, desk)
     read_again.add(pages, desk)
     schedule.add(pages, desk)

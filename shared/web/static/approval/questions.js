@@ -1,4 +1,4 @@
-// The second reader's questions, from what web/pages/question_cards.py describes: one at a time on a card.
+// The second reader's questions, from what web/second_reading/question_cards.py describes: one at a time on a card.
 
 import { person } from "../workbench/api.js";
 import { counted, el, part, refill, shortened } from "../workbench/dom.js";

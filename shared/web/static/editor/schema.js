@@ -1,4 +1,4 @@
-// The document model. The server checks the same one: services/intake/domain/rich_text.py.
+// The document model. The server checks the same one: services/intake/domain/rapid_review/rich_text.py.
 
 import { Schema } from "../govuk/prosemirror/prosemirror-model.js";
 import { bulletList, listItem, orderedList } from "../govuk/prosemirror/prosemirror-schema-list.js";

@@ -1,4 +1,4 @@
-// Reading a key press. Which keys a screen has comes from its list of keys (web/pages/_keys.py).
+// Reading a key press. Which keys a screen has comes from its list of keys (web/pages/keys.py).
 
 const KEYS_OFF = "lockgate-approval-keys-off"; // Browsers hold this name already.
 const REPEATING = [".", ",", "+", "-", "f", "F", "PageUp", "PageDown", "ArrowUp", "ArrowDown"];

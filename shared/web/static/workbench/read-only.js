@@ -21,7 +21,7 @@ function placeQuestion(question, pages) {
   return places.map((place, at) => ({ ...place, type: "question", question, first: !at }));
 }
 
-// From what web/pages/sides.py describes, the document's questions, and its pages that are `unseen`.
+// From what web/second_reading/sides.py describes, the document's questions, and its pages that are `unseen`.
 function buildView({ item, ...file }, questions, unseen) {
   const pages = file.pages.map(([start, end, width, height], sheet) => ({
     item, start, end, width, height, sheet, number: sheet + 1, seen: !unseen.has(`${item}:${sheet + 1}`), handwritten: file.handwritten.includes(sheet + 1),

@@ -8,7 +8,7 @@ import lxml.html
 
 from services.intake.people.handlers import api_tokens
 from services.intake.people.records import ApiToken
-from shared.domain.access_tokens import read
+from shared.domain.access.access_tokens import read
 from shared.domain.errors import Unavailable
 from tests.builders.intake.accounts import TOKEN, ask, make, signed_in
 

@@ -9,7 +9,8 @@ import pyotp
 import pytest
 
 from services.intake.people import domain
-from services.intake.people.handlers import directory, sign_in
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.records import CaseMembership, Person
 from services.intake.people.seed import seed_people
 from shared.contracts.events import check_body

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
 
-from services.intake.people.handlers import throttle
+from services.intake.people.handlers.signing_in import throttle
 from services.intake.people.records import Throttle
 
 

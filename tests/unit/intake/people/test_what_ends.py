@@ -9,8 +9,8 @@ import pytest
 
 from services.intake.people.hashing import Passwords
 from services.intake.people.records import Person
-from shared.web import projection
-from shared.web.access import Denied, Door, Identity
+from shared.web.access import projection
+from shared.web.access.identity import Denied, Door, Identity
 from tests.builders.intake.accounts import (
     NEW_PASSWORD,
     TOKEN,

@@ -12,7 +12,8 @@ from joserfc.jwk import ECKey
 from structlog.testing import capture_logs
 from werkzeug.test import TestResponse
 
-from services.intake.people.handlers import directory, sign_in
+from services.intake.people.handlers import directory
+from services.intake.people.handlers.signing_in import sign_in
 from services.intake.people.pages import work_account
 from services.intake.people.records import Person
 from shared.adapters.identity_oidc import OidcProvider

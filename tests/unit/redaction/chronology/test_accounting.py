@@ -21,12 +21,12 @@ from services.redaction.chronology.listing import list_unused
 from services.redaction.chronology.merged import Source, merged
 from services.redaction.chronology.rows import Flag, Reason, Rows
 from services.redaction.chronology.tables import tables_in
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import load_register
-from services.redaction.domain.sender_marks import find_sender_marks
+from services.redaction.domain.detection.sender_marks import find_sender_marks
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine.pipeline import Wanted
-from shared.domain.audience import Audience
+from services.redaction.engine.copies.pipeline import Wanted
+from shared.domain.copies.audience import Audience
 from tests.builders.chronologies import REGISTER, make_reading
 
 HEAD = "Date|Source|Event"

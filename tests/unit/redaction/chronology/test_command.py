@@ -10,10 +10,10 @@ import pytest
 from openpyxl import load_workbook
 
 from services.redaction.chronology.export import COLUMNS, template
-from services.redaction.domain.register import load_register
-from services.redaction.editions.workbook_writer import Sheet, write_workbook
-from services.redaction.engine import pipeline
-from shared.domain.audience import Audience
+from services.redaction.domain.register.entries import load_register
+from services.redaction.editions.spreadsheets.workbook_writer import Sheet, write_workbook
+from services.redaction.engine.copies import pipeline
+from shared.domain.copies.audience import Audience
 from tests.builders.chronologies import K1, K2, K4, REGISTER, SAVED
 from tests.builders.chronology_command import EXPECTED, run, written
 from tests.builders.notification.mailbox import pages

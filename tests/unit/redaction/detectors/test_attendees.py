@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.person_labels import Mention, forms_in, label_people
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.names.person_labels import Mention, forms_in, label_people
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category
 from tests.builders.detectors.case_register import EMPTY, at, found
 from tests.builders.detectors.detecting import detect

@@ -9,7 +9,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category
 from tests.builders.detectors.detecting import detect
 

@@ -6,12 +6,12 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain import birth_dates
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import PACK_READERS, replacements
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.dates import birth_dates
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import PACK_READERS, replacements
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Category
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.text.dates import PartialDate, read_date
 from tests.builders.detectors.detecting import detect
 

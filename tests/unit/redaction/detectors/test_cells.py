@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from tests.builders.detectors.case_register import CASE, EMPTY
 from tests.builders.detectors.detecting import detection
 from tests.builders.detectors.tables import shown

@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.detectors.cells.rows import with_cells
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from tests.builders.detectors.tables import reading_of, shown
 from tests.builders.detectors.written_model import PERSON, find
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from services.redaction.detectors.scoring.language import language_warnings
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from services.redaction.readers.base.warnings import WARNINGS
 from tests.builders.detectors.detecting import detection
 

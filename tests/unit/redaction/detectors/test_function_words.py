@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.reading import Reading
-from services.redaction.engine.case_names import find_case_mentions
+from services.redaction.domain.reading.model import Reading
+from services.redaction.engine.names.case_names import find_case_mentions
 from tests.builders.detectors.case_register import EMPTY, covered, found
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.model_guesses import drop_known_guesses

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.detectors.cells.rows import get_pages, with_cells
-from services.redaction.domain.overlap import READ_BY_SOME
-from services.redaction.domain.reading import Block, BlockKind, PageSource, Reading
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.detection.overlap import READ_BY_SOME
+from services.redaction.domain.reading.model import Block, BlockKind, PageSource, Reading
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from tests.builders.detectors.case_register import CASE
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.printed_pages import print_page

@@ -5,10 +5,10 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.detectors.ner.spreading import list_names
-from services.redaction.domain.overlap import PEOPLE
-from services.redaction.domain.reading import Reading
+from services.redaction.domain.detection.overlap import PEOPLE
+from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.spans import Category, Findings, Reason, Span
-from services.redaction.engine.case_names import find_case_mentions, locate_names
+from services.redaction.engine.names.case_names import find_case_mentions, locate_names
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detect
 

@@ -10,16 +10,16 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from services.redaction.detectors.entities.places.streets import addresses
 from services.redaction.detectors.entities.proper import ProperNameDetector
 from services.redaction.detectors.entities.span_extension import completed
-from services.redaction.detectors.entities.streets import addresses
 from services.redaction.detectors.entities.traits import traits
 from services.redaction.detectors.quasi.events import EventDetector
 from services.redaction.detectors.quasi.relations import RelationDetector
-from services.redaction.detectors.structured.codes import CodeDetector
-from services.redaction.detectors.structured.dates import DateDetector
-from services.redaction.detectors.structured.identifiers import IdentifierDetector
-from services.redaction.detectors.structured.illegible import UnreadDetector
+from services.redaction.detectors.structured.dates.detector import DateDetector
+from services.redaction.detectors.structured.identifiers.codes import CodeDetector
+from services.redaction.detectors.structured.identifiers.detector import IdentifierDetector
+from services.redaction.detectors.structured.identifiers.illegible import UnreadDetector
 from services.redaction.domain.spans import Span
 from shared.text.folding import fold
 from tests.builders.detectors.case_register import CASE

@@ -5,8 +5,8 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.ner.scores import Scores
-from services.redaction.domain.overlap import resolve
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.detection.overlap import resolve
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from tests.builders.detectors.tables import reading_of
 from tests.builders.detectors.written_model import PERSON, find, judge_by

@@ -7,7 +7,7 @@ import pytest
 from services.redaction.detectors import base
 from services.redaction.detectors.ner.scores import Score, Scores
 from services.redaction.detectors.ner.spreading import find_mentions
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.written_model import PERSON, PLACE, find
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
 from tests.builders.detectors.printed_pages import print_page
 

@@ -6,10 +6,10 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import load_register
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
+from services.redaction.domain.register.entries import load_register
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
 from tests.builders.detectors.detecting import detect, detection
 
 PEOPLE = {

@@ -7,7 +7,7 @@ from hypothesis import assume, given, settings
 from hypothesis import strategies as st
 
 from services.redaction.detectors.scoring.vocabulary import wordy
-from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Identifier, Register
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.mentions import AROUND, FORMS, uncovered
 

@@ -10,7 +10,7 @@ from services.redaction.detectors.base import DEFAULT, detect
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.detectors.ner.scores import Scores
 from services.redaction.detectors.ner.spreading import find_mentions
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary

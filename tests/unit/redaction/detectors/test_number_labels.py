@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from shared.domain.audience import Audience
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from shared.domain.copies.audience import Audience
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detect
 

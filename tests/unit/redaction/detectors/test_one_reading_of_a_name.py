@@ -8,12 +8,12 @@ import pytest
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.name_fit import split_name
-from services.redaction.domain.labels import Labeller, note_earlier_names
-from services.redaction.domain.name_forms import name_form
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import load_register
-from services.redaction.engine.identifying import identify_names, list_named
-from shared.domain.audience import Audience
+from services.redaction.domain.names.labels import Labeller, note_earlier_names
+from services.redaction.domain.names.name_forms import name_form
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.names.identifying import identify_names, list_named
+from shared.domain.copies.audience import Audience
 
 FAMILY = [
     {"label": "Child A", "kind": "person", "role": "child", "names": ["Ellie-Mae Brannigan"]},

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import Entry, EntryKind, Register
-from services.redaction.engine.identifying import identify_names, list_named
-from shared.domain.audience import Audience
+from services.redaction.domain.copies.comparison import apply_within
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
+from services.redaction.engine.names.identifying import identify_names, list_named
+from shared.domain.copies.audience import Audience
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.written_model import PERSON, find
 

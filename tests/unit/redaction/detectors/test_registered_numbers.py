@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Category
 from tests.builders.detectors.case_register import EMPTY, category, found
 from tests.builders.detectors.detecting import detect

@@ -7,7 +7,7 @@ import re
 
 import pytest
 
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Category, Reason
 from tests.builders.detectors.case_register import CASE, at, covered, found
 from tests.builders.detectors.detecting import detect

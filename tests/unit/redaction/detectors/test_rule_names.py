@@ -5,8 +5,8 @@ import copy
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.stock import noisy_stock
 from services.redaction.detectors.entities.proper import ProperNameDetector
-from services.redaction.domain.decisions import proposal_id
-from services.redaction.domain.overlap import resolve
+from services.redaction.domain.detection.overlap import resolve
+from services.redaction.domain.marks.decisions import proposal_id
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from tests.builders.detectors.case_register import CASE, EMPTY
 from tests.builders.detectors.detecting import detect, detection

@@ -2,7 +2,7 @@
 
 import pytest
 
-from services.redaction.domain.overlap import READ_BY_SOME
+from services.redaction.domain.detection.overlap import READ_BY_SOME
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detect
 

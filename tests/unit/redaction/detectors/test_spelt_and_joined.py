@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.name_forms import name_form
+from services.redaction.domain.names.name_forms import name_form
 from services.redaction.domain.spans import Category
-from services.redaction.engine.case_names import find_case_mentions, list_open_words
+from services.redaction.engine.names.case_names import find_case_mentions, list_open_words
 from tests.builders.detectors.case_register import CASE, EMPTY, at, category, covered, found
 from tests.builders.detectors.detecting import detect
 from tests.builders.detectors.tables import reading_of

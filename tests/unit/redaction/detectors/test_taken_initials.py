@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.domain.spans import BY_EVERYDAY, Category, Reason, Span
-from services.redaction.engine.taken_words import Taken, find_in_text
+from services.redaction.engine.case_table.taken_words import Taken, find_in_text
 
 pytestmark = pytest.mark.rules_alone
 

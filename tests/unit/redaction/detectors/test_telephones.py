@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from services.redaction.domain.overlap import READ_BY_SOME
+from services.redaction.domain.detection.overlap import READ_BY_SOME
 from tests.builders.detectors.case_register import EMPTY, covered
 from tests.builders.detectors.detecting import detect
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from tests.builders.detectors.detecting import detect
 
 

@@ -11,10 +11,10 @@ from random import Random
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import PACK_READERS, replacements
-from services.redaction.domain.register import load_register
-from shared.domain.audience import Audience
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import PACK_READERS, replacements
+from services.redaction.domain.register.entries import load_register
+from shared.domain.copies.audience import Audience
 
 INCIDENT, BORN = date(2024, 3, 20), date(2019, 5, 17)
 ENTRIES = [

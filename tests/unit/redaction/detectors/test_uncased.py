@@ -13,8 +13,8 @@ from structlog.testing import capture_logs
 
 from services.redaction.detectors.plugged import detecting
 from services.redaction.detectors.scoring.uncased import uncased_stretches
-from services.redaction.domain.register import load_register
-from services.redaction.engine.ner_model import NerModel, ner_detectors, tried
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.detection.ner_model import NerModel, ner_detectors, tried
 from shared.domain.errors import Invalid
 from tests.builders.detectors.detecting import detection
 

@@ -10,13 +10,13 @@ from collections import defaultdict
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.comparison import apply_within
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import load_register
-from services.redaction.domain.uncertain_labels import is_uncertain
-from services.redaction.engine.identifying import identify_names, list_named
-from shared.domain.audience import Audience
+from services.redaction.domain.copies.comparison import apply_within
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.names.uncertain_labels import is_uncertain
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.names.identifying import identify_names, list_named
+from shared.domain.copies.audience import Audience
 
 FIRST = {"f": ["Leanne", "Marie", "Aisha", "Pauline"], "m": ["Brian", "James", "Keith", "Tariq"]}
 LAST = ["Corbett", "Wardle", "Pugh"]

@@ -6,7 +6,7 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import Entry, EntryKind, Register, load_register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register, load_register
 from tests.builders.detectors.case_register import covered
 from tests.builders.detectors.detecting import detect
 

@@ -7,8 +7,8 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.copies import PagedWords, match_pages, match_within
-from services.redaction.domain.likeness import NEAR, PageSamples, likeness, sketch
+from services.redaction.domain.repeats.likeness import NEAR, PageSamples, likeness, sketch
+from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages, match_within
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 VOCABULARY = (

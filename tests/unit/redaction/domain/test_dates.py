@@ -6,7 +6,7 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.dates import (
+from services.redaction.domain.dates.parsing import (
     PartialDate,
     excel_serial,
     full_year,

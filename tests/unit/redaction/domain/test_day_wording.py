@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.detectors.base import _without_judge, detect
-from services.redaction.domain._paper_wording import reword
-from services.redaction.domain.reading import Reading
-from services.redaction.domain.register import DateStyle, Register
+from services.redaction.domain.papers.wording import reword
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.register.entries import DateStyle, Register
 from services.redaction.domain.spans import Category, Replacement
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 
 REGISTER = Register(case="case-1")
 

@@ -6,14 +6,14 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.labels import (
+from services.redaction.domain.names.labels import (
     Labeller,
     Telling,
     normal,
     telling_labels,
     without_number,
 )
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 
 
 def test_label_is_stable_across_spellings() -> None:

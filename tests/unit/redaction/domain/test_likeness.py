@@ -8,8 +8,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.decisions import proposed
-from services.redaction.domain.likeness import (
+from services.redaction.domain.marks.decisions import proposed
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.model import Page, PageSource, Reading, Word
+from services.redaction.domain.records import Item, ProposalState
+from services.redaction.domain.repeats.likeness import (
     NEAR,
     Compared,
     PageSamples,
@@ -19,9 +22,6 @@ from services.redaction.domain.likeness import (
     sketch,
     visible_elsewhere,
 )
-from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Page, PageSource, Reading, Word
-from services.redaction.domain.records import Item, ProposalState
 from services.redaction.domain.spans import Category, Reason, Span
 
 TAKEN, KEPT, OPEN = ProposalState.ACCEPTED, ProposalState.REJECTED, ProposalState.OPEN

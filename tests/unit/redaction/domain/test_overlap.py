@@ -7,7 +7,7 @@ from itertools import pairwise
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.overlap import resolve
+from services.redaction.domain.detection.overlap import resolve
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 
 

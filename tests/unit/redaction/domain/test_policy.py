@@ -9,8 +9,8 @@ from datetime import date
 import pytest
 
 from services.redaction.detectors.base import detect
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import (
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import (
     DATE_STYLES,
     TABLE,
     Treatment,
@@ -22,9 +22,15 @@ from services.redaction.domain.policy import (
     replacements,
     treatment,
 )
-from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register, load_register
+from services.redaction.domain.register.entries import (
+    DateStyle,
+    Entry,
+    EntryKind,
+    Register,
+    load_register,
+)
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 
 ENTRIES = [
     {"label": "Child A", "kind": "person", "role": "child", "names": ["Amelia Okafor"], "dob": "2019-05-04",

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain._record_passages import PassageKind, split_passages
-from services.redaction.domain._secret_part import list_secret_ranges
-from services.redaction.domain._selections import EVERYTHING, FileChoices, list_unchosen
+from services.redaction.domain.passages.record_passages import PassageKind, split_passages
+from services.redaction.domain.passages.secret_part import list_secret_ranges
+from services.redaction.domain.passages.selections import EVERYTHING, FileChoices, list_unchosen
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Page, PageSource, Reading
 
 _KINDS = {"#": BlockKind.HEADING, "*": BlockKind.LIST_ITEM, "@": BlockKind.PART}
 NOTE = ["Date\t4 March 2024", "Recorded by\tAnn Lee", "Notes\tThe caller hears shouting at night."]

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from datetime import UTC, datetime
 
+from services.redaction.domain.marks.regions import carried_regions, cover_id, cover_of, same_pages
 from services.redaction.domain.records import Item, Region, Spot, SpotState
-from services.redaction.domain.regions import carried_regions, cover_id, cover_of, same_pages
 
 AT = datetime(2026, 3, 4, tzinfo=UTC)
 NEW = Item("doc.v2.0", "doc", "case", 2, "0", "o", "original", "r", "pdf", "page", 2, (), (), "read",

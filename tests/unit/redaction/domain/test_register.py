@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.register import (
+from services.redaction.domain.register.entries import (
     DateStyle,
     EntryKind,
     Identifier,
@@ -16,7 +16,7 @@ from services.redaction.domain.register import (
     dump_register,
     load_register,
 )
-from shared.domain.audience import AudienceKind
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Invalid
 
 WHOLE = {

@@ -7,10 +7,10 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
-from services.redaction.domain.register_additions import only_adds_people
-from shared.domain.audience import Audience, AudienceKind
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import DateStyle, Entry, EntryKind, Register
+from services.redaction.domain.register_changes.additions import only_adds_people
+from shared.domain.copies.audience import Audience, AudienceKind
 
 FATHER, AUNT = Audience.parse("FAMILY:Father"), Audience.parse("FAMILY:Aunt")
 CHILD = Entry("Child A", EntryKind.PERSON, "child", ("Tilly Doyle",), name_for=(FATHER,))

@@ -7,10 +7,10 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.decisions import proposed
+from services.redaction.domain.marks.decisions import proposed
 from services.redaction.domain.records import Item, Proposal, ProposalState
-from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
-from services.redaction.domain.residual import (
+from services.redaction.domain.register.entries import DateStyle, Entry, EntryKind, Register
+from services.redaction.domain.second_reading.residual import (
     Answer,
     Risk,
     RiskKind,
@@ -20,7 +20,7 @@ from services.redaction.domain.residual import (
     residual_risks,
 )
 from services.redaction.domain.spans import Category, Reason, Span
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Conflict, Invalid
 
 TAKEN, KEPT, OPEN = ProposalState.ACCEPTED, ProposalState.REJECTED, ProposalState.OPEN

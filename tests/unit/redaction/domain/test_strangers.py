@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from services.redaction.domain.decisions import proposed
-from services.redaction.domain.records import Item, ProposalState
-from services.redaction.domain.register import Entry, EntryKind, Register
-from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.domain.strangers import (
+from services.redaction.domain.marks.decisions import proposed
+from services.redaction.domain.names.strangers import (
     Named,
     is_stranger,
     next_label,
     strangers,
 )
+from services.redaction.domain.records import Item, ProposalState
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
+from services.redaction.domain.spans import Category, Reason, Span
 
 ITEM = Item("item", "doc", "case", 1, "0", "o", "original", "r", "txt", "text", 0, (), (), "read",
             "")  # fmt: skip

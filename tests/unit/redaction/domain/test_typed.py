@@ -10,8 +10,8 @@ from hypothesis import strategies as st
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.domain.register import Entry, Register, dump_register, load_register
-from services.redaction.proof.register import read_values
+from services.redaction.domain.register.entries import Entry, Register, dump_register, load_register
+from services.redaction.proof.registered.register import read_values
 
 FIELDS = ("names", "addresses", "phones", "emails", "handles", "identifiers")
 TYPED = [

@@ -4,13 +4,13 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain._unasked import changes_a_copy
-from services.redaction.domain.decisions import carry_forward
-from services.redaction.domain.policy import TABLE, Treatment
+from services.redaction.domain.marks.decisions import carry_forward
+from services.redaction.domain.marks.unasked import changes_a_copy
+from services.redaction.domain.recipients.policy import TABLE, Treatment
 from services.redaction.domain.records import Proposal, ProposalState
-from services.redaction.domain.register import DateStyle, Entry, EntryKind, Register
+from services.redaction.domain.register.entries import DateStyle, Entry, EntryKind, Register
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from shared.domain.audience import Audience, AudienceKind
+from shared.domain.copies.audience import Audience, AudienceKind
 
 REVIEWER = Audience(AudienceKind.REVIEWER)
 MOTHER = Audience(AudienceKind.FAMILY, "Mother")

@@ -6,7 +6,7 @@ import pickle
 
 import pytest
 
-from services.redaction.domain.reading import Page, PageSource, Word, Words
+from services.redaction.domain.reading.model import Page, PageSource, Word, Words
 
 WORDS = (Word(0, 3, 1.25, 2.0, 10.5, 12.0, 0), Word(4, 9, 11.0, 2.0, 30.75, 12.0, 0))
 

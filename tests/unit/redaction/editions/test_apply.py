@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.apply import Piece, apply_replacements
 from shared.domain.errors import Invalid

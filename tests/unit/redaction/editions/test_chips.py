@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from PIL import ImageChops
 
-from services.redaction.editions import chips as room
-from services.redaction.editions.chips import ChipKey, Chips
+from services.redaction.editions.pages.drawing import chips as room
+from services.redaction.editions.pages.drawing.chips import ChipKey, Chips
 from tests.builders.editions.pages import counted
 
 KEYS = [ChipKey("Child A", label=True, size=10.0), ChipKey("seen", label=False, size=10.0)]

@@ -8,12 +8,12 @@ import pypdfium2
 import pytest
 from PIL import Image, ImageDraw
 
-from services.redaction.domain.reading import Block, BlockKind, PageSource, Reading, Word
+from services.redaction.domain.reading.model import Block, BlockKind, PageSource, Reading, Word
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import page_edition
 from services.redaction.editions.apply import apply_replacements
-from services.redaction.editions.faint import without_faint
-from services.redaction.editions.page_edition import Region, build_page_edition
+from services.redaction.editions.pages import page_edition
+from services.redaction.editions.pages.covers.faint import without_faint
+from services.redaction.editions.pages.page_edition import Region, build_page_edition
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
 from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
@@ -269,7 +269,7 @@ def test_a_word_that_a_box_touches_stays_and_one_that_it_cuts_is_marked(source, 
 
 def test_a_page_that_would_lose_ink_is_refused(monkeypatch):
     """The check does not depend on the painter being right."""
-    from services.redaction.editions.canvas import Canvas
+    from services.redaction.editions.pages.drawing.canvas import Canvas
 
     real = Canvas.cover
     monkeypatch.setattr(

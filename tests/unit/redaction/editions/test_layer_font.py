@@ -10,7 +10,7 @@ import pypdfium2
 import pytest
 from PIL import Image
 
-from services.redaction.editions.pdf_writer import PagePdf, Placed
+from services.redaction.editions.pdfs.writer import PagePdf, Placed
 from services.redaction.proof.verify import verify_files
 
 TEXTS = ("She was seen at home", "Zo\u00eb \u0416\u0443\u043a \u4e2d\u6587")

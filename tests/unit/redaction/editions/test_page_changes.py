@@ -5,10 +5,10 @@ import io
 import numpy as np
 import pytest
 
-from services.redaction.domain.reading import PageSource
-from services.redaction.editions import page_edition
-from services.redaction.editions.page_edition import Region, build_page_edition
-from services.redaction.editions.pixels import as_image
+from services.redaction.domain.reading.model import PageSource
+from services.redaction.editions.pages import page_edition
+from services.redaction.editions.pages.drawing.pixels import as_image
+from services.redaction.editions.pages.page_edition import Region, build_page_edition
 from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
 from tests.builders.editions.pages import draw_page, page_about, table_pdf
 

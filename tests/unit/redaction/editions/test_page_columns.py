@@ -12,8 +12,8 @@ import pytest
 from reportlab.pdfbase.pdfmetrics import stringWidth
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.editions.segments import Segmenter
-from services.redaction.engine import pipeline
+from services.redaction.editions.pages.lines.segments import Segmenter
+from services.redaction.engine.copies import pipeline
 from tests.builders.editions.typed import REVIEWER, Source, list_ways, locate, type_pages
 
 pytestmark = pytest.mark.slow

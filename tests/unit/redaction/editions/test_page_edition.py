@@ -16,11 +16,18 @@ from PIL import Image, ImageChops
 from reportlab.pdfbase.pdfmetrics import stringWidth
 from reportlab.pdfgen import canvas
 
-from services.redaction.domain.reading import Block, BlockKind, Page, PageSource, Reading, Word
+from services.redaction.domain.reading.model import (
+    Block,
+    BlockKind,
+    Page,
+    PageSource,
+    Reading,
+    Word,
+)
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.encode import encode_image
-from services.redaction.editions.page_edition import Region, build_page_edition
-from services.redaction.editions.strips import clipped, initials
+from services.redaction.editions.pages.page_edition import Region, build_page_edition
+from services.redaction.editions.pages.painted.strips import clipped, initials
+from services.redaction.editions.pdfs.encode import encode_image
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
 from tests.builders.editions.making import line_pdf, read_pdf, render, replace_all
@@ -406,7 +413,7 @@ def test_coloured_pages_stay_coloured():
 
 def test_label_that_cannot_be_drawn_quotes_nothing(monkeypatch):
     """When the typesetter refuses a label, the error carries neither text nor cause."""
-    from services.redaction.editions import chips
+    from services.redaction.editions.pages.drawing import chips
 
     monkeypatch.setattr(chips, "_TEMPLATE", b'#panic("secret")')
     with pytest.raises(Invalid) as caught:

@@ -7,11 +7,11 @@ import pypdfium2
 import pytest
 from PIL import ImageOps
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.editions.chips import Chips
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.editions.faces import Face
-from services.redaction.editions.page_edition import Region, build_page_edition
-from services.redaction.editions.text_edition import list_page_remarks
+from services.redaction.editions.pages.drawing.chips import Chips
+from services.redaction.editions.pages.page_edition import Region, build_page_edition
+from services.redaction.editions.typeset.text_edition import list_page_remarks
 from services.redaction.editions.withheld import with_covers
 from tests.builders.editions.making import ReadingBuilder, read_pdf, render, replace_all
 from tests.builders.editions.pages import NAMES, draw_page, edition, pixels

@@ -7,14 +7,14 @@ from dataclasses import replace
 
 from pypdf import PdfReader
 
-from services.redaction.domain.reading import BlockKind, Page, PageSource, Reading
-from services.redaction.domain.register import load_register
+from services.redaction.domain.reading.model import BlockKind, Page, PageSource, Reading
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.engine.pipeline import prove
-from services.redaction.proof import ocr
-from services.redaction.proof.looking import look
-from shared.domain.audience import Audience
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.redaction.engine.copies.pipeline import prove
+from services.redaction.proof.recognition import ocr
+from services.redaction.proof.views.looking import look
+from shared.domain.copies.audience import Audience
 from tests.builders.detectors.written_numbers import register_with
 from tests.builders.editions.making import ReadingBuilder, replace_all
 

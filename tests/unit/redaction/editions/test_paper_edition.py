@@ -9,14 +9,14 @@ import pytest
 from docx import Document
 from reportlab.pdfgen.canvas import Canvas
 
-from services.redaction.domain.papers import Opening, Paper, Publisher
-from services.redaction.domain.reading import BlockKind
-from services.redaction.domain.reading_json import from_bytes, to_bytes
+from services.redaction.domain.papers.publications import Opening, Paper, Publisher
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.domain.reading.serialising import from_bytes, to_bytes
 from services.redaction.editions.apply import Piece
-from services.redaction.editions.paper_edition import list_left_out
-from services.redaction.editions.paper_labels import write_labels
-from services.redaction.proof.case_secrets import SecretRuns, Secrets
-from services.redaction.proof.search import View
+from services.redaction.editions.papers.labels import write_labels
+from services.redaction.editions.papers.paper_edition import list_left_out
+from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
+from services.redaction.proof.registered.search import View
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX

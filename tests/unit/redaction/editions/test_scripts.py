@@ -8,17 +8,17 @@ import pypdfium2
 import pytest
 from PIL import ImageOps
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.domain.register import Entry, EntryKind, Register
-from services.redaction.editions.page_edition import build_page_edition
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.proof.needles import derive
-from services.redaction.proof.pdf_bytes import pdf_bytes
-from services.redaction.proof.pdf_pages import page_texts
-from services.redaction.proof.register import Value, Values
-from services.redaction.proof.search import search
-from services.redaction.proof.withheld import Runs, Withheld
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
+from services.redaction.editions.pages.page_edition import build_page_edition
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.proof.passages.withheld import Runs, Withheld
+from services.redaction.proof.pdfs.document import pdf_bytes
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import Value, Values
+from services.redaction.proof.registered.search import search
+from services.redaction.proof.views.pdf_pages import page_texts
 from shared.pdf import typesetting
 from shared.pdf.glyphs import drawable
 from shared.reader import program

@@ -12,9 +12,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.domain.reading import BlockKind
-from services.redaction.editions.table_edition import build_csv, build_xlsx, inert
-from services.redaction.editions.workbook_writer import column
+from services.redaction.domain.reading.model import BlockKind
+from services.redaction.editions.spreadsheets.table_edition import build_csv, build_xlsx, inert
+from services.redaction.editions.spreadsheets.workbook_writer import column
 from services.redaction.proof.verify import verify_files
 from tests.builders.editions.making import ReadingBuilder, replace_all
 

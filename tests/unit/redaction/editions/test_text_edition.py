@@ -10,16 +10,16 @@ import pikepdf
 import pytest
 from pypdf import PdfReader
 
-from services.redaction.domain.reading import BlockKind
+from services.redaction.domain.reading.model import BlockKind
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import content, text_edition
 from services.redaction.editions.apply import apply_replacements
-from services.redaction.editions.columns import PORTRAIT, sheet_of
-from services.redaction.editions.text_edition import build_text_edition
-from services.redaction.editions.text_template import TEXT_TEMPLATE
-from services.redaction.proof import ocr
-from services.redaction.proof.looking import look
+from services.redaction.editions.typeset import content, text_edition
+from services.redaction.editions.typeset.columns import PORTRAIT, sheet_of
+from services.redaction.editions.typeset.text_edition import build_text_edition
+from services.redaction.editions.typeset.text_template import TEXT_TEMPLATE
+from services.redaction.proof.recognition import ocr
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.views.looking import look
 from shared.domain.errors import Invalid
 from shared.pdf import typesetting
 from tests.builders.editions.making import ReadingBuilder, replace_all

@@ -12,13 +12,13 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFont
 
-from services.redaction.domain import reading_json
-from services.redaction.domain.comparison import under_boxes
-from services.redaction.domain.passages import WITHHELD
+from services.redaction.domain.copies.comparison import under_boxes
+from services.redaction.domain.reading import serialising
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.pixels import Region, cover_spot
+from services.redaction.domain.withholding.withheld import WITHHELD
+from services.redaction.editions.pages.drawing.pixels import Region, cover_spot
 from services.redaction.readers.base.lines import RawWord
-from services.redaction.readers.pdfs.word_visibility import split_by_sight
+from services.redaction.readers.pdfs.words.word_visibility import split_by_sight
 from services.redaction.readers.recognition.ocr import GreyImage
 from shared.pdf.fonts import FONT_FILES
 from tests.builders.editions.typed import (
@@ -328,7 +328,7 @@ def read_banner(words: str = MARKING) -> tuple[Source, Region]:
 def test_typed_words_stay_on_the_cover_of_their_picture():
     """The picture goes, its label stands clear of them, and the second reader is shown them."""
     source, cover = read_banner()
-    source.reading = reading_json.from_bytes(reading_json.to_bytes(source.reading))
+    source.reading = serialising.from_bytes(serialising.to_bytes(source.reading))
     copy = source.build(source.want(regions=[cover]))
     assert list_ways(copy) == ["type"]
     assert MARKING in extract_strings(copy)

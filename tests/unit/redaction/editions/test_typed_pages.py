@@ -12,8 +12,8 @@ from PIL import ImageFilter
 from reportlab.pdfbase import pdfmetrics
 from reportlab.pdfbase.ttfonts import TTFont
 
-from services.redaction.editions.pixels import Region
-from services.redaction.engine._grounds import Grounds
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.proving.grounds import Grounds
 from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen

@@ -9,9 +9,9 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from PIL import Image, ImageChops, ImageDraw, ImageFont
 
-from services.redaction.proof import bands, ocr
-from services.redaction.proof.evidence import Evidence, SourcePage
-from services.redaction.proof.placed_words import PageReading
+from services.redaction.proof.pages.evidence import Evidence, SourcePage
+from services.redaction.proof.recognition import bands, ocr
+from services.redaction.proof.recognition.placed_words import PageReading
 from services.redaction.proof.source_reading import read_source
 from shared.domain.errors import Corrupt
 from tests.builders.editions.printed import engine, stamped

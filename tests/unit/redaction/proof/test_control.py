@@ -6,17 +6,10 @@ import json
 
 import pytest
 
-from services.redaction.proof import (
-    bytes_views,
-    control,
-    looking,
-    other_views,
-    pdf_pages,
-    pdf_views,
-    verify,
-)
+from services.redaction.proof import control, verify
 from services.redaction.proof.control import run_control
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.views import bytes_views, looking, other_views, pdf_pages, pdf_views
 from shared.domain.errors import Corrupt
 
 KINDS = {"pdf", "zip", "image", "text", "unknown"}

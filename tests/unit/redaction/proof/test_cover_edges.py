@@ -6,11 +6,11 @@ import numpy as np
 import pytest
 from PIL import Image, ImageDraw
 
-from services.redaction.commands._stop_message import write_message
-from services.redaction.editions.encode import encode_image
-from services.redaction.proof.evidence import Changes
-from services.redaction.proof.page_proof import PIXELS
-from services.redaction.proof.pixel_check import NOT_OPAQUE, ExpectedPage
+from services.redaction.commands.stop_message import write_message
+from services.redaction.editions.pdfs.encode import encode_image
+from services.redaction.proof.pages.evidence import Changes
+from services.redaction.proof.pages.page_proof import PIXELS
+from services.redaction.proof.pages.pixel_check import NOT_OPAQUE, ExpectedPage
 from services.redaction.proof.report import Finding
 from tests.builders.editions.scans import FONT
 

@@ -7,7 +7,7 @@ import json
 import pytest
 
 from services.redaction.proof import verify_files
-from services.redaction.proof.kept import Kept
+from services.redaction.proof.registered.kept import Kept
 from tests.builders.ligatures import PRINTED, make_ligature_pdf
 
 ENTRY = {

@@ -8,10 +8,11 @@ import pypdfium2
 import pytest
 from PIL import Image
 
-from services.redaction.proof import ocr, verify_files
-from services.redaction.proof.pdf_bytes import pdf_bytes
-from services.redaction.proof.pdf_pages import page_texts
-from services.redaction.proof.specimen import letters_and_boxes, reads_alike
+from services.redaction.proof import verify_files
+from services.redaction.proof.pdfs.document import pdf_bytes
+from services.redaction.proof.pdfs.specimen import letters_and_boxes, reads_alike
+from services.redaction.proof.recognition import ocr
+from services.redaction.proof.views.pdf_pages import page_texts
 from tests.builders.editions.printed import engine, typed
 from tests.builders.files import picture_file, picture_with_slips
 

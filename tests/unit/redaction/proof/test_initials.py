@@ -6,9 +6,9 @@ import json
 
 import pytest
 
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
 
 MOTHER = "FAMILY:Mother"
 CHILD = {"kind": "person", "names": ["Isla Whitaker"], "name_for": [MOTHER]}

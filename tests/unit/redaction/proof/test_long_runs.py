@@ -7,9 +7,9 @@ import random
 import string
 import time
 
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
 
 REGISTER = json.dumps(
     {"entries": [{"label": "Child A", "kind": "person", "names": ["Amelia Rose Okafor"]}]}

@@ -8,14 +8,14 @@ from random import Random
 from hypothesis import given
 from hypothesis import strategies as st
 
-from services.redaction.proof import bytes_views
 from services.redaction.proof.fold import Tokens, plain
-from services.redaction.proof.matcher import Matcher
-from services.redaction.proof.needles import derive
-from services.redaction.proof.pdf_bytes import PdfBytes
+from services.redaction.proof.pdfs.document import PdfBytes
 from services.redaction.proof.planting import write_pdf
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
+from services.redaction.proof.registered.matcher import Matcher
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
+from services.redaction.proof.views import bytes_views
 
 REGISTER = {
     "entries": [

@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-from services.redaction.proof.kept import Kept, read_kept
-from services.redaction.proof.matcher import Matcher
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, made_ready, search
+from services.redaction.proof.registered.kept import Kept, read_kept
+from services.redaction.proof.registered.matcher import Matcher
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, made_ready, search
 
 ENTRIES = [
     {

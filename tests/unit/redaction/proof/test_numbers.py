@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-from services.redaction.proof.looking import look
-from services.redaction.proof.needles import derive
 from services.redaction.proof.planting import write_pdf
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, made_ready, search
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, made_ready, search
+from services.redaction.proof.views.looking import look
 from tests.builders import files
 from tests.builders.detectors.written_numbers import (
     BY_CHANCE,

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.proof.outlines import outlines
-from services.redaction.proof.pdf_bytes import PdfBytes
-from services.redaction.proof.pdf_pages import OwnReader
-from services.redaction.proof.specimen import Specimen, glyphs_of
+from services.redaction.proof.pdfs.document import PdfBytes
+from services.redaction.proof.pdfs.outlines import outlines
+from services.redaction.proof.pdfs.specimen import Specimen, glyphs_of
+from services.redaction.proof.views.pdf_pages import OwnReader
 from tests.builders.editions.outlines import changed, page, program
 
 

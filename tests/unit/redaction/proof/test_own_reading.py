@@ -8,15 +8,15 @@ import pikepdf
 import pytest
 from reportlab.pdfgen import canvas
 
-from services.redaction.proof import pdf_pages
-from services.redaction.proof.content_stream import follow, in_order
-from services.redaction.proof.pdf_bytes import PdfBytes
-from services.redaction.proof.pdf_fonts import Font, Table, Widths, glyph
-from services.redaction.proof.pdf_pages import differ, page_texts
-from services.redaction.proof.pdf_values import Ref, parse
-from services.redaction.proof.search import View
-from services.redaction.proof.views import Unreadable
-from services.redaction.proof.workbook import table_faults
+from services.redaction.proof.pdfs.content_stream import follow, in_order
+from services.redaction.proof.pdfs.document import PdfBytes
+from services.redaction.proof.pdfs.fonts import Font, Table, Widths, glyph
+from services.redaction.proof.pdfs.values import Ref, parse
+from services.redaction.proof.registered.search import View
+from services.redaction.proof.spreadsheets.workbook import table_faults
+from services.redaction.proof.views import pdf_pages
+from services.redaction.proof.views.parts import Unreadable
+from services.redaction.proof.views.pdf_pages import differ, page_texts
 
 PLAIN = Font(Table({code: chr(code) for code in range(256)}), 1, Widths(500.0))
 

@@ -10,8 +10,9 @@ import pikepdf
 import pytest
 from PIL import Image
 
-from services.redaction.proof import ocr, page_proof, pixel_check, staying_words
 from services.redaction.proof.control import run_pixel_control
+from services.redaction.proof.pages import page_proof, pixel_check, staying_words
+from services.redaction.proof.recognition import ocr
 from shared.domain.errors import Corrupt
 from tests.builders.editions.scans import FONT, LINES, SIZE, Builder, scan
 

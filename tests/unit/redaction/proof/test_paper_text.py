@@ -12,16 +12,17 @@ import pikepdf
 import pytest
 from docx import Document
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.papers import Opening
-from services.redaction.domain.register import Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.papers.publications import Opening
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import paper_edition, paper_outline
-from services.redaction.engine import pipeline
-from services.redaction.engine.paper_wording import list_wording
+from services.redaction.editions.papers import outline as paper_outline
+from services.redaction.editions.papers import paper_edition
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.proving.paper_wording import list_wording
+from services.redaction.proof.passages.withheld import Withheld
 from services.redaction.proof.verify import verify_files
-from services.redaction.proof.withheld import Withheld
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from tests.builders import word_report
 from tests.builders.editions.papers import PAPER, list_pages, read, save
 

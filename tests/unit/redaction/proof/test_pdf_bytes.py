@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from services.redaction.proof import pdf_bytes, planting
-from services.redaction.proof.looking import look
-from services.redaction.proof.pdf_raw import objects
-from services.redaction.proof.structure import edition_faults
+from services.redaction.proof import planting
+from services.redaction.proof.pdfs import document as pdf_bytes
+from services.redaction.proof.pdfs.raw import objects
+from services.redaction.proof.pdfs.structure import edition_faults
+from services.redaction.proof.views.looking import look
 
 
 def test_streams_are_no_copies():

@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from pypdf.filters import ASCIIHexDecode
 
-from services.redaction.proof.pdf_raw import (
+from services.redaction.proof.pdfs.raw import (
     RawObject,
     Undecodable,
     decode,

@@ -16,11 +16,12 @@ from pathlib import Path
 import pikepdf
 import pytest
 
-from services.redaction.domain.register import load_register
-from services.redaction.engine import pipeline, verifier_process
-from services.redaction.engine.pipeline import prove
-from services.redaction.proof.outlines import outlines
-from shared.domain.audience import Audience
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.pipeline import prove
+from services.redaction.engine.proving import verifier_process
+from services.redaction.proof.pdfs.outlines import outlines
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Corrupt, Unavailable
 from tests.builders.editions.outlines import changed, page, program
 from tests.builders.editions.printed import engine

@@ -7,16 +7,16 @@ import pikepdf
 import pytest
 from PIL import Image
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import Block, BlockKind, Reading
-from services.redaction.domain.register import load_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import text_edition
-from services.redaction.editions.pdf_writer import PagePdf
-from services.redaction.engine import pipeline, proved_pictures
-from services.redaction.engine.proved_pictures import ProvedPictures
-from services.redaction.proof import ocr
-from shared.domain.audience import Audience
+from services.redaction.editions.pdfs.writer import PagePdf
+from services.redaction.editions.typeset import text_edition
+from services.redaction.engine.copies import pipeline, proved_pictures
+from services.redaction.engine.copies.proved_pictures import ProvedPictures
+from services.redaction.proof.recognition import ocr
+from shared.domain.copies.audience import Audience
 from tests.builders.files import picture
 
 pytestmark = pytest.mark.slow
@@ -77,7 +77,7 @@ def pictures():
 def test_a_long_copy_with_proved_pictures_has_no_page_read_by_eye(pictures, monkeypatch):
     """In grey, colour or black and white, and in whichever section; each is a tagged figure."""
     monkeypatch.setattr(text_edition, "_WHOLE", 0)
-    monkeypatch.setattr("services.redaction.editions.content.SECTION", 100)
+    monkeypatch.setattr("services.redaction.editions.typeset.content.SECTION", 100)
     images = (WORDS, Image.new("RGB", (300, 200), "red"), WORDS.point(lambda v: 255 * (v > 128)))
     copy = build(make_reading("Before.", 1, "Between.", 2, 3, "After."), pictures, *images)
 

@@ -6,13 +6,13 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine import pipeline
-from services.redaction.engine._stops import Stop, locate_stops
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.copies.stops import Stop, locate_stops
 from services.redaction.proof.report import Finding, Report
 from services.redaction.proof.verify import verify_files
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 REGISTER = json.dumps(

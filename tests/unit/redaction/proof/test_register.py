@@ -6,10 +6,10 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import load_register
-from services.redaction.engine.pipeline import proof_register
-from services.redaction.proof.register import read_values
-from shared.domain.audience import Audience
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies.pipeline import proof_register
+from services.redaction.proof.registered.register import read_values
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 
 

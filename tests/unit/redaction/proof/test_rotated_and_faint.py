@@ -10,9 +10,11 @@ from itertools import pairwise
 import pytest
 from PIL import Image, ImageDraw, ImageFont
 
-from services.redaction.proof import morphology, ocr, rotated_and_faint, sharing, verify_files
+from services.redaction.proof import verify_files
 from services.redaction.proof.control import run_control
-from services.redaction.proof.evidence import Evidence, Seen, SourcePage
+from services.redaction.proof.pages import sharing
+from services.redaction.proof.pages.evidence import Evidence, Seen, SourcePage
+from services.redaction.proof.recognition import morphology, ocr, rotated_and_faint
 from services.redaction.proof.report import Report
 from shared.domain.errors import Corrupt
 from tests.builders.editions.printed import engine, printed, stamped

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.editions import _palette
-from services.redaction.engine import pipeline
+from services.redaction.editions.pdfs import palette
+from services.redaction.engine.copies import pipeline
 from tests.builders.editions.typed import NAME, REVIEWER, Source, list_ways, type_pages
 from tests.servers import program
 
@@ -23,7 +23,7 @@ def test_a_name_in_a_speech_bubble_is_proved_on_a_page_that_is_a_jpeg(radius, mo
         page.setFillGray(1)
         page.drawString(206, 150, f"{NAME} please stop")
 
-    monkeypatch.setattr(_palette, "index_page", lambda *_: None)
+    monkeypatch.setattr(palette, "index_page", lambda *_: None)
     source = Source.read(type_pages(chat))
     source.grounds = None
     wanted = source.want()

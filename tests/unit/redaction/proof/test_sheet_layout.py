@@ -9,10 +9,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from services.redaction.editions.workbook_writer import Sheet, write_workbook
-from services.redaction.proof.days import days
-from services.redaction.proof.looking import look
+from services.redaction.editions.spreadsheets.workbook_writer import Sheet, write_workbook
+from services.redaction.proof.registered.days import days
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.views.looking import look
 
 CHILD = {"label": "Child A", "kind": "person", "names": ["Amelia Okafor"], "dob": "2014-02-02"}
 REGISTER = json.dumps({"entries": [CHILD | {"identifiers": [{"type": "x", "value": "482913"}]}]})

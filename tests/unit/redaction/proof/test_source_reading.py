@@ -10,9 +10,10 @@ from pathlib import Path
 import pytest
 from PIL import Image
 
-from services.redaction.proof import model_client, ocr, planting, verify_files
-from services.redaction.proof.evidence import Evidence, SourcePage
-from services.redaction.proof.placed_words import Cut, PageReading, Word
+from services.redaction.proof import planting, verify_files
+from services.redaction.proof.pages.evidence import Evidence, SourcePage
+from services.redaction.proof.recognition import model_client, ocr
+from services.redaction.proof.recognition.placed_words import Cut, PageReading, Word
 from services.redaction.proof.source_reading import read_source
 from shared.domain.errors import Corrupt
 from tests.builders.editions.printed import engine, printed, stamped, typed
@@ -91,9 +92,7 @@ def test_the_models_run_confined_and_without_rapidocrs_code():
     finally:
         model_client.close()
     assert model_client._ENVIRONMENT["ORT_DISABLE_TELEMETRY"] == "1"
-    program = (
-        "import sys, services.redaction.proof.model_engine; assert 'rapidocr' not in sys.modules"
-    )
+    program = "import sys, services.redaction.proof.recognition.model_engine; assert 'rapidocr' not in sys.modules"
     subprocess.run([sys.executable, "-c", program], check=True, env=model_client._ENVIRONMENT)
 
 

@@ -6,11 +6,11 @@ import json
 
 import pytest
 
-from services.redaction.domain.register import load_register
-from services.redaction.engine.detection import detection
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.detection.detectors import detection
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
 
 CHILD = {"label": "Child A", "kind": "person", "role": "child", "names": ["Anna Brannigan"]}
 REGISTER = json.dumps({"entries": [CHILD | {"addresses": ["7 Tenter Croft, WF13 9ZZ"]}]})

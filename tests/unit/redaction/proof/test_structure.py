@@ -8,9 +8,9 @@ import zipfile
 import pytest
 
 from services.redaction.proof import planting
-from services.redaction.proof.cmaps import character_map
-from services.redaction.proof.structure import edition_faults, letters
-from services.redaction.proof.workbook import workbook_faults
+from services.redaction.proof.pdfs.cmaps import character_map
+from services.redaction.proof.pdfs.structure import edition_faults, letters
+from services.redaction.proof.spreadsheets.workbook import workbook_faults
 
 
 def small(*extra: bytes, page: bytes = b"") -> bytes:

@@ -9,12 +9,12 @@ import pytest
 from PIL import Image, ImageDraw, ImageFont
 from reportlab.lib.utils import ImageReader
 
-from services.redaction.domain.reading import PageSource
-from services.redaction.editions import _type_writer, _typed_pages
-from services.redaction.editions._type import Bar, Piece
-from services.redaction.editions.pixels import Region
-from services.redaction.engine import pipeline
-from services.redaction.engine._grounds import Grounds
+from services.redaction.domain.reading.model import PageSource
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.editions.pages.typed import page_setter, writer
+from services.redaction.editions.pages.typed.pieces import Bar, Piece
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.proving.grounds import Grounds
 from shared.pdf.fonts import FONT_FILES
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
@@ -99,37 +99,37 @@ def test_a_name_that_is_left_in_the_type_is_stopped(letter):
 
 def test_a_cover_that_is_claimed_and_not_painted_is_stopped(letter, monkeypatch):
     """The picture is the bare ground."""
-    real = _typed_pages.paint_regions
+    real = page_setter.paint_regions
 
     def claim_only(canvas, regions, dpi):
         real(canvas, regions, dpi)
         canvas.image.paste(canvas.source)
 
-    monkeypatch.setattr(_typed_pages, "paint_regions", claim_only)
+    monkeypatch.setattr(page_setter, "paint_regions", claim_only)
     assert "cover-not-opaque" in list_reasons(letter, letter.want(regions=[BOX]))
 
 
 def test_a_picture_that_is_not_the_ground_is_stopped(letter, monkeypatch):
     """Something is written into it that nobody claims."""
-    real = _typed_pages.encode_image
+    real = page_setter.encode_image
 
     def add_ink(image, **how):
         ImageDraw.Draw(image).text((80, 300), NAME, "black", font_size=30)
         return real(image, **how)
 
-    monkeypatch.setattr(_typed_pages, "encode_image", add_ink)
+    monkeypatch.setattr(page_setter, "encode_image", add_ink)
     assert list_reasons(letter, letter.want(regions=[BOX])) == {"ink-added"}
 
 
 def change_type(monkeypatch, change) -> None:
     """Have the builder change what it sets, before it writes the page."""
-    real = _typed_pages.write_content
+    real = page_setter.write_content
 
     def write(made, *more):
         change(made)
         return real(made, *more)
 
-    monkeypatch.setattr(_typed_pages, "write_content", write)
+    monkeypatch.setattr(page_setter, "write_content", write)
 
 
 @pytest.mark.parametrize(
@@ -152,7 +152,7 @@ def test_wrong_type_is_stopped(letter, monkeypatch, change, reason):
 
 def test_a_font_that_draws_other_letters_is_stopped(letter, monkeypatch):
     """Its table of glyph numbers is shifted by one."""
-    real = _type_writer.pack_subset
+    real = writer.pack_subset
 
     def shifted(name):
         packed = real(name)
@@ -160,13 +160,13 @@ def test_a_font_that_draws_other_letters_is_stopped(letter, monkeypatch):
             packed, glyph_numbers=zlib.compress(zlib.decompress(packed.glyph_numbers)[2:])
         )
 
-    monkeypatch.setattr(_type_writer, "pack_subset", shifted)
+    monkeypatch.setattr(writer, "pack_subset", shifted)
     assert list_reasons(letter, letter.want(regions=[BOX])) == {"ink-added"}
 
 
 def test_a_drawing_among_the_type_is_stopped(letter, monkeypatch):
     """A path could spell anything."""
-    real = _type_writer._Pen.fill
+    real = writer._Pen.fill
     stroke = b"40 60 m 60 80 l S\n"
-    monkeypatch.setattr(_type_writer._Pen, "fill", lambda pen, bar: real(pen, bar) + stroke)
+    monkeypatch.setattr(writer._Pen, "fill", lambda pen, bar: real(pen, bar) + stroke)
     assert list_reasons(letter, letter.want(regions=[BOX])) == {"ink-added"}

@@ -6,9 +6,9 @@ import zlib
 import pytest
 from PIL import Image, ImageDraw, ImageOps
 
-from services.redaction.editions.encode import encode_image
-from services.redaction.proof import _libtesseract, ocr
-from services.redaction.proof.evidence import Evidence, SourcePage
+from services.redaction.editions.pdfs.encode import encode_image
+from services.redaction.proof.pages.evidence import Evidence, SourcePage
+from services.redaction.proof.recognition import libtesseract, ocr
 from services.redaction.proof.source_reading import read_source
 from tests.builders.editions.printed import engine, printed, stamped
 
@@ -50,10 +50,10 @@ def test_the_library_reads_what_the_program_reads(monkeypatch):
     """Word for word, at the same places."""
     pictures = [printed(4)[0], Image.new("L", (30, 30), 255)]
     by_program = ocr._ask(pictures, engine(), ocr.DPI)
-    monkeypatch.setattr(_libtesseract, "loaded", {})
+    monkeypatch.setattr(libtesseract, "loaded", {})
     monkeypatch.setenv("OMP_THREAD_LIMIT", "1")
-    _libtesseract.load_library(engine())
-    if not _libtesseract.loaded:
+    libtesseract.load_library(engine())
+    if not libtesseract.loaded:
         pytest.skip("this tesseract names no library")
     by_library = ocr._ask(pictures, engine(), ocr.DPI)
     assert [one.words for one in by_library] == [one.words for one in by_program]

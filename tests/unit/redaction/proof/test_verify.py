@@ -12,11 +12,12 @@ import pytest
 from click.testing import CliRunner, Result
 
 from services.cli import cli
-from services.redaction.proof import ocr, verify_files
+from services.redaction.proof import verify_files
 from services.redaction.proof.__main__ import main
 from services.redaction.proof.command import verify_command
-from services.redaction.proof.kept import Kept
 from services.redaction.proof.planting import picture_of_the_name
+from services.redaction.proof.recognition import ocr
+from services.redaction.proof.registered.kept import Kept
 from shared.domain.errors import Invalid, Unavailable
 
 REGISTER = json.dumps(

@@ -20,12 +20,13 @@ from docx import Document
 from PIL import Image
 from PIL.PngImagePlugin import PngInfo
 
-from services.redaction.proof import other_views, planting
-from services.redaction.proof.looking import look, open_part
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, search
-from services.redaction.proof.views import Budget, Part, Unreadable, sniff
+from services.redaction.proof import planting
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, search
+from services.redaction.proof.views import other_views
+from services.redaction.proof.views.looking import look, open_part
+from services.redaction.proof.views.parts import Budget, Part, Unreadable, sniff
 
 NAME = "Amelia Okafor"
 REGISTER = json.dumps(

@@ -10,8 +10,8 @@ from hypothesis import given
 from hypothesis import strategies as st
 from reportlab.pdfgen import canvas
 
-from services.redaction.proof.days import days, written_as
-from services.redaction.proof.visual import visual_pages
+from services.redaction.proof.pdfs.visual import visual_pages
+from services.redaction.proof.registered.days import days, written_as
 
 
 def drawn(*pieces: tuple[float, float, str]) -> bytes:

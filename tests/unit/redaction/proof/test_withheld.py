@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.passages import TO_THE_END, WITHHELD
-from services.redaction.domain.register import Register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
-from services.redaction.engine import pipeline
-from services.redaction.proof.looking import look
-from services.redaction.proof.search import View
-from services.redaction.proof.withheld import Runs, Withheld
-from shared.domain.audience import Audience
+from services.redaction.domain.withholding.withheld import TO_THE_END, WITHHELD
+from services.redaction.engine.copies import pipeline
+from services.redaction.proof.passages.withheld import Runs, Withheld
+from services.redaction.proof.registered.search import View
+from services.redaction.proof.views.looking import look
+from shared.domain.copies.audience import Audience
 from tests.builders.redaction.room import paragraphs
 
 WANTED = pipeline.Wanted(

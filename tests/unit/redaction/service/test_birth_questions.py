@@ -6,11 +6,16 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.redaction.domain import birth_dates
-from services.redaction.domain.decisions import CERTAIN, carry_forward, confirm_birth, proposed
+from services.redaction.domain.dates import birth_dates
+from services.redaction.domain.marks.decisions import (
+    CERTAIN,
+    carry_forward,
+    confirm_birth,
+    proposed,
+)
+from services.redaction.domain.marks.term_records import TermDecision
 from services.redaction.domain.records import EditionState, ProposalState
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.domain.term_records import TermDecision
 from tests.builders.journeys.own_documents import words_of
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import OFFICER, make_site

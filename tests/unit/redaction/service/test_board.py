@@ -9,14 +9,14 @@ from dataclasses import replace
 import pytest
 import sqlalchemy as sa
 
-from services.redaction.domain.recipients import RecipientChoice
+from services.redaction.domain.recipients.choices import RecipientChoice
 from services.redaction.domain.records import EditionState, Review, ReviewState
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from services.redaction.handlers.building.schedules import list_rows
-from services.redaction.handlers.documents.recipients import list_chosen
-from services.redaction.web.pages import board
-from shared.domain.audience import Audience
-from shared.domain.policy import Role
+from services.redaction.handlers.documents.recipients.choices import list_chosen
+from services.redaction.web.board import page as board
+from shared.domain.access.policy import Role
+from shared.domain.copies.audience import Audience
 from tests.builders.redaction.board import COLLEAGUE, MOTHER, join, name, write
 from tests.builders.redaction.room import CASE, REGISTER
 from tests.builders.redaction.site import APPROVER, MANAGER, OFFICER, Site, reading_site, submitted

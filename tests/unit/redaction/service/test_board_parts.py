@@ -6,9 +6,9 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.web.pages._other_services import OtherServices
-from shared.domain.policy import Role
-from shared.ports._page_facts import PersonAccess, ReceivedDocument, RequestRow, Returns, ask_nobody
+from services.redaction.web.other_services import OtherServices
+from shared.domain.access.policy import Role
+from shared.ports.page_facts import PersonAccess, ReceivedDocument, RequestRow, Returns, ask_nobody
 from tests.builders.redaction.board import join, write
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import MANAGER, Site, reading_site

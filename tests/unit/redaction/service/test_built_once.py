@@ -14,7 +14,7 @@ import pytest
 from PIL import Image, ImageChops, ImageFont
 from pypdfium2 import PdfDocument
 
-from services.redaction.domain.reading import (
+from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
@@ -25,9 +25,9 @@ from services.redaction.domain.reading import (
 )
 from services.redaction.domain.records import EditionState
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions import page_edition
-from services.redaction.editions.built_pages import BuiltPage
-from services.redaction.engine import pipeline
+from services.redaction.editions.pages import page_edition
+from services.redaction.editions.pages.built_pages import BuiltPage
+from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import build_caches
 from services.redaction.handlers.building.build_caches import SealedBuildCache

@@ -9,13 +9,14 @@ from unittest.mock import Mock
 
 import pytest
 
-from services.redaction._cache import MINUTE, Cache
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Proposal, ProposalState
-from services.redaction.handlers.approving import clearance
+from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
 from services.redaction.handlers.released import load_taken
-from services.redaction.handlers.rules import _passage_questions, file_questions
-from shared.adapters.uow_sql import SqlUnitOfWork
+from services.redaction.handlers.rules.passages import questions
+from services.redaction.handlers.rules.second_reading import file_questions
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.domain.errors import Refused
 from tests.builders.redaction.case_table import table
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER, REGISTER
@@ -140,9 +141,9 @@ def test_control_a_wrong_key_is_seen(table, monkeypatch, fault):
 def test_showing_answering_and_approving_compute_once_and_are_each_logged(site, monkeypatch):
     """The reading and the register are opened on the log each time."""
     about_words = Mock(wraps=file_questions.residual_risks)
-    about_passages = Mock(wraps=_passage_questions._list_scopes)
+    about_passages = Mock(wraps=questions._list_scopes)
     monkeypatch.setattr(file_questions, "residual_risks", about_words)
-    monkeypatch.setattr(_passage_questions, "_list_scopes", about_passages)
+    monkeypatch.setattr(questions, "_list_scopes", about_passages)
     for step in (site.look, site.answer, site.approve):
         before = len(site.vault.entries)
         step("asked", MOTHER)

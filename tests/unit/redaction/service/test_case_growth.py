@@ -16,13 +16,13 @@ from pathlib import Path
 import pytest
 
 import services
-from services.redaction.domain.recipients import RecipientChoice
+from services.redaction.domain.marks.term_records import TermDecision
+from services.redaction.domain.recipients.choices import RecipientChoice
 from services.redaction.domain.records import Review, ReviewState
-from services.redaction.domain.term_records import TermDecision
 from services.redaction.handlers.documents.case_files import list_files
-from services.redaction.handlers.documents.recipients import CaseRecipients
-from services.redaction.handlers.rules.word_rules import load_decisions
-from shared.adapters import uow_sql
+from services.redaction.handlers.documents.recipients.choices import CaseRecipients
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions
+from shared.adapters.database import unit_of_work
 from tests.builders.redaction.case_names import open_site, upload
 from tests.builders.redaction.room import CASE
 
@@ -59,7 +59,7 @@ def release_note(site, number: int) -> None:
 @contextmanager
 def count_work(monkeypatch) -> Iterator[Counter[str]]:
     """Count queries, the rows that they return, and the calls within the services."""
-    work, select_rows = Counter(), uow_sql.select_rows
+    work, select_rows = Counter(), unit_of_work.select_rows
 
     def count_rows(*arguments):
         rows = select_rows(*arguments)
@@ -71,7 +71,7 @@ def count_work(monkeypatch) -> Iterator[Counter[str]]:
             work["calls"] += 1
 
     with monkeypatch.context() as patch:
-        patch.setattr(uow_sql, "select_rows", count_rows)
+        patch.setattr(unit_of_work, "select_rows", count_rows)
         sys.setprofile(count_call)
         try:
             yield work

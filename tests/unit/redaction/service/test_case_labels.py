@@ -7,14 +7,14 @@ from functools import partial
 
 import pytest
 
-from services.commands.demo import cast
-from services.redaction.domain.decisions import CERTAIN
-from services.redaction.domain.labels import Labeller
+from services.commands.demo.stories import cast
+from services.redaction.domain.marks.decisions import CERTAIN
+from services.redaction.domain.marks.workbench_records import AppliedChange
+from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.records import EditionState
-from services.redaction.domain.workbench_records import AppliedChange
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.redaction.chronology import HEALTH, REVIEWER, Case
 from tests.builders.redaction.copies import people, read
 from tests.builders.redaction.room import CASE

@@ -8,13 +8,14 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.detectors.ner.spreading import list_names
-from services.redaction.domain.found_names import BY_CASE, FileFindings
+from services.redaction.domain.detection.found_names import BY_CASE, FileFindings
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.domain.spans import Category, Findings, Reason, Span
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.documents import reviews
-from services.redaction.handlers.rules import name_search, reconciling
+from services.redaction.handlers.rules import reconciling
+from services.redaction.handlers.rules.names import search as name_search
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.detectors.written_model import FOUND, LISTED, MISSED, make_detect

@@ -9,18 +9,19 @@ import pytest
 from docx import Document
 
 from services.redaction.domain.records import EditionState, Passage, SpotState
-from services.redaction.domain.register import Register
-from services.redaction.engine import taken_words
-from services.redaction.engine.reported_speech import reported
-from services.redaction.engine.secret_matching import SecretMatcher
+from services.redaction.domain.register.entries import Register
+from services.redaction.engine.case_table import taken_words
+from services.redaction.engine.passages.reported_speech import reported
+from services.redaction.engine.withholding.secret_matching import SecretMatcher
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import changes, withholding
+from services.redaction.handlers.deciding import changes
+from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.released import find_in_typed_text
-from services.redaction.handlers.rules import secret_search
+from services.redaction.handlers.rules.withholding import secret_search
 from services.redaction.web.desk import Desk
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor
 from tests.builders import files

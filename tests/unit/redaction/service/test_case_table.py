@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 from lxml import html
 
+from services.redaction.domain.marks.term_records import FileTerms
 from services.redaction.domain.records import EditionState, Proposal, ProposalState
-from services.redaction.domain.term_records import FileTerms
-from shared.domain.policy import Role
+from shared.domain.access.policy import Role
 from tests.builders.redaction.case_table import (
     COLLEAGUE,
     PAGE,

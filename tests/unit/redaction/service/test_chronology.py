@@ -16,12 +16,12 @@ from openpyxl import load_workbook
 from services.redaction.chronology.export import template
 from services.redaction.domain.chronology_records import ChronologyCopy, ChronologyFile
 from services.redaction.domain.records import Edition, Region
-from services.redaction.handlers.chronology.chronology_files import MERGER, lines_context
-from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.chronology.files import MERGER, lines_context
+from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.web.desk import Desk
-from shared.domain.access_tokens import AccessClaims, TokenKind, mint
+from shared.domain.access.access_tokens import AccessClaims, TokenKind, mint
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from shared.reader.released import released_page

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.records import ReviewState
-from services.redaction.domain.second_reading import NamedPlace, Reopening
+from services.redaction.domain.second_reading.records import NamedPlace, Reopening
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
 from services.redaction.proof.report import Finding

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.reading import Spot, SpotKind
+from services.redaction.domain.reading.model import Spot, SpotKind
 from services.redaction.domain.records import EditionState
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor, ObjectContext

@@ -10,8 +10,8 @@ from benchmarks.uk_cases.gold import Case, Document, Group, Mark
 from services.cli import cli
 from services.redaction.bootstrap import DETECT
 from services.redaction.detectors.base import detect
-from services.redaction.domain.register import load_register
-from services.redaction.engine.detection import detection
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.detection.detectors import detection
 
 COOPER = '{"entries": [{"label": "Mother", "kind": "person", "names": ["Jo Cooper"]}]}'
 REGISTER = load_register(COOPER)

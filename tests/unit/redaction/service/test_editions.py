@@ -11,7 +11,7 @@ from hashlib import sha256
 import pikepdf
 import pytest
 
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import (
     CaseRegister,
     CheckedText,
@@ -22,10 +22,10 @@ from services.redaction.domain.records import (
     ReviewState,
 )
 from services.redaction.editions.kept import KeptMention
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.web.desk import Desk
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
@@ -180,7 +180,7 @@ def test_a_refusal_to_build_stops_the_edition(room: Room):
         raise Invalid("page-not-read", "no")
 
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("services.redaction.engine.pipeline.build", refuses)
+        patch.setattr("services.redaction.engine.copies.pipeline.build", refuses)
         room.approve("doc-1")
         room.work()
     assert [one.reason for one in room.editions("doc-1")] == ["page-not-read"]

@@ -6,12 +6,12 @@ from datetime import date
 import pytest
 
 from services.intake.domain.register_people import check_family_label
-from services.redaction.domain.policy import may_stay
+from services.redaction.domain.recipients.policy import may_stay
 from services.redaction.domain.records import CaseRegister
-from services.redaction.domain.register import Entry, EntryKind
+from services.redaction.domain.register.entries import Entry, EntryKind
 from services.redaction.domain.spans import Category
-from services.redaction.handlers.reading import registers
-from shared.domain.audience import Audience
+from services.redaction.handlers.reading.register import registers
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from shared.ports.vault import Actor, ObjectContext
 from tests.builders.redaction.copies import published

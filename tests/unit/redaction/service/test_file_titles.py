@@ -8,10 +8,10 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.file_titles import make_standard_titles
+from services.redaction.domain.copies.file_titles import make_standard_titles
 from services.redaction.domain.records import EditionState
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import file_titles
+from services.redaction.handlers.deciding.copies import file_titles
 from shared.domain.errors import Refused
 from shared.ports.vault import Actor
 from shared.sealed.edition_titles import read_title, seal_title

@@ -12,12 +12,12 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.person_labels import join
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.names.person_labels import join
 from services.redaction.domain.records import CaseRegister, Edition
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.labels import open_labels
-from services.redaction.handlers.documents.withdrawals import LIVE
 from shared.ports.vault import Actor
 from tests.builders.redaction.case_names import open_site
 from tests.builders.redaction.copies import people

@@ -8,15 +8,15 @@ import re
 import pytest
 from PIL import ImageFilter
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo.stories.cast import REGISTER
 from services.redaction.commands import redact
 from services.redaction.detectors.base import detect
-from services.redaction.domain.reading import Page, PageSource, Reading, Word
-from services.redaction.domain.register import Entry, EntryKind, Register, load_register
+from services.redaction.domain.reading.model import Page, PageSource, Reading, Word
+from services.redaction.domain.register.entries import Entry, EntryKind, Register, load_register
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.engine.guessed_words import allow_for_misreading
-from services.redaction.engine.past_notes import detect_past_notes
-from shared.domain.audience import Audience
+from services.redaction.engine.detection.guessed_words import allow_for_misreading
+from services.redaction.engine.detection.past_notes import detect_past_notes
+from shared.domain.copies.audience import Audience
 from tests.build_once import SANDBOX
 from tests.builders.handwriting import save_png, write_by_hand
 from tests.platform_kit import START

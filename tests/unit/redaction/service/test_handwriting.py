@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.reading import Spot, SpotKind
+from services.redaction.domain.reading.model import Spot, SpotKind
 from services.redaction.domain.records import Edition, EditionState, Region
 from shared.domain.errors import Conflict
 from tests.builders.redaction.handwritten import (

@@ -12,17 +12,17 @@ from pathlib import Path
 import pypdfium2
 import pytest
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo.stories.cast import REGISTER
 from services.redaction.commands import redact
 from services.redaction.commands.progress_bar import ProgressBar
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import load_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
 from services.redaction.readers.host.client import read_document
-from services.redaction.readers.pdfs import scanned_pages
 from services.redaction.readers.pdfs.pdf_file import drawn_on
-from services.redaction.readers.pdfs.pdf_words import ViewMatrix
+from services.redaction.readers.pdfs.scans import scanned_pages
+from services.redaction.readers.pdfs.words.extraction import ViewMatrix
 from services.redaction.readers.recognition.ocr import recognise
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders.files import pdf_scanned, pdf_text, picture

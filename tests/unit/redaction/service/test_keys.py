@@ -2,7 +2,7 @@
 
 from collections import Counter
 
-from services.redaction.web.pages._keys import KEYS, SCREENS, list_keys
+from services.redaction.web.pages.keys import KEYS, SCREENS, list_keys
 
 
 def test_no_key_has_two_meanings():

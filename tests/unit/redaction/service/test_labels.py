@@ -10,15 +10,15 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
 from services.redaction.domain.records import EditionState, ProposalState
-from services.redaction.domain.register import Register, load_register
-from services.redaction.engine import pipeline
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.domain.register.entries import Register, load_register
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings
-from services.redaction.proof.register import read_values
-from shared.domain.audience import Audience
+from services.redaction.proof.registered.register import read_values
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from tests.builders.redaction.case_table import CaseTable
 from tests.builders.redaction.copies import LABELS, PEOPLE, people, read

@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.redaction.domain.residual import BY_PARAGRAPH
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
 from services.redaction.handlers.released import find_in_typed_text
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
 from tests.builders.redaction.withholding import (

@@ -6,7 +6,7 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.records import CaseRegister, EditionState, Proposal
-from services.redaction.handlers.reading import registers
+from services.redaction.handlers.reading.register import registers
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.builders.redaction.copies import published

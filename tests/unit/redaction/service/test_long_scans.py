@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import threading
 
-from services.redaction.engine.shown_pages import ShownPages
+from services.redaction.engine.proving.shown_pages import ShownPages
 from services.redaction.readers.host.client import RenderedPage
 from services.storage.sealing.prefetch import LARGE
 from shared.ports.source import BytesSource

@@ -9,9 +9,9 @@ import lxml.html
 import pypdfium2
 import pytest
 
-from services.redaction.domain.looks import Look
+from services.redaction.domain.marks.looks import Look
 from services.redaction.handlers.building.editions import preview_file
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import CASE, worded_pages
 from tests.builders.redaction.site import APPROVER, OFFICER, make_site

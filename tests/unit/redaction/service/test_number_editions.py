@@ -12,17 +12,17 @@ import pytest
 
 from services.redaction.commands import redact
 from services.redaction.detectors.base import detect
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
-from services.redaction.domain.register import load_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.register.entries import load_register
 from services.redaction.editions.kept import kept_mentions
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.proof.kept import Kept
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import read_values
-from services.redaction.proof.search import View, made_ready, search
-from services.redaction.readers.office.sheet_rows import SHEET, rich_text
-from shared.domain.audience import Audience
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.proof.registered.kept import Kept
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import read_values
+from services.redaction.proof.registered.search import View, made_ready, search
+from services.redaction.readers.office.spreadsheets.rows import SHEET, rich_text
+from shared.domain.copies.audience import Audience
 from tests.build_once import SANDBOX
 from tests.builders import files
 from tests.builders.detectors.written_numbers import GAPS, register_with, written_numbers

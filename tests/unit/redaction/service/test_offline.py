@@ -12,11 +12,11 @@ import pypdfium2
 import pytest
 from PIL import Image, ImageDraw
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo.stories.cast import REGISTER
 from services.redaction.commands import redact
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Span
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
 from tests.build_once import SANDBOX
 from tests.builders.files import pdf_scanned, pdf_text, picture, picture_file, zip_of

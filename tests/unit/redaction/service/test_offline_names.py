@@ -11,10 +11,10 @@ import pytest
 
 from services.redaction.commands import merge_chronologies, redact
 from services.redaction.commands.spool import Spool
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import load_register
-from services.redaction.engine.verifier_matches import DETECT
-from shared.domain.audience import Audience
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.detection.verifier_matches import DETECT
+from shared.domain.copies.audience import Audience
 from tests.build_once import SANDBOX
 from tests.builders.detectors.written_model import FOUND, LISTED, MISSED, make_detect
 from tests.builders.files import zip_of

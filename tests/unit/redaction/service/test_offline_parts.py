@@ -15,13 +15,13 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.commands.demo.cast import REGISTER
-from services.redaction.domain.reading import EditionKind
+from services.commands.demo.stories.cast import REGISTER
+from services.redaction.domain.reading.model import EditionKind
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.readers.base.completeness import warnings_of
 from services.redaction.readers.host.client import read_document
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX

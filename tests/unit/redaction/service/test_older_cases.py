@@ -2,9 +2,9 @@
 
 import pytest
 
-from services.redaction.domain import copies
 from services.redaction.domain.records import EditionState, ReviewState
-from services.redaction.handlers.documents._selections import DocumentOmissions
+from services.redaction.domain.repeats import repeated_pages
+from services.redaction.handlers.documents.selections import DocumentOmissions
 from tests.builders.redaction import repeated_pages as twins
 from tests.builders.redaction import withheld_files as parts
 from tests.builders.redaction.older_cases import upgrade_after
@@ -55,7 +55,7 @@ def test_a_page_that_was_spared_although_a_tick_differs_needs_its_look(make_data
     """Its document opens again, and the officer is shown the tick."""
     site = reading_site(make_database, clock)
     with upgrade_after(site), pytest.MonkeyPatch.context() as old:
-        old.setattr(copies, "list_moved", lambda *_: [], raising=False)
+        old.setattr(repeated_pages, "list_moved", lambda *_: [], raising=False)
         first = twins.add_bundle(site, "doc-1", f"{twins.LETTER} Fed\tX\t\tend")
         second = twins.add_bundle(site, "doc-2", f"{twins.LETTER} Fed\t\tX\tend")
         twins.submit(first)

@@ -11,18 +11,18 @@ import pytest
 
 from services.redaction.commands import redact
 from services.redaction.detectors.base import detect
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.register import Register, load_register
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Span
 from services.redaction.editions.kept import kept_mentions
-from services.redaction.engine import pipeline
-from services.redaction.engine.verifier_matches import LABEL, with_disputed
-from services.redaction.proof.kept import Kept
-from services.redaction.proof.needles import derive
-from services.redaction.proof.register import Value, Values
-from services.redaction.proof.search import View, made_ready, search
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import LABEL, with_disputed
+from services.redaction.proof.registered.kept import Kept
+from services.redaction.proof.registered.needles import derive
+from services.redaction.proof.registered.register import Value, Values
+from services.redaction.proof.registered.search import View, made_ready, search
 from services.redaction.readers.host.client import read_document
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.platform_kit import START

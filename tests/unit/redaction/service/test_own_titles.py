@@ -8,16 +8,16 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import EditionState
-from services.redaction.domain.register import Register
-from services.redaction.editions.pixels import Region
-from services.redaction.engine.pipeline import Wanted
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.deciding import file_titles
-from services.redaction.handlers.deciding.own_titles import quote_opening, write_own_title
+from services.redaction.domain.register.entries import Register
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.copies.pipeline import Wanted
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.handlers.deciding.copies import file_titles
+from services.redaction.handlers.deciding.copies.own_titles import quote_opening, write_own_title
 from services.redaction.handlers.reading import readings
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from shared.sealed.edition_titles import ATTACHED, ContentsEntry, read_entry
 from tests.builders.redaction.room import CASE, FOUND, REGISTER, worded_pages

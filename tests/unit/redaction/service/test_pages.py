@@ -10,8 +10,8 @@ import re
 import pytest
 from PIL import Image
 
-from services.commands.demo.cast import REGISTER as STORY
-from services.commands.demo.files import custody_scan, hospital_letter, police_report
+from services.commands.demo.stories.cast import REGISTER as STORY
+from services.commands.demo.stories.files import custody_scan, hospital_letter, police_report
 from services.redaction.domain.records import CaseRegister, EditionState, Region, ReviewState
 from tests.builders.files import eml, pdf_changed, pdf_text, zip_of
 from tests.builders.redaction.room import CASE, FOUND, REGISTER

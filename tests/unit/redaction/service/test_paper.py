@@ -10,11 +10,11 @@ from pathlib import Path
 import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFont, ImageOps
 
-from services.commands.demo.cast import REGISTER
+from services.commands.demo.stories.cast import REGISTER
 from services.redaction.commands import redact
-from services.redaction.domain.register import load_register
+from services.redaction.domain.register.entries import load_register
 from services.redaction.readers.host.client import read_document
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders.vector_scan import drawn, scan_pixels

@@ -4,9 +4,9 @@ import pytest
 from PIL import Image
 
 from services.redaction.bootstrap import RECORDS
-from services.redaction.domain.papers import Publisher
+from services.redaction.domain.papers.publications import Publisher
 from services.redaction.domain.records import EditionState
-from services.redaction.engine.logo import load_logo
+from services.redaction.engine.papers.logo import load_logo
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen

@@ -8,8 +8,9 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.records import EditionState, ProposalState, Review, RiskAnswer
-from services.redaction.handlers.approving import approvals, clearance
-from services.redaction.handlers.approving.clearance import Answered, AskedRisk
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.approving.questions import clearance
+from services.redaction.handlers.approving.questions.clearance import Answered, AskedRisk
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict
 from tests.builders.redaction.room import REGISTER

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister
-from services.redaction.handlers.reading import registers
+from services.redaction.handlers.reading.register import registers
 from tests.builders.redaction.room import CASE
 
 LISTED = "register.people-listed"

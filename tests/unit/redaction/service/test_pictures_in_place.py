@@ -13,8 +13,8 @@ from PIL import Image
 from services.redaction.domain.records import Edition, EditionState, Region
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.deciding import proposals
-from services.redaction.handlers.documents import withdrawals
+from services.redaction.handlers.deciding.marks import proposals
+from services.redaction.handlers.documents.copies import withdrawals
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Corrupt
 from shared.ports.source import BytesSource

@@ -9,8 +9,8 @@ from services.redaction.chronology.accounting import account_for
 from services.redaction.chronology.copies import copy_of
 from services.redaction.chronology.lines import read_lines
 from services.redaction.chronology.rows import Flag, Reason
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.reading import (
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
@@ -18,12 +18,12 @@ from services.redaction.domain.reading import (
     PageSource,
     Reading,
 )
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Span
 from services.redaction.domain.spans import Reason as Why
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.building.searchable_guesses import keep_searchable_guesses
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from shared.sealed.edition_guesses import NOTES, read_guesses
 from tests.builders.redaction.handwritten import (

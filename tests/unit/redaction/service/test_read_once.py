@@ -7,15 +7,15 @@ from functools import partial
 
 import pytest
 
-from services.redaction.domain.reading import PageSource
+from services.redaction.domain.reading.model import PageSource
 from services.redaction.domain.records import Proposal
-from services.redaction.engine.detection import detection
+from services.redaction.engine.detection.detectors import detection
 from services.redaction.handlers.reading import rereading
-from services.redaction.handlers.rules import case_terms, following
+from services.redaction.handlers.rules.case_table import case_terms, following
 from services.redaction.ner.head import Head
 from services.redaction.ner.scoring import Scorer
 from services.redaction.ner.wordpiece import Vocabulary
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from tests.builders.detectors.written_model import FOUND, MISSED
 from tests.builders.redaction.case_names import decide, open_site, upload
 from tests.builders.redaction.damaged_objects import DAMAGE, damage

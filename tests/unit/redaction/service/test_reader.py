@@ -11,7 +11,7 @@ import pytest
 from PIL import Image
 
 import services
-from services.commands.demo.files import school_chronology
+from services.commands.demo.stories.files import school_chronology
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from tests.builders.files import docx, eml, paragraph, pdf_text

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.passages import Passage
 from services.redaction.domain.records import EditionState, Item, Proposal, Region, ReviewState
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.documents.reviews import open_reading, source_context
-from services.redaction.handlers.reading import _file_tree
+from services.redaction.handlers.reading import file_tree
 from shared.domain.errors import Unavailable
 from shared.ports.vault import Actor
 from tests.builders.redaction.handwritten import (
@@ -37,7 +37,7 @@ def site(make_database, clock, monkeypatch) -> Site:
     """A scan that an earlier reader read, with words taken out by hand and a box on each page."""
     made = reading_site(make_database, clock)
     with monkeypatch.context() as earlier:
-        earlier.setattr(_file_tree, "READERS", 3)
+        earlier.setattr(file_tree, "READERS", 3)
         receive(made, OLD)
     made.add_words("doc-1", "Larkfie1d")
     made.add_words("doc-1", "Oakhurst")

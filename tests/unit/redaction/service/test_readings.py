@@ -21,7 +21,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
 from services.redaction.handlers.reading import readings
 from services.redaction.web.desk import Desk
-from shared.adapters.uow_sql import SqlUnitOfWork
+from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 from shared.domain.ids import new_id
 from tests.builders.redaction.room import (
@@ -165,7 +165,7 @@ def test_files_too_deep_do_not_hide_their_neighbours(room: Room):
 
 def test_too_many_files_are_all_listed(room: Room, monkeypatch):
     """Beyond the bound each file is listed as held back; none disappears."""
-    monkeypatch.setattr("services.redaction.handlers.reading._file_tree.MAX_ITEMS", 3)
+    monkeypatch.setattr("services.redaction.handlers.reading.file_tree.MAX_ITEMS", 3)
     room.read.inside[b"zip"] = [b"file %d" % number for number in range(6)]
     room.accept("doc-1", b"zip")
     states = [one.state for one in room.items("doc-1")]
@@ -175,7 +175,7 @@ def test_too_many_files_are_all_listed(room: Room, monkeypatch):
 
 def test_files_that_hold_too_much_together_are_held_back(room: Room, monkeypatch):
     """What does not fit beside the files before it is named; a smaller one after it still fits."""
-    monkeypatch.setattr("services.redaction.handlers.reading._file_tree.MAX_BLOCKS", 4)
+    monkeypatch.setattr("services.redaction.handlers.reading.file_tree.MAX_BLOCKS", 4)
     room.read.inside[b"zip"] = [b"Amelia\ncame", b"Becky\nwent", b"Amelia"]
     room.accept("doc-1", b"zip")
     held = [(one.path, one.reason) for one in room.items("doc-1") if one.state == "quarantined"]

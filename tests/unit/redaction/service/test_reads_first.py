@@ -9,16 +9,16 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.records import Review
-from shared.adapters import db
-from shared.domain.policy import Action
-from shared.web.guard import guarded
+from shared.adapters.database import engines
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded
 from tests.builders.redaction.site import OFFICER, Site, reading_site
 
 
 @pytest.fixture
 def site(make_database, clock, monkeypatch) -> Site:
     """A case with one document, in a database that gives up at once where it would wait."""
-    monkeypatch.setattr(db, "_PRAGMAS", (*db._PRAGMAS, "PRAGMA busy_timeout=0"))
+    monkeypatch.setattr(engines, "_PRAGMAS", (*engines._PRAGMAS, "PRAGMA busy_timeout=0"))
     made = reading_site(make_database, clock)
     made.accept("doc-1", b"Amelia lives with Becky. Aunt Carol saw Amelia.")
     return made

@@ -9,8 +9,8 @@ from datetime import date
 import openpyxl
 import pytest
 
-from services.redaction.engine.register_import import register_in, register_json
-from shared.adapters.sandbox_process import ProcessSandbox
+from services.redaction.engine.register.importing import register_in, register_json
+from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.errors import Invalid
 
 NAME = "Siobhán O'Neill"

@@ -9,9 +9,9 @@ from html import unescape
 import openpyxl
 import pytest
 
-from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
-from services.redaction.domain.register_rows import Row, read_rows, row_of, with_rows
-from services.redaction.engine.register_import import register_in
+from services.redaction.domain.register.entries import Entry, EntryKind, Identifier, Register
+from services.redaction.domain.register_changes.rows import Row, read_rows, row_of, with_rows
+from services.redaction.engine.register.importing import register_in
 from shared.domain.errors import Invalid
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, reading_site

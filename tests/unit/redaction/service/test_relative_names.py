@@ -8,16 +8,16 @@ from functools import partial
 import lxml.html
 import pytest
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.domain.policy import replacements
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.recipients.policy import replacements
+from services.redaction.domain.recipients.relative_names import NameAccess, find_access, set_names
 from services.redaction.domain.records import EditionState
-from services.redaction.domain.register import load_register
-from services.redaction.domain.register_rows import Row, with_rows
-from services.redaction.domain.relative_names import NameAccess, find_access, set_names
+from services.redaction.domain.register.entries import load_register
+from services.redaction.domain.register_changes.rows import Row, with_rows
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from services.redaction.engine.verifier_matches import DETECT
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.reading import readings
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from tests.builders.redaction.copies import read
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import APPROVER, MANAGER, Browser, Site, make_site

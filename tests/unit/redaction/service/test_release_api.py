@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import EditionState, ProposalState, Region, Review, SpotState
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.handlers.approving.approvals import approve, send_back
-from services.redaction.handlers.approving.clearance import Clearance
+from services.redaction.handlers.approving.questions.clearance import Clearance
 from services.redaction.handlers.documents.reviews import current_spots
 from services.redaction.web.desk import Desk
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import CASE, REGISTER, worded_pages
 from tests.builders.redaction.second_reading import LETTER, PLAIN, SPOTS, TELLING

@@ -10,8 +10,8 @@ from dataclasses import replace
 import pytest
 from PIL import Image
 
-from services.commands.demo.files import custody_scan
-from services.redaction.domain.reading import Spot, SpotKind
+from services.commands.demo.stories.files import custody_scan
+from services.redaction.domain.reading.model import Spot, SpotKind
 from services.redaction.domain.records import ProposalState, Region
 from services.redaction.domain.records import Spot as SpotRecord
 from services.redaction.readers.host.client import read_document

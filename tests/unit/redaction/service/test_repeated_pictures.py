@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain import reading
+from services.redaction.domain.reading import model as reading
 from services.redaction.domain.records import EditionState, Region, Spot
 from tests.builders.redaction.case_table import COLLEAGUE, PAGE, table
 from tests.builders.redaction.room import OFFICER, worded_pages

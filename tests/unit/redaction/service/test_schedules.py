@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.passages import TO_THE_END
-from services.redaction.domain.second_reading import EditionSummary
+from services.redaction.domain.second_reading.records import EditionSummary
+from services.redaction.domain.withholding.withheld import TO_THE_END
 from tests.builders.files import pdf_text, zip_of
 from tests.builders.redaction.site import APPROVER, OFFICER, Site, ask, make_site
 from tests.builders.redaction.subject_access import HER, locate_page, make_register, set_request

@@ -7,12 +7,12 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.comparison import differences
+from services.redaction.domain.copies.comparison import differences
 from services.redaction.domain.records import EditionState, ProposalState, Region
-from services.redaction.domain.second_reading import SendBack
+from services.redaction.domain.second_reading.records import SendBack
 from services.redaction.domain.spans import Replacement
-from services.redaction.handlers.deciding import proposals
-from services.redaction.handlers.documents import withdrawals
+from services.redaction.handlers.deciding.marks import proposals
+from services.redaction.handlers.documents.copies import withdrawals
 from services.redaction.web.desk import Desk
 from shared.ports.source import BytesSource
 from shared.reader.released import released_picture

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import pytest
 
-from services.redaction.domain.second_reading import SecondView
-from services.redaction.handlers.approving import approvals, clearance
+from services.redaction.domain.second_reading.records import SecondView
+from services.redaction.handlers.approving import approvals
+from services.redaction.handlers.approving.questions import clearance
 from shared.ports.vault import Actor
 from tests.builders.files import pdf_text
 from tests.builders.redaction.room import REGISTER, worded_pages

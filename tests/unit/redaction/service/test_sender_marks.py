@@ -5,10 +5,10 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
-from services.redaction.domain.overlap import resolve
-from services.redaction.domain.reading import Block, BlockKind, Reading
+from services.redaction.domain.detection.overlap import resolve
+from services.redaction.domain.detection.sender_marks import find_sender_marks
+from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import ProposalState
-from services.redaction.domain.sender_marks import find_sender_marks
 from services.redaction.domain.spans import BY_SENDER, Category, Reason, Span
 from tests.builders.redaction.withholding import FATHER, copy_for, opened, words_of
 from tests.builders.redaction.workbench import Bench

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.reading import Spot, SpotKind
+from services.redaction.domain.reading.model import Spot, SpotKind
 from tests.builders.redaction import workbench
 from tests.builders.redaction.room import worded_pages
 from tests.builders.redaction.site import OFFICER

@@ -12,20 +12,20 @@ from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
 from services.redaction.commands import redact
 from services.redaction.detectors.base import detect
-from services.redaction.domain import reading_json
-from services.redaction.domain.reading import Page, PageSource, Reading, Spot, SpotKind, Stamp
-from services.redaction.domain.register import Entry, EntryKind, Register
+from services.redaction.domain.reading import serialising
+from services.redaction.domain.reading.model import Page, PageSource, Reading, Spot, SpotKind, Stamp
+from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions._stamp_covers import cover_stamps
-from services.redaction.editions.pixels import Region
-from services.redaction.engine.guessed_words import allow_for_misreading
-from services.redaction.engine.past_notes import detect_past_notes
+from services.redaction.editions.pages.covers.stamps import cover_stamps
+from services.redaction.editions.pages.drawing.pixels import Region
+from services.redaction.engine.detection.guessed_words import allow_for_misreading
+from services.redaction.engine.detection.past_notes import detect_past_notes
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.lines import RawWord
 from services.redaction.readers.marks.mark import find_words_under
 from services.redaction.readers.recognition import ocr
-from services.redaction.readers.recognition._stamps import add_stamps
-from shared.domain.audience import Audience
+from services.redaction.readers.recognition.stamps.finding import add_stamps
+from shared.domain.copies.audience import Audience
 from shared.pdf.fonts import FONT_FILES
 from tests.build_once import SANDBOX
 from tests.platform_kit import START
@@ -259,8 +259,8 @@ def test_a_stamp_is_covered_only_in_a_copy_that_hides_a_word_of_it():
 def test_stamps_are_stored_and_a_reading_without_any_is_stored_as_before():
     """The digest of a stored reading must not change."""
     reading = read_stamp("RECEIVED")
-    assert reading_json.from_bytes(reading_json.to_bytes(reading)).stamps == reading.stamps
-    assert "stamps" not in json.loads(reading_json.to_bytes(replace(reading, stamps=())))
+    assert serialising.from_bytes(serialising.to_bytes(reading)).stamps == reading.stamps
+    assert "stamps" not in json.loads(serialising.to_bytes(replace(reading, stamps=())))
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.records import Edition, EditionState
-from services.redaction.engine import pipeline
+from services.redaction.engine.copies import pipeline
 from services.redaction.proof.report import Finding
 from tests.builders.files import docx, paragraph
 from tests.builders.redaction.site import MANAGER, OFFICER, ask, make_site

@@ -6,12 +6,12 @@ import re
 
 import pytest
 
-from services.redaction.domain.passages import Passage
-from services.redaction.domain.policy import POLICY_VERSION
+from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.records import EditionState
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.documents.decision_hashes import is_as_approved
-from shared.domain.audience import Audience
+from services.redaction.handlers.documents.second_reading.decision_hashes import is_as_approved
+from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict
 from tests.builders.redaction.site import (
     APPROVER,

@@ -12,10 +12,10 @@ from lxml import html
 
 from services.redaction.domain.records import EditionState, ProposalState
 from services.redaction.handlers.approving import approvals
-from services.redaction.handlers.deciding import proposals
+from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.handlers.rules import reconciling
-from shared.adapters.db import open_engine
-from shared.adapters.uow_sql import sql_unit_of_work
+from shared.adapters.database.engines import open_engine
+from shared.adapters.database.unit_of_work import sql_unit_of_work
 from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
 from tests.builders.redaction.case_table import table as table  # noqa: PLC0414 - a fixture
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER

@@ -9,7 +9,8 @@ import pytest
 from services.redaction.detectors.base import detect
 from services.redaction.domain.records import EditionState, ReviewState
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.handlers.reading import readings, registers, rereading
+from services.redaction.handlers.reading import readings, rereading
+from services.redaction.handlers.reading.register import registers
 from tests.builders.redaction.room import REGISTER, Room
 
 pytestmark = pytest.mark.slow

@@ -7,13 +7,13 @@ from dataclasses import replace
 import pytest
 from lxml import html
 
-from services.redaction.domain.found_names import FileFindings, IndexKey
+from services.redaction.domain.detection.found_names import FileFindings, IndexKey
 from services.redaction.domain.records import CaseRegister, EditionState
-from services.redaction.engine.taken_words import Taken, TakenWords
+from services.redaction.engine.case_table.taken_words import Taken, TakenWords
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.documents import reviews
-from services.redaction.handlers.documents.stored_register import SALT
-from services.redaction.handlers.rules import name_search
+from services.redaction.handlers.documents.register.stored_register import SALT
+from services.redaction.handlers.rules.names import search as name_search
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.builders.redaction.case_names import MISSED

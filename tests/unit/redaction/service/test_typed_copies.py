@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.domain.records import EditionState
-from services.redaction.engine import _grounds
-from services.redaction.handlers.reading import verifier_readings
+from services.redaction.engine.proving import grounds
+from services.redaction.handlers.reading.detection import verifier_readings
 from shared.domain.errors import Invalid
 from tests.builders.editions.typed import extract_strings, list_ways, type_pages
 from tests.builders.redaction.damaged_objects import DAMAGE, damage
@@ -34,9 +34,9 @@ def dashed(page):
 def drawn(monkeypatch) -> list[object]:
     """Each time that pages are drawn: "grounds", or the numbers of pages that are drawn whole."""
     asked: list[object] = []
-    part, render = _grounds.draw_grounds, verifier_readings.render_pages
+    part, render = grounds.draw_grounds, verifier_readings.render_pages
     monkeypatch.setattr(
-        _grounds, "draw_grounds", lambda *given: asked.append("grounds") or part(*given)
+        grounds, "draw_grounds", lambda *given: asked.append("grounds") or part(*given)
     )
     monkeypatch.setattr(
         verifier_readings, "render_pages", lambda *given: asked.append(given[3]) or render(*given)
@@ -92,7 +92,7 @@ def test_a_file_that_cannot_be_parted_is_painted_and_not_held_back(
     def refuse(*_given):
         raise Invalid("sandbox-memory", "It needs too much memory.")
 
-    monkeypatch.setattr(_grounds, "draw_grounds", refuse)
+    monkeypatch.setattr(grounds, "draw_grounds", refuse)
     site = make_site(make_database, clock)
     site.open_case()
     site.accept("doc-1", type_pages(table))

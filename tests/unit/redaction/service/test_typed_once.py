@@ -6,14 +6,14 @@ import numpy as np
 import pytest
 from PIL import Image, ImageChops, ImageDraw, ImageFilter, ImageFont
 
-from services.redaction._cache import Cache
+from services.redaction.cache import Cache
 from services.redaction.domain.records import EditionState
-from services.redaction.editions import _line_cache
-from services.redaction.engine import shown_pages
+from services.redaction.editions.pages.painted import line_cache
+from services.redaction.engine.proving import shown_pages
 from services.redaction.imaging.pixels import grown, opened
-from services.redaction.proof.evidence import Changes
-from services.redaction.proof.pixel_check import ExpectedPage
-from services.redaction.proof.written_check import WrittenCheck
+from services.redaction.proof.pages.evidence import Changes
+from services.redaction.proof.pages.pixel_check import ExpectedPage
+from services.redaction.proof.pages.written_check import WrittenCheck
 from services.redaction.web import desk
 from shared.pdf.fonts import FONT_FILES
 from tests.builders.editions.printed import engine
@@ -63,7 +63,7 @@ def test_a_line_from_the_cache_is_what_would_be_measured_afresh(site, monkeypatc
     real, hits = Cache.get, []
 
     def get(cache, key, make):
-        if cache in (_line_cache._rooms, _line_cache._styles) and key in cache._kept:
+        if cache in (line_cache._rooms, line_cache._styles) and key in cache._kept:
             hits.append(repr(real(cache, key, make)) == repr(make()))
         return real(cache, key, make)
 

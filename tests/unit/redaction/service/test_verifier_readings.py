@@ -10,7 +10,7 @@ from functools import partial
 import pytest
 
 from services.redaction.commands import redact
-from services.redaction.domain.reading import (
+from services.redaction.domain.reading.model import (
     Block,
     BlockKind,
     EditionKind,
@@ -22,13 +22,13 @@ from services.redaction.domain.reading import (
     Word,
 )
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState, SpotState
-from services.redaction.domain.register import load_register
-from services.redaction.engine import shown_pages
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.proving import shown_pages
 from services.redaction.handlers.building import editions
 from services.redaction.handlers.documents import reviews
-from services.redaction.handlers.reading import _proposing, verifier_readings
+from services.redaction.handlers.reading.detection import proposing, verifier_readings
 from services.redaction.readers.host.client import ReadResult
-from shared.domain.audience import Audience
+from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from tests.build_once import SANDBOX
 from tests.builders.editions.scans import DPI, SIZE, scan
@@ -182,7 +182,7 @@ def test_an_identical_scan_and_a_second_attempt_take_what_is_sealed(site, work, 
     site.read.readings[data] = reading
     event = site.accepted("doc-1", data)
     with monkeypatch.context() as patch:
-        patch.setattr(_proposing, "item_print", lambda *_: 1 / 0)
+        patch.setattr(proposing, "item_print", lambda *_: 1 / 0)
         with pytest.raises(ZeroDivisionError):
             site.again(event)
     site.again(event)

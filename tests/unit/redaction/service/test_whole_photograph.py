@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from PIL import Image, ImageStat
 
-from services.redaction.readers.images._sheet_finder import find_sheet
+from services.redaction.readers.images.sheet_finder import find_sheet
 from tests.builders.photographs import lay, make_surface, take_photograph, write_letter
 from tests.builders.redaction.room import APPROVER, OFFICER, worded_pages
 from tests.builders.redaction.site import reading_site

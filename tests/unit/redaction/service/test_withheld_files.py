@@ -6,7 +6,7 @@ from io import BytesIO
 
 import pytest
 
-from services.redaction.domain.passages import TO_THE_END
+from services.redaction.domain.withholding.withheld import TO_THE_END
 from shared.domain.errors import Conflict
 from tests.builders.redaction.room import APPROVER
 from tests.builders.redaction.site import make_site

@@ -4,7 +4,7 @@ import re
 
 import pytest
 
-from services.redaction.handlers.deciding import withholding
+from services.redaction.handlers.deciding.withholding import passages as withholding
 from tests.builders.redaction.room import APPROVER, OFFICER
 from tests.builders.redaction.site import make_site, submitted_paper
 from tests.builders.redaction.withholding import FATHER, MOTHER, REGISTER, SECRET, TEXT, opened

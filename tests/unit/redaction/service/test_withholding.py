@@ -6,12 +6,12 @@ from io import BytesIO
 
 import pytest
 
-from services.redaction.domain.authorship import PARTNERSHIP
-from services.redaction.domain.passages import EVERY_RELATIVE, TO_THE_END
+from services.redaction.domain.papers.authorship import PARTNERSHIP
 from services.redaction.domain.records import EditionState, Review, SpotState
-from services.redaction.domain.residual import RiskKind
-from services.redaction.engine import pipeline
-from services.redaction.handlers.deciding import withholding
+from services.redaction.domain.second_reading.residual import RiskKind
+from services.redaction.domain.withholding.withheld import EVERY_RELATIVE, TO_THE_END
+from services.redaction.engine.copies import pipeline
+from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import reviews
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict, Invalid, Refused

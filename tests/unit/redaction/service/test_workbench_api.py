@@ -7,12 +7,12 @@ from dataclasses import replace
 
 import pytest
 
-from services.redaction.domain.reading import Block, BlockKind, Spot, SpotKind
+from services.redaction.domain.reading.model import Block, BlockKind, Spot, SpotKind
 from services.redaction.domain.records import EditionState
-from services.redaction.domain.register import load_register
-from services.redaction.domain.residual import BY_PARAGRAPH
-from services.redaction.engine.verifier_matches import DETECT
-from services.redaction.handlers.deciding import page_views
+from services.redaction.domain.register.entries import load_register
+from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.handlers.deciding.marks import page_views
 from tests.builders.redaction.case_table import CaseTable
 from tests.builders.redaction.room import paragraphs, worded_pages
 from tests.builders.redaction.site import APPROVER, OFFICER

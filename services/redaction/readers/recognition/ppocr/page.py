@@ -9,8 +9,8 @@ import cv2
 import numpy as np
 
 from services.redaction.domain.ranges import merge_ranges
-from services.redaction.readers.recognition.ppocr._figure_columns import part_columns
 from services.redaction.readers.recognition.ppocr.detection import FINE_DPI, find_lines
+from services.redaction.readers.recognition.ppocr.figure_columns import part_columns
 from services.redaction.readers.recognition.ppocr.lines import ReadLine, read_lines
 from services.redaction.readers.recognition.ppocr.models import Grey
 from services.redaction.readers.recognition.ppocr.words import find_words

@@ -17,7 +17,7 @@ import cv2
 import numpy as np
 from numpy.typing import NDArray
 
-from services.redaction.readers.recognition.ppocr._joined_figures import part_at_walls
+from services.redaction.readers.recognition.ppocr.joined_figures import part_at_walls
 from services.redaction.readers.recognition.ppocr.lines import ReadLine, Sign
 from services.redaction.readers.recognition.ppocr.models import Grey
 

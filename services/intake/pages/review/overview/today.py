@@ -1,0 +1,39 @@
+"""Today: the page on which people land."""
+
+from __future__ import annotations
+
+from flask import Blueprint, render_template
+
+from services.intake.front import Front
+from services.intake.pages.review.overview.task_list import address_of
+from services.intake.people.handlers.set_up import list_manager_steps
+from services.intake.views.case_list import open_case_list
+from services.intake.views.restore_holds import find_own_holds
+from services.intake.views.today import list_duties
+from shared.domain.access.policy import Action
+from shared.web.access.guard import guarded, may, subject
+
+
+def add(pages: Blueprint, front: Front) -> None:
+    """The page's route."""
+
+    @pages.get("/today")
+    @guarded(Action.OWN_ACCOUNT)
+    def show_today() -> str:
+        with open_case_list(front) as cases:
+            found = list_duties(cases)
+            titles = cases.load_titles(one.case for one in found if one.case)
+            set_up = []
+            if may(Action.CASE_OPEN):
+                set_up = cases.snapshot.load("set-up", lambda: list_manager_steps(cases.uow))
+            restored = cases.snapshot.load(("holds", subject()), lambda: find_own_holds(cases.uow))
+        return render_template(
+            "review/today.html",
+            own=[one for one in found if not one.waits],
+            waiting=[one for one in found if one.waits],
+            titles=titles,
+            set_up=set_up,
+            restored=restored,
+            address_of=address_of,
+            today=front.desk.today(),
+        )

@@ -1,0 +1,4 @@
+"""The page Publication, and the published reviews that anybody can read.
+
+Start with ``publishing.py``.
+"""

@@ -1,0 +1,236 @@
+"""Notices to the Panel, the Department for Education, Ofsted and the NSPCC go by email.
+
+Intake writes and seals the words; notification sends them and says what became of each.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import date, datetime
+from typing import TYPE_CHECKING, Any
+
+from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
+from services.intake.domain.dispatch import (
+    UNSENT,
+    Dispatch,
+    DispatchState,
+    Mailing,
+    detail_in_words,
+    written,
+)
+from services.intake.domain.documents.accepted import (
+    Document,
+    DocumentState,
+    EditionNote,
+    EditionState,
+)
+from services.intake.handlers.deadlines import REASON, keep_fact, open_case_record, timeline
+from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.log_entries import log_made_again
+from services.intake.review.handlers.holds import require_no_hold
+from services.intake.review.handlers.start.cases import read_cleared_reference
+from shared.contracts.envelope import Event, canonical
+from shared.domain.errors import Conflict
+from shared.domain.ids import new_id
+from shared.domain.organisations.bodies import SITE, Body
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
+
+if TYPE_CHECKING:
+    from services.intake.handlers.case_records import Recording
+
+__all__ = [
+    "Body",
+    "Dispatch",
+    "DispatchState",
+    "call_off",
+    "dispatch",
+    "dispatches_of",
+    "mailings_of",
+    "on_dispatch_changed",
+    "stand",
+    "went_another_way",
+    "words_of",
+]
+
+_PURPOSE = "dispatch"
+
+
+def dispatch(
+    notice: str,
+    bodies: Iterable[Body],
+    at: Recording,
+    *,
+    about: str,
+    details: Mapping[str, str | date | None] | None = None,
+    editions: Sequence[str] = (),
+    fact: FactKind | None = None,
+) -> list[Dispatch]:
+    """Send a notice to each body, with these editions attached; ``fact`` once all have gone.
+
+    Raises Invalid ``notice-detail``; Conflict ``edition-not-proved``, ``copy-held`` or
+    ``case-destroyed``.
+    """
+    uow, desk, to = at.uow, at.desk, list(dict.fromkeys(bodies))
+    case = open_case_record(at.case, uow)
+    if not all(stand(editions, at.case, body, uow) for body in to):
+        raise Conflict("edition-not-proved", "Only an approved and checked copy can be sent.")
+    for body in to if editions else ():
+        require_no_hold(at.case, "PUBLIC" if body is Body.NSPCC else "PANEL", uow, editions)
+    given = {name: str(value or "") for name, value in (details or {}).items()}
+    subject, text = _written(notice, given, case, at)
+    words = canonical({"subject": subject, "text": text, "details": given})
+    mailing = new_id("ntc")
+    context = ObjectContext(at.case, mailing, 1, "notice")
+    desk.vault.seal(mailing, context, [words], Actor(at.by, "send-notice"))
+    sealed, now = desk.vault.seal_value(at.case, _PURPOSE, words), desk.clock.now()
+    shared = (at.case, mailing, about, notice)
+    made = [
+        Dispatch(
+            f"{mailing}-{body}", *shared, body, sealed, tuple(editions), fact or "", now, at.by
+        )
+        for body in to
+    ]
+    for one in made:
+        uow.add(one)
+        sent = {"dispatch": one.id, "to": one.body.value, "object": mailing}
+        sent_with = {**sent, "editions": list(editions)}
+        uow.emit("dispatch.requested", case=at.case, aggregate=one.id, body=sent_with)
+    facts = {"actor": at.by, "notice": notice, "about": about, "to": ",".join(to)}
+    desk.vault.log(LogEntry(f"{mailing}.written", "notice-written", at.case, facts))
+    return made
+
+
+def _written(notice: str, details: Mapping[str, str], case: Case, at: Recording) -> tuple[str, str]:
+    times, partnership = timeline(case.id, at.uow), at.desk.partnership
+    references = {
+        "Our reference": case.reference,
+        "Serious incident notification": read_cleared_reference(case.id, at.uow, at.desk),
+    }
+    national = times.fact(FactKind.NATIONAL_REVIEW)
+    sender = partnership.panel if national else partnership.name or "the safeguarding partners"
+    return written(notice, details, sender=sender, references=references)
+
+
+def stand(editions: Sequence[str], case: str, body: Body, uow: UnitOfWork) -> bool:
+    """Whether all are proved for this body, and no document was taken back or replaced."""
+    if not editions:
+        return True
+    notes = uow.find(
+        EditionNote, id=editions, case=case, audience=body.audiences, state=EditionState.PROVED
+    )
+    documents = {one.document for one in notes}
+    accepted = uow.count(Document, id=tuple(documents), state=DocumentState.ACCEPTED)
+    return len(notes) == len(editions) and accepted == len(documents)
+
+
+def dispatches_of(about: str, uow: UnitOfWork) -> list[Dispatch]:
+    """Where each notice about something stands, oldest first."""
+    return uow.find(Dispatch, about=about, order_by="created_at")
+
+
+def words_of(dispatches: Sequence[Dispatch], desk: Desk) -> list[dict[str, Any]]:
+    """``subject``, ``text`` and ``details`` of notices of one case."""
+    return _open_words(dispatches, desk.vault)
+
+
+def _open_words(dispatches: Sequence[Dispatch], vault: Vault) -> list[dict[str, Any]]:
+    sealed = [notice.sealed for notice in dispatches]
+    opened = vault.open_values(dispatches[0].case, _PURPOSE, sealed) if sealed else []
+    return [json.loads(words) for words in opened]
+
+
+def open_mailings(case: str, uow: UnitOfWork, vault: Vault) -> list[Mailing]:
+    """Return every notice of a case with its words, oldest first. ``SITE`` is not filled in."""
+    together: dict[str, list[Dispatch]] = {}
+    for notice in uow.find(Dispatch, case=case, order_by="created_at"):
+        together.setdefault(notice.mailing, []).append(notice)
+    opened = _open_words([notices[0] for notices in together.values()], vault)
+    return [
+        Mailing(
+            words["subject"],
+            words["text"],
+            sorted(notices, key=lambda notice: list(Body).index(notice.body)),
+        )
+        for notices, words in zip(together.values(), opened, strict=True)
+    ]
+
+
+def mailings_of(case: str, site: str, uow: UnitOfWork, desk: Desk) -> list[Mailing]:
+    """Every notice of a case with its words, oldest first; ``site`` is this site's address."""
+    return [
+        replace(mailing, text=mailing.text.replace(SITE, site.rstrip("/")))
+        for mailing in open_mailings(case, uow, desk.vault)
+    ]
+
+
+def call_off(about: str, at: Recording) -> None:
+    """What is unsent about something is out of date, and never goes."""
+    for one in at.uow.find(Dispatch, about=about, state=UNSENT):
+        stopped = replace(one, state=DispatchState.STOPPED, reason="out-of-date")
+        _close(stopped, at)
+
+
+def went_another_way(dispatches: Sequence[Dispatch], when: datetime, at: Recording) -> None:
+    """A person sent these; Lockgate will not."""
+    for one in dispatches:
+        gone = replace(one, state=DispatchState.OTHER_WAY, reason="sent-another-way", sent_at=when)
+        _close(gone, at)
+        _record_fact(gone, at.by, at.uow, at.desk)
+
+
+def _close(closed: Dispatch, at: Recording) -> None:
+    at.uow.save(closed)
+    body = {"dispatch": closed.id, "reason": closed.reason}
+    at.uow.emit("dispatch.closed", case=closed.case, aggregate=closed.id, body=body)
+    facts = {"actor": at.by, **body}
+    log_made_again(closed.id, "notice-closed", closed.case, facts, at.desk.vault)
+
+
+def on_dispatch_changed(event: Event, uow: UnitOfWork, desk: Desk) -> None:
+    """``dispatch.changed``: the newest report counts, and what has gone stays gone.
+
+    One that left while it was being called off is shown as sent, and records no fact.
+    """
+    known, state = uow.get(Dispatch, event.body["dispatch"]), DispatchState(event.body["state"])
+    heard = replace(known, hashes=tuple(event.body["hashes"]) or known.hashes)
+    left = state in {DispatchState.SENT, DispatchState.REHEARSED}
+    if left and not known.gone:
+        fact = "" if known.state is DispatchState.STOPPED else known.fact
+        when = datetime.fromisoformat(event.body["at"])
+        heard = replace(heard, state=state, reason="", sent_at=when, fact=fact)
+    elif known.state in UNSENT and event.sequence > known.sequence:
+        heard = replace(heard, state=state, reason=event.body["reason"], sequence=event.sequence)
+    uow.save(heard)
+    if heard.gone and not known.gone:
+        _record_fact(heard, SERVICE, uow, desk)
+
+
+def _record_fact(last: Dispatch, by: str, uow: UnitOfWork, desk: Desk) -> None:
+    """The mailing's fact, if all of it has gone now."""
+    case = uow.get(Case, last.case)
+    if not last.fact or case.state is CaseState.DESTROYED:
+        return
+    uow.save(case)  # two last notices at the same moment: one must come again and see the other
+    mailing = uow.find(Dispatch, case=last.case, mailing=last.mailing)
+    times = [one.sent_at for one in mailing if one.sent_at and one.fact]
+    if len(times) < len(mailing):
+        return
+    details = words_of([last], desk)[0]["details"]
+    reason = detail_in_words("reason", details["reason"]) if details.get("reason") else ""
+    forecast = details.get("forecast_on")
+    fact = ClockFact(
+        id=f"fact-{last.mailing}",
+        case=last.case,
+        kind=FactKind(last.fact),
+        happened_at=max(times),
+        recorded_at=desk.clock.now(),
+        recorded_by=by,
+        sealed_reason=desk.seal_text(last.case, REASON, reason) if reason else None,
+        evidence=last.mailing,
+        forecast_on=date.fromisoformat(forecast) if forecast else None,
+    )
+    keep_fact(fact, uow=uow, desk=desk)

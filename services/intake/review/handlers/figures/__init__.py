@@ -1,0 +1,4 @@
+"""The dashboard, yearly figures, a case's timeline and whole record, and the deadline calendar.
+
+Start with ``counting.py``.
+"""

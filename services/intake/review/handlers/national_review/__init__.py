@@ -1,0 +1,4 @@
+"""Opening a national review, its links to cases, and the Panel's pool of reviewers.
+
+Start with ``opening.py``.
+"""

@@ -1,0 +1,59 @@
+"""A question about a copy that has left or is to leave, which stays open while it is unanswered.
+
+Closing the copy would take a published report down, have a pack sent again, or take away the answer
+to a subject access request, for what may be nothing. So the manager is told at once, and an
+unpublished report waits for the answer.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from services.intake.domain.decision.decisions import DecisionVersion
+from services.intake.domain.dispatch import Dispatch
+from services.intake.domain.documents.accepted import EditionNote, EditionState
+from services.intake.notices import send_notice
+from shared.contracts.envelope import Event
+from shared.domain.access.policy import Role
+from shared.domain.copies.audience import AudienceKind
+from shared.domain.errors import Unavailable
+from shared.ports.unit_of_work import UnitOfWork
+
+_QUESTIONED = "questioned"
+"""The ``reason`` in the note of a proved edition, while a question about it is open."""
+
+
+def on_edition_questioned(event: Event, uow: UnitOfWork) -> None:
+    """``edition.questioned``. Raises Unavailable until the edition's proof has been heard of."""
+    notes = uow.find(EditionNote, id=event.body["edition"])
+    if not notes or notes[0].state is EditionState.BLOCKED:
+        raise Unavailable("edition-not-yet", "The copy has not been heard of yet.")
+    note = notes[0]
+    if note.state is not EditionState.PROVED or event.occurred_at < note.told_at:
+        return  # It was withdrawn since, or later news has overtaken this.
+    is_open = event.body["open"]
+    uow.save(replace(note, reason=_QUESTIONED if is_open else "", told_at=event.occurred_at))
+    if is_open and note.reason != _QUESTIONED and _is_sent_out(note, uow):
+        send_notice("copy-questioned", note.case, note.document, uow, roles=[Role.MANAGER])
+
+
+def _is_sent_out(note: EditionNote, uow: UnitOfWork) -> bool:
+    """Return whether a copy has left or is to leave. Most copies for the Panel are in no pack."""
+    if note.audience == AudienceKind.PUBLIC:
+        return True
+    if note.audience.startswith(AudienceKind.FAMILY):
+        return True  # Only the answer to a subject access request stays open with a question.
+    for version in uow.find(DecisionVersion, case=note.case):
+        if note.document in version.annexes:
+            return True
+    return any(note.id in notice.editions for notice in uow.find(Dispatch, case=note.case))
+
+
+def explain_open_question(edition: str, uow: UnitOfWork) -> str:
+    """Return why a copy cannot be published while a question about it is open, or nothing."""
+    if not uow.count(EditionNote, id=edition, reason=_QUESTIONED):
+        return ""
+    return (
+        "There is a new question about what this version shows. Ask the second reader to answer "
+        "it, or to send the document back."
+    )

@@ -1,0 +1,291 @@
+"""Passwords, safe words, and the codes of doors, padlocks and key safes.
+
+The table of identifiers cannot declare their cues: the value may be a word, and may stand anywhere
+in the cue's sentence, or in the answer if that is a question.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from services.redaction.detectors.scoring.context import BEFORE_PERSON, VERBS
+from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
+from services.redaction.detectors.scoring.vocabulary import ordinary
+from services.redaction.detectors.structured.identifiers.labelled_values import is_counted
+from services.redaction.detectors.tables.function_words import ENGLISH, PREPOSITIONS
+from services.redaction.detectors.text.windows import automaton
+from services.redaction.detectors.wordlist import words
+from services.redaction.domain.spans import Category, Reason, Span, made_by
+from shared.text.date_names import SHORT_MONTH
+from shared.text.identifiers import ACCESS_CODE
+from shared.text.numbers import ONES
+from shared.text.sentences import find_sentence
+
+_CONFIDENCE = 0.96  # It outranks what a general cue such as "code" makes of the same value.
+_UNANNOUNCED = 0.6  # It yields to a rule that can say what else the figures are.
+_LONGEST_VALUE = 40  # characters; a longer cell is prose
+_REACH = 80  # characters of a sentence that are read beside a cue
+_LOCK = r"(?:door|gate|alarm|entry|access|security|safe|(?:un)?lock|intercom|building)"
+_CUE = re.compile(
+    r"(?i)\b(?:(?P<word>pass ?(?:word|phrase|code)"
+    r"|(?:safe|safety|secret|code|memorable)[ \n-]?word)"
+    r"|(?P<network>wi-?fi(?: key| code)?)|(?P<pin>pin)"
+    rf"|key[ \n-]?(?:safe|box|pad|code)|lock[ \n-]?box|padlock|{_LOCK}\s?(?:code|combination|pin)"
+    rf"|(?:code|combination) (?:for|to|on) (?:[\w']+ ){{0,3}}?{_LOCK}"
+    r"|code to get in|codes?(?=: (?:\w+ )?(?:door|gate)\b))s?\b"
+)
+_ANY_CUE = automaton(
+    dict.fromkeys(("pass", "word", "wifi", "wi-fi", "pin", "key", "lock", "code", "combination"))
+)
+_LONGEST_CUE = 50  # characters
+_FIELD_END = re.compile(r"(?i)(?: (?:code|number|no\.?))?(?: is)?(?::\s*| *\t\s*|(?<=no\.) )")
+_CHANGED = r"(?:changed|set|reset) (?:to|as|from)"
+_SAYS = rf"(?:\b(?:is|was|are|be|remains|{_CHANGED})(?: now| still)?\b|[:=\t|])"
+_NUMBERED = r"\b(?:code|number|no|combination|pin)\b\.?"
+_OPENING = r"[\s:=|,(\"'-]"
+_BESIDE = re.compile(rf"(?i)(?>{_OPENING}|{_SAYS}|{_NUMBERED}|\b(?:now|of)\b)*+")
+_ANNOUNCED = re.compile(rf"(?i)(?:{_SAYS}|{_NUMBERED}| - ){_OPENING}*+")
+_SPOKEN = rf"(?:(?:double|triple) )?(?:oh|zero|nought|{ONES})"
+_FIGURES = re.compile(
+    r"(?i)(?:\d(?:[ ,-]{1,2}\d){2,7}|\d{2,3}(?:[ -]\d{2,3}){1,2}|[a-z#*]{0,2}\d{3,8}[a-z#*]{0,2}"
+    rf"|{_SPOKEN}(?:[ ,-]{{1,2}}{_SPOKEN}){{2,7}})(?!\w|[/.:,-]\d)"
+)
+# Fewer figures than four are a pulse or a house's number, unless a cue announces them.
+_GROUP = re.compile(r"(?<![\w£$/.:-])(?<!\d )[A-Z#*]{0,2}\d{4,6}[A-Z#*]{0,2}(?!\w|[/.:, -]\d)")
+_ANOTHER = re.compile(r" ?(?:or|to|and|then|/) ?")
+_YEAR_OR_HOUR = re.compile(r"(?:19|20)\d\d|(?:[01]\d|2[0-3])[0-5]\d")
+_SAYS_WHEN = re.compile(
+    r"(?i)\b(?:at|in|on|by|of|to|from|since|until|before|after|about|around|between|and|\w+ed"
+    rf"|(?:{SHORT_MONTH})[a-z]*)\s\Z"
+)
+_SPEAKER = r"(?:\[?[\d:]{5,8}\]? )?[A-Z][\w .]{0,24}[:\t]\s*"
+_SPEAKS = re.compile(_SPEAKER)
+_ANSWER = re.compile(
+    rf"[\"']?\s+(?P<speaker>{_SPEAKER})?[\"'-]? ?"
+    r"(?P<opener>(?>(?i:ye(?:s|ah|p)|ok(?:ay)?|erm?|um|it'?s|it is|there is)\b[ ,.-]*)*+)"
+)
+_ASKS_ABOUT_IT = re.compile(r"(?i)\b(?:who|when|where|why|how)\b")
+_BEFORE_ITS_CUE = re.compile(r"(?<![\w/.:-])(\d{3,8}) (?:is|was|for|opens) (?:[\w']+ ){1,2}\Z")
+_TOKEN = re.compile(r"[^\s\"'(][^\s\"]*(?<![.,;:?)'])")
+_MADE_UP = re.compile(r"(?=.*[A-Za-z])(?=.*(?:\d|[a-z][A-Z]|\w[!#$%&*_]))\S{5,}")
+_QUOTED = re.compile(r"(?<!\w)([\"'])(?P<value>\w[^\"\n\t]{1,39}?)[.,]?\1(?!\w)")
+_PHRASE = re.compile(r"[A-Za-z][A-Za-z'-]*(?: [A-Za-z][A-Za-z'-]*){0,3}")
+_LAST_FIGURES = re.compile(r" \d{1,4}(?= *(?:[.,;](?!\d)|[\t\n]|\Z))")
+_CLAUSE_END = re.compile(r" *(?:[.,;)\t\n|]|\Z)")
+# "for collection" in "The password for collection is sunshine".
+_PURPOSE = re.compile(
+    r"(?i)(?:,[^,.\t]{1,40},| \([^)\t]{1,40}\))?(?: (?:for|with|to|at|on|agreed|used|chosen)"
+    r"(?: (?!(?:who|which|that|and|but|because|he|she|it)\b)[\w'-]+){0,5}?)?"
+    rf" ?(?:{_SAYS}|- )[\s:|]*+"
+)
+_ABOUT_A_SECRET = (
+    FUNCTION_WORDS
+    | ENGLISH
+    | PREPOSITIONS
+    | words(
+        """set reset known unknown given held kept sent written forgotten lost stolen wrong right
+    correct incorrect same different new old weak strong secret safe confidential available
+    necessary yes no not none nil tbc n too also now still again today only never always often
+    system scheme policy protection list book nothing"""
+    )
+)
+_INFLECTED = re.compile(r"[a-z]{3,}(?:ed|ing|ly)")
+_PREFIXED_VERB = re.compile(r"(?:over|mis|with)([a-z]+)")
+_DENIED_QUALITY = re.compile(r"(?:in|un)([a-z]+(?:ive|ble|ate|ent))")
+_LOCKED_BY_PIN = re.compile(r"(?i)\b(?:card|bank|phone|mobile|tablet|ipad|laptop)\b")
+_OF_A_PROFESSIONAL = re.compile(r"(?i)\b(?:nmc|hcpc|r[gm]?n|rm|nurse|midwife|para\w*|crew)\b")
+_BANK_PIN = 4  # figures
+
+
+def find_access_codes(text: str, low: str) -> Iterator[Span]:
+    """Yield the secret that each cue announces. ``low`` is ``text`` in small letters."""
+    cues = {
+        cue.start(): cue
+        for last, _ in _ANY_CUE.iter(low)
+        for cue in _CUE.finditer(text, max(0, last - _LONGEST_CUE), last + _LONGEST_CUE)
+        if cue.start() <= last < cue.end()
+    }
+    announced = {place for cue in cues.values() for place in _find_values(text, cue)}
+    others = {place for cue in cues.values() for place in _find_other_figures(text, cue)}
+    for start, end in sorted(announced | others):
+        yield make_access_code(
+            start, end, _CONFIDENCE if (start, end) in announced else _UNANNOUNCED
+        )
+
+
+def make_access_code(start: int, end: int, confidence: float = _CONFIDENCE) -> Span:
+    """Return the proposal for a secret at this place."""
+    category = Category(ACCESS_CODE.category)
+    return made_by("identifiers.access_code")(
+        start, end, category, ACCESS_CODE.label, Reason.DIRECT_ID, "identifiers", confidence
+    )
+
+
+def asks_for_secret(title: str) -> bool:
+    """Return whether a heading or the name of a field asks for a secret."""
+    cue = _CUE.search(title)
+    return cue is not None and _BESIDE.fullmatch(title, cue.end()) is not None
+
+
+def find_secrets_under(title: str, cell: str) -> list[tuple[int, int]]:
+    """Return what is secret in a cell under a heading that asks for one: all of it, if short."""
+    line = f"{title}: {cell}"
+    offset = len(line) - len(cell)
+    cue = _CUE.search(title)
+    if cue is None:
+        return []
+    found = {*_find_values(line, cue), *_find_other_figures(line, cue)}
+    places = sorted((start - offset, end - offset) for start, end in found if start >= offset)
+    if len(cell) > _LONGEST_VALUE:
+        return places
+    written = re.findall(r"[a-z]+", cell.lower())
+    is_answered = any(word not in _ABOUT_A_SECRET and not _is_said_of_it(word) for word in written)
+    return [(0, len(cell))] if places or (cue["word"] and is_answered) else []
+
+
+def _find_reach(text: str, cue: re.Match[str]) -> tuple[int, re.Match[str] | None]:
+    """Return where the words that a cue governs end, and the opening of a question's answer."""
+    start = cue.end()
+    # A field's value may stand in the next cell or on the next line, which is another sentence.
+    field = _FIELD_END.match(text, start, start + _REACH)
+    last = min(field.end(), len(text) - 1) if field else start - 1
+    _, stop = find_sentence(text, last, last + 1, _REACH)
+    mark = text.find("?", max(start, stop - len('?"')), stop)
+    answer = _ANSWER.match(text, mark + 1) if mark >= 0 else None
+    if answer is None or answer.end() == len(text):
+        return stop, None
+    line_start = text.rfind("\n", 0, cue.start()) + 1
+    if answer["speaker"] and not _SPEAKS.match(text, line_start):
+        return stop, None  # It is the next field of a form.
+    first, _ = find_sentence(text, *cue.span(), _REACH)
+    _, stop = find_sentence(text, answer.end(), answer.end() + 1, _REACH)
+    return stop, None if _ASKS_ABOUT_IT.search(text, first, cue.start()) else answer
+
+
+def _find_values(text: str, cue: re.Match[str]) -> Iterator[tuple[int, int]]:
+    """Yield the ranges of the secrets that a cue announces."""
+    start = cue.end()
+    stop, answer = _find_reach(text, cue)
+    beside = _BESIDE.match(text, start, stop)
+    places = [beside.end()] if beside else []
+    if not cue["pin"]:
+        places += [said.end() for said in _ANNOUNCED.finditer(text, start, stop)]
+        if earlier := _BEFORE_ITS_CUE.search(text, max(0, cue.start() - _REACH), cue.start()):
+            yield earlier.span(1)
+    places += [answer.end()] if answer else []
+    takes_words = bool(cue["word"] or cue["network"])
+    for place in places:
+        token = _TOKEN.match(text, place)
+        figures = _FIGURES.match(text, place)
+        if takes_words and token and _MADE_UP.fullmatch(token[0]):
+            yield token.span()
+            return
+        if figures and not is_counted(text, figures.end()):
+            if not cue["pin"] or _is_private_pin(text, cue, figures[0]):
+                yield from _list_alternatives(text, figures)
+            break
+    if not takes_words:
+        return
+    quoted = _QUOTED.search(text, start, stop + len('."'))
+    if quoted and quoted.start() in {place - 1 for place in places} and not answer:
+        yield quoted.span("value")
+    elif cue["word"] and (phrase := _find_phrase(text, start, stop) or _find_reply(text, answer)):
+        yield phrase
+
+
+def _list_alternatives(text: str, figures: re.Match[str] | None) -> Iterator[tuple[int, int]]:
+    """Yield a code and those that are joined to it: "4471 or 4417"."""
+    while figures and not is_counted(text, figures.end()):
+        yield figures.span()
+        joint = _ANOTHER.match(text, figures.end())
+        figures = _GROUP.match(text, joint.end()) if joint else None
+
+
+def _find_other_figures(text: str, cue: re.Match[str]) -> Iterator[tuple[int, int]]:
+    """Yield each group of figures after a lock's cue that is no date, time or count."""
+    if cue["word"] or cue["network"] or cue["pin"]:
+        return
+    stop, _ = _find_reach(text, cue)
+    for group in _GROUP.finditer(text, cue.end(), stop + len("/0")):
+        says_when = _SAYS_WHEN.search(text, cue.end(), group.start())
+        is_time = says_when and _YEAR_OR_HOUR.fullmatch(group[0])
+        if group.end() <= stop and not is_time and not is_counted(text, group.end()):
+            yield group.span()
+
+
+def _is_private_pin(text: str, cue: re.Match[str], value: str) -> bool:
+    """Return whether a PIN opens something. Nurses and paramedics call their registration one."""
+    first, _ = find_sentence(text, *cue.span(), _REACH)
+    sentence = text[first : cue.start()]
+    if _LOCKED_BY_PIN.search(sentence):
+        return value.isdigit()
+    return len(value) == _BANK_PIN and not _OF_A_PROFESSIONAL.search(sentence)
+
+
+def _find_phrase(text: str, start: int, stop: int) -> tuple[int, int] | None:
+    """Return the everyday words that are given as a password, and not those said about one."""
+    said = _PURPOSE.match(text, start, stop)
+    phrase = _PHRASE.match(text, said.end() if said else start + 1)
+    if phrase is None or phrase.start() >= stop:
+        return None
+    written = phrase[0].split()
+    if _is_next_field(text, start, phrase.start()) or _is_statement(written):
+        return None
+    # "Pudding" ends like a verb, so an ending counts only where the sentence goes on.
+    ends_clause = _CLAUSE_END.match(text, phrase.start() + len(written[0])) is not None
+    is_verb = written[0].endswith("ed") or not (said and ends_clause)
+    if is_verb and _INFLECTED.fullmatch(written[0].lower()):
+        return None
+    follows_verb = said is not None and said[0].rstrip()[-1:].isalpha()
+    if follows_verb and _is_said_of_it(written[0]):
+        return None
+    own = []
+    for word in written:
+        if word.lower() in _ABOUT_A_SECRET:
+            break
+        own.append(word)
+    end = phrase.start() + len(" ".join(own))
+    if not own or text.startswith(":", end) or not (said or ends_clause):
+        return None
+    figures = _LAST_FIGURES.match(text, end)
+    return phrase.start(), figures.end() if figures else end
+
+
+def _find_reply(text: str, answer: re.Match[str] | None) -> tuple[int, int] | None:
+    """Return the words that are all of the answer to a question about a password."""
+    if answer is None:
+        return None
+    phrase = _PHRASE.match(text, answer.end())
+    is_reply = answer["speaker"] or answer["opener"] or answer[0].strip(" \n")
+    if not (is_reply and phrase and _CLAUSE_END.match(text, phrase.end())):
+        return None
+    written = phrase[0].lower().split()
+    is_about_it = any(word in _ABOUT_A_SECRET or word in VERBS or "'" in word for word in written)
+    return None if is_about_it or _INFLECTED.fullmatch(written[0]) else phrase.span()
+
+
+def _is_next_field(text: str, cue_end: int, start: int) -> bool:
+    """Return whether a field is empty, and the rest of its row pairs off as names and values."""
+    if text.count("\t", cue_end, start) <= 1:
+        return False
+    rest_of_row = text[start : start + _REACH * _REACH].partition("\n")[0]
+    filled = [cell for cell in rest_of_row.split("\t") if cell.strip()]
+    return text[start].isupper() and len(filled) % 2 == 0
+
+
+def _is_statement(written: list[str]) -> bool:
+    """Return whether words begin with somebody who did something: "Mother refused"."""
+    verb = written[1] if len(written) > 1 else ""
+    # The present tense is how a child's phrase goes: "mummy loves cake".
+    is_past = verb in VERBS and not verb.endswith("s")
+    return is_past and written[0].lower() in BEFORE_PERSON
+
+
+def _is_said_of_it(word: str) -> bool:
+    """Return whether a word says what became of a secret, or what it lacks: "overheard"."""
+    if quality := _DENIED_QUALITY.fullmatch(word):
+        return ordinary(quality[1])
+    if verb := _PREFIXED_VERB.fullmatch(word):
+        return verb[1] in VERBS
+    return word in VERBS and word.endswith("ed")

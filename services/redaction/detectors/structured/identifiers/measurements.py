@@ -1,0 +1,35 @@
+"""Figures that look like a reference and are a measurement: a blood pressure, or a time stamp."""
+
+from __future__ import annotations
+
+import re
+
+from services.redaction.detectors.structured.identifiers import labelled_values
+from services.redaction.domain.spans import Span
+
+_REACH = 40  # characters to either side
+_PRESSURE = r"(?:[4-9]\d|[12]\d\d)/(?:[2-9]\d|1[0-5]\d)(?![\d/])"
+_NAMED_PRESSURE = re.compile(
+    rf"(?i:\b(?:b[./]?p|blood pressure)\b)[ \t:=.-]{{0,3}}(?:(?:was|is|of) )?"
+    rf"(?P<value>{_PRESSURE}(?: ?[A-Z]\b| ?(?i:mmHg))?)"
+)
+# The letter begins the next observation, such as the pulse in "104/62 P 96".
+_PRESSURE_IN_A_ROW = re.compile(rf"(?<![\w/])(?P<value>{_PRESSURE} [PRT])[ :=]{{1,2}}\d\d")
+_TIME_STAMP = re.compile(
+    r"(?<=\d{4}-\d\d-\d\d)(?P<value>[T ][0-2]\d:[0-5]\d(?::[0-5]\d(?:[.,]\d{1,9})?)?"
+    r"(?:Z|[+-][01]\d:?[0-5]\d)?)(?!\w)"
+)
+
+
+def is_measurement(text: str, span: Span) -> bool:
+    """Return whether all of a span lies in a blood pressure, or in a time stamp's time of day."""
+    if _lies_in(_NAMED_PRESSURE, text, span) or _lies_in(_TIME_STAMP, text, span):
+        return True
+    return _lies_in(_PRESSURE_IN_A_ROW, text, span) and not labelled_values.before(text, span.start)
+
+
+def _lies_in(pattern: re.Pattern[str], text: str, span: Span) -> bool:
+    near = pattern.finditer(text, max(0, span.start - _REACH), span.end + _REACH)
+    return any(
+        found.start("value") <= span.start and span.end <= found.end("value") for found in near
+    )

@@ -1,0 +1,136 @@
+"""The labels of dates that are, or may be, a birth, and what a copy writes for them.
+
+All of them have the category ``DATE_OF_BIRTH``, so no recipient reads their day. A label with a
+remark in brackets is written without the remark and, unless it is confirmed, without a month.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from datetime import UTC, date, datetime, timedelta
+
+from services.redaction.domain.dates.date_labels import month_and_year
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.spans import Span
+from shared.domain.calendar import local_date
+from shared.text.date_lists import find_dates, read_dates
+from shared.text.dates import PartialDate, WrittenDate
+
+BIRTH = "date of birth"
+BIRTHDAY = "birthday"
+DUE_DATE = "due date"
+DATE_AND_AGE = "date and age"
+"""What a copy says for a day and an age that together give a birth away."""
+UNCLEAR = "date (it may be a birth)"
+"""The officer is asked. If she keeps it, it is an ordinary date and follows the rules for those."""
+UNCLEAR_IN_PAPER = "date (it may be a birth, in the partnership's own paper)"
+"""If this is kept it stays as written, since only people change the partnership's own papers."""
+CONFIRMED = {
+    UNCLEAR: "date of birth (confirmed)",
+    UNCLEAR_IN_PAPER: "date of birth (confirmed, in the partnership's own paper)",
+}
+"""The label of each once the officer has said that it is a birth."""
+_UNCONFIRMED = {confirmed: unclear for unclear, confirmed in CONFIRMED.items()}
+QUESTIONS = frozenset({*CONFIRMED, *CONFIRMED.values()})
+"""Marks with these labels are answered each in its own place, and never for the whole case."""
+
+_CENTURY = 100
+_PREGNANCY = timedelta(days=366)
+# Marks that earlier releases stored have the label of a birth for these days too.
+_OTHER_DAY_BEFORE = re.compile(r"(?i)(?:birthday|\bedd\b|expected|estimated)\D*\Z")
+_OTHER_DAY_AFTER = re.compile(r"(?i)[^\n.]{0,14}birthday")
+
+
+def get_today() -> date:
+    """Return today's date in Britain. Only the century of a birth depends on it."""
+    return local_date(datetime.now(UTC))
+
+
+def list_days(written: str) -> list[date]:
+    """Return every day that a text may mean. A year of two digits may be of either century."""
+    readings = []
+    for found in find_dates(written):
+        readings.append(found.read)
+        if found.short_year:
+            years = (century + found.read.year % _CENTURY for century in (1900, 2000))
+            readings += [replace(found.read, year=year) for year in years]
+    return [day for read in readings if (day := read.exact())]
+
+
+def read_as_birth(written: WrittenDate, today: date) -> PartialDate:
+    """Return a date that is known to be a birth, which is never in the future.
+
+    A two-digit year that would be in the coming months is left out: a form may give an unborn
+    child's due date as its date of birth, and nothing shows which is meant.
+    """
+    read = written.read
+    if not written.short_year:
+        return read
+    year = today.year - today.year % _CENTURY + read.year % _CENTURY
+    earliest = PartialDate(year, read.month or 1, read.day or 1).exact() or date(year, 1, 1)
+    if earliest <= today:
+        return replace(read, year=year)
+    if earliest <= today + _PREGNANCY:
+        return replace(read, year=0)
+    return replace(read, year=year - _CENTURY)
+
+
+def forget_answer(label: str) -> str:
+    """Return a mark's label as it was before an officer confirmed a birth."""
+    return _UNCONFIRMED.get(label, label)
+
+
+def is_confirmed(label: str) -> bool:
+    """Return whether an officer said that the date with this label is a birth."""
+    return label in _UNCONFIRMED
+
+
+def name_birth(span: Span) -> str:
+    """Return what a recipient who reads nothing of a birth is told of it."""
+    return span.label.partition(" (")[0]
+
+
+def write_birth(text: str, span: Span, register: Register) -> str:
+    """Return what a recipient who may know the month of a birth reads in its place."""
+    dates = read_dates(text[span.start : span.end])
+    if len(dates) != 1:
+        return name_birth(span)
+    written = dates[0]
+    is_unanswered = span.label in {UNCLEAR, UNCLEAR_IN_PAPER}
+    if is_unanswered and not (written.read.day or written.short_year):
+        return _add_month("date", written.read)  # true and harmless, whether a birth or not
+    if "(" in span.label and not is_confirmed(span.label):
+        return name_birth(span)
+
+    entry = register.entry(span.entry) if span.entry else None
+    if entry and entry.dob:
+        return _write_registered(written, entry.dob)
+    return _write_announced(text, span, written)
+
+
+def _write_announced(text: str, span: Span, written: WrittenDate) -> str:
+    """A due date or a birthday is not called a birth, and may be in the future."""
+    if span.label == DUE_DATE:
+        return _add_month("date", written.read)
+    born = read_as_birth(written, get_today())
+    if span.label == BIRTHDAY:
+        # "Her birthday is 14/09/38" may be the day of her birth or a birthday to come.
+        return _add_month("date", born if born == written.read else replace(born, year=0))
+    before = _OTHER_DAY_BEFORE.search(text, max(0, span.start - 40), span.start)
+    is_other_day = before or _OTHER_DAY_AFTER.match(text, span.end)
+    return _add_month("date" if is_other_day and written.read.year else BIRTH, born)
+
+
+def _write_registered(written: WrittenDate, born: date) -> str:
+    """The month is told only if the text and the register agree on it."""
+    read = written.read
+    if written.short_year and read.year % _CENTURY == born.year % _CENTURY:
+        read = replace(read, year=born.year)
+    agrees = read.month in {0, born.month} and read.year in {0, born.year}
+    return _add_month(BIRTH, read) if agrees else BIRTH
+
+
+def _add_month(name: str, read: PartialDate) -> str:
+    shown = month_and_year(read)
+    return f"{name}: {shown}" if shown else name

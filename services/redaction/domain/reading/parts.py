@@ -1,0 +1,45 @@
+"""Where the pictures and attachments of a file are in its text. No I/O here."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.model import BlockKind, Reading
+from services.redaction.domain.reading.reader_notes import list_pictures
+
+Range = tuple[int, int]
+_NAMES = "Attachment names"
+
+
+def find_parts_inside(
+    reading: Reading, numbers: Collection[int], ranges: Sequence[Range]
+) -> set[int]:
+    """Which of a file's parts, given by their numbers, lie inside some ranges of its text.
+
+    A picture is where its note is, and an attachment wherever its name is. A part whose place is
+    not known, such as an object embedded in a Word file, may lie inside any range, and so does.
+    """
+    if not ranges:
+        return set()
+    covered, pictures = Covered(ranges), list(list_pictures(reading))
+    inside = {number for number, place in pictures if covered.touches(*place)}
+    others = sorted(set(numbers).difference(number for number, _ in pictures))
+    names = list(_list_names(reading))
+    if len(names) != len(others):
+        return inside.intersection(numbers).union(others)
+    said = [reading.text[start:end] for start, end in ranges]
+    for number, (start, end) in zip(others, names, strict=True):
+        if covered.touches(start, end) or any(reading.text[start:end] in one for one in said):
+            inside.add(number)
+    return inside.intersection(numbers)
+
+
+def _list_names(reading: Reading) -> Iterator[Range]:
+    """The names of an email's attachments, which are in the order of the attachments."""
+    listing = False
+    for block in reading.blocks:
+        if block.kind is BlockKind.PART:
+            listing = reading.text[block.start : block.end] == _NAMES
+        elif listing:
+            yield block.start, block.end

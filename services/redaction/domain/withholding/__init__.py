@@ -1,0 +1,4 @@
+"""Passages that an officer withholds from chosen recipients, and the case's stored secrets.
+
+Start with ``withheld.py``.
+"""

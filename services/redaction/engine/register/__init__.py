@@ -1,0 +1,1 @@
+"""Importing a register from JSON, CSV, copied cells or a workbook. Start with ``importing.py``."""

@@ -1,0 +1,4 @@
+"""Ties the second reader's questions and confirmations to the words that they are about.
+
+Start with ``passage_keys.py``.
+"""

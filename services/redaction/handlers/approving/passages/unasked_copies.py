@@ -1,0 +1,176 @@
+"""Relatives' copies that an earlier release made with a passage that nobody was asked about.
+
+They stay open after the upgrade. The manager is told of them once, and may close them.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.passages.selection_records import Selection, SelectionState
+from services.redaction.domain.passages.selections import SHOWN, parse_choices, write_choices
+from services.redaction.domain.records import CaseRegister, Edition, Item
+from services.redaction.handlers.approving.board.allocation import choose_recipients
+from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
+from services.redaction.handlers.approving.board.work_queue import list_case_work
+from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
+from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
+from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.reading.destroyed_files import list_destroyed
+from services.redaction.handlers.rules.copies.closing import list_copies, name_copies
+from services.redaction.handlers.rules.copies.older_selections import find_asked
+from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
+from services.redaction.handlers.rules.reconciling import reconcile_case
+from shared.domain.copies.audience import Audience
+from shared.domain.copies.closing_reasons import ClosingReason
+from shared.domain.ids import new_id
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import LogEntry, Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
+
+
+@dataclass(frozen=True, slots=True)
+class UnaskedCopy:
+    """One relative's copy of one record, with the live edition of each of its files."""
+
+    selection: Selection
+    editions: Sequence[Edition]
+
+
+def list_unasked_copies(case: str, uow: UnitOfWork) -> list[UnaskedCopy]:
+    """Return those of a case that are open now."""
+    selections = uow.find(Selection, case=case, has_unasked=True, order_by="id")
+    if not selections:
+        return []
+    requesters_copies = uow.tally(ApprovedCopy, ("id",), case=case, for_requester=True)
+    live = defaultdict(list)
+    for edition in uow.find(Edition, case=case, state=LIVE, order_by="item"):
+        for_request = (edition.id,) in requesters_copies
+        live[edition.document, edition.version, edition.audience, for_request].append(edition)
+
+    copies = []
+    for selection in selections:
+        key = (selection.document, selection.version, selection.audience, selection.for_request)
+        if key in live:
+            copies.append(UnaskedCopy(selection, live[key]))
+    return copies
+
+
+def list_without_source(case: str, units: UnitOfWorkFactory, vault: Vault) -> set[str]:
+    """Return the documents of a case of which no copy can be made again."""
+    return {item.document for item in list_destroyed(case, units, vault)}
+
+
+def close_unasked_copies(
+    case: str,
+    selections: Collection[str],
+    without_source: Collection[str],
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> int:
+    """Close those listed copies whose selections have these ids, and return how many they were.
+
+    Each then waits for an officer, unless its document is ``without_source``. Only what a second
+    reader answered still counts as chosen.
+    """
+    copies = [copy for copy in list_unasked_copies(case, uow) if copy.selection.id in selections]
+    for copy in copies:
+        selection = copy.selection
+        for edition in copy.editions:
+            withdraw_edition(edition, ClosingReason.PASSAGE_UNASKED, uow)
+        uow.save(_forget_unasked(selection, uow, vault))
+        document, audience = selection.document, selection.audience
+        facts: dict[str, str | int] = {"actor": person, "document": document, "audience": audience}
+        vault.log(LogEntry(new_id("change"), "unasked-copy-closed", case, facts))
+        if document in without_source:
+            # Nobody can choose passages in it, so it must not wait for an officer for ever.
+            choose_recipients(
+                case, [document], [audience], give=False, person=person, uow=uow, vault=vault
+            )
+
+    # What an officer's selection does not show stays out of the public's copy too.
+    if chosen_in := {copy.selection.document for copy in copies if copy.selection.officers}:
+        reconcile_case(case, chosen_in, uow, vault, announce=False)
+    closed = {copy.selection.document for copy in copies}
+    changed = [work for work in list_case_work(case, uow) if work.review.id in closed]
+    for work in changed:
+        if not work.waits_for_officer:
+            tell_intake(work, uow)
+    tell_officers([work for work in changed if work.to_choose], uow)
+    return len(copies)
+
+
+def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Selection:
+    """Return a selection that waits for an officer, and shows nothing that went unasked."""
+    choices = parse_choices(selection.choices)
+    kept = [choice for choice in choices if choice.verdict != SHOWN]
+    # Without an officer, the answers speak for themselves. She began from all that the copy showed.
+    shown = [choice for choice in choices if choice.verdict == SHOWN and selection.officers]
+    audience = Audience.parse(selection.audience)
+    for item in uow.find(Item, id=sorted({choice.item for choice in shown})):
+        with pass_over(item), ignore_destroyed_key():
+            reading = open_reading(item, vault, SEARCHER)
+            asked = find_asked(item, reading, audience, uow, for_request=selection.for_request)
+            kept += [
+                choice._replace(start=start, end=end)
+                for choice in shown
+                if choice.item == item.id
+                for start, end in asked.list_within(choice.start, choice.end)
+            ]
+    return replace(
+        selection,
+        state=SelectionState.CHOOSING,
+        choices=write_choices(kept),
+        choices_before=None,
+        confirmed=(),
+        has_unasked=False,
+    )
+
+
+def announce_older_cases(units: UnitOfWorkFactory) -> None:
+    """Tell the staff of each case of an earlier release what waits for them now, once.
+
+    A case is left for the next call until ``check_older_cases`` is through with it.
+    """
+    uow = units()
+    for record in commit_with_retry(partial(_list_older_cases, uow), uow):
+        commit_with_retry(partial(_announce_case, record.id, uow), uow)
+
+
+def _list_older_cases(uow: UnitOfWork) -> list[CaseRegister]:
+    return uow.find(CaseRegister, passages_checked=None, order_by="id")
+
+
+def _announce_case(case: str, uow: UnitOfWork) -> None:
+    record = uow.get(CaseRegister, case)
+    if record.passages_checked or not record.rules_checked or list_unrecorded(case, uow):
+        return
+    if copies := list_unasked_copies(case, uow):
+        body = {"copies": len(copies)}
+        uow.emit("copies.unasked", case=case, aggregate=f"{case}.copies", body=body)
+    # These waited for a second reader, who can do nothing now until an officer has chosen.
+    waiting = [work for work in list_case_work(case, uow) if work.awaiting_choice]
+    for work in waiting:
+        tell_intake(work, uow)
+    tell_officers(waiting, uow)
+    uow.save(replace(record, passages_checked=True))
+
+
+def name_unasked_copies(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tuple[str, str]]:
+    """Yield the reference of each older case with such copies, and the copies. Nothing changes."""
+    with units() as uow:
+        cases = _list_older_cases(uow)
+    for record in cases:
+        with units() as uow:  # never committed
+            record_older_copies(record.id, uow, vault)
+            copies = list_unasked_copies(record.id, uow)
+            editions = [edition.id for copy in copies for edition in copy.editions]
+            if editions:
+                yield record.reference, name_copies(list_copies(record.id, editions, uow))

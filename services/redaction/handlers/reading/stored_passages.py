@@ -1,0 +1,97 @@
+"""What an upgrade, a destruction and a deletion do to the passages that a case has stored."""
+
+from __future__ import annotations
+
+from collections.abc import Collection
+from dataclasses import replace
+from functools import partial
+
+from services.redaction.domain.withholding.secret_records import (
+    LiftRequest,
+    SealedPassage,
+    SecretsVersion,
+)
+from services.redaction.domain.withholding.withheld import LiftedPassage, Passage
+from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
+from services.redaction.handlers.rules.older_decisions import has_older_decisions
+from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
+from services.redaction.handlers.rules.withholding.secret_origins import find_origins
+from shared.domain.errors import LockgateError
+from shared.ports.retry import commit_with_retry
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
+
+
+def hash_older_passages(units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Store the passages of releases up to 0.5.0 in today's form, once for each case.
+
+    A case that fails is tried again at the next call, and its error raised after all the others.
+    """
+    with units() as uow:
+        states = uow.tally(SecretsVersion, ("id", "hashed"))
+    failures = []
+    for case in sorted(case for case, hashed in states if not hashed):
+        uow = units()
+        try:
+            commit_with_retry(partial(_hash_case, case, uow, vault), uow)
+        except LockgateError as error:
+            failures.append(error)
+    if failures:
+        raise failures[0]
+
+
+def _hash_case(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    with ignore_destroyed_key():
+        if has_older_decisions(case, uow):
+            return  # Their words lie among the older wordings, until they have been adopted.
+        store_wordings(case, uow, vault)
+    uow.save(replace(uow.get(SecretsVersion, case), hashed=True))
+
+
+def forget_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Leave only the hashes of the passages of a case whose source documents were destroyed."""
+    if not has_older_decisions(case, uow):
+        store_wordings(case, uow, vault)
+    for row in uow.find(SealedPassage, case=case):
+        if row.wording:
+            uow.save(replace(row, wording=b""))
+
+
+def delete_passages(case: str, items: Collection[str], uow: UnitOfWork) -> None:
+    """Delete the passages of a wrong child's files. ``reconcile_case`` then removes their hashes.
+
+    A passage that another file of the case has too stays withheld, and is sealed again from there.
+    """
+    if not items:
+        return
+    chosen = []
+    for kind in (Passage, LiftedPassage):
+        for passage in uow.find(kind, item=tuple(items)):
+            uow.remove(kind, passage.id)
+            if not (passage.repeat or passage.lost or passage.ended):
+                chosen.append(passage)
+
+    wrong_childs = list_wrong_child_items(case, uow)
+    for passage in chosen:
+        uow.remove(LiftRequest, passage.secret_id)
+        _hand_over_to_repeat(passage, wrong_childs, uow)
+        for row in uow.find(SealedPassage, id=passage.secret_id):
+            if row.wording:  # Once the sources are destroyed, it could not be sealed again.
+                uow.remove(SealedPassage, row.id)
+
+
+def _hand_over_to_repeat(deleted: Passage, wrong_childs: Collection[str], uow: UnitOfWork) -> None:
+    """Let a repeat take a deleted passage's place, so that no other document shows more."""
+    others = uow.find(Passage, case=deleted.case, secret=deleted.secret_id, order_by="id")
+    others += find_origins([deleted.secret_id], uow)
+    elsewhere = [other for other in others if other.item not in wrong_childs and not other.lost]
+    if elsewhere and all(other.repeat for other in elsewhere):
+        successor = replace(
+            elsewhere[0],
+            repeat=False,
+            implied=False,
+            withheld_by=deleted.withheld_by,
+            at_approval=deleted.at_approval,
+        )
+        uow.save(successor)

@@ -1,0 +1,243 @@
+"""Asks about the words that the copies of a document's files show.
+
+The second reader gets these questions before approval. Afterwards, a live copy is held to them.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from services.redaction.domain.passages.selections import (
+    EVERYTHING,
+    FileChoices,
+    list_pieces,
+    parse_choices,
+)
+from services.redaction.domain.passages.taking_back import TAKEN_BACK
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.records import Item, Proposal, Review
+from services.redaction.domain.register.entries import Register
+from services.redaction.domain.second_reading.residual import Risk, RiskKind, make_risk
+from services.redaction.domain.spans import Replacement
+from services.redaction.domain.withholding.withheld import LEFT_OUT
+from services.redaction.engine.passages.reported_speech import reported
+from services.redaction.engine.recipients.subject_access import RequestersCopy
+from services.redaction.handlers.documents.parsed_readings import compute_once
+from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
+from services.redaction.handlers.documents.reviews import name_documents
+from services.redaction.handlers.documents.selections import (
+    DocumentOmissions,
+    list_answered_passages,
+)
+from services.redaction.handlers.documents.versions import list_versions
+from services.redaction.handlers.rules.case_rules import KeptMarks
+from services.redaction.handlers.rules.passages.left_out import (
+    Origin,
+    list_labels,
+    load_asked_about,
+    load_left_out,
+)
+from services.redaction.handlers.rules.passages.questions import (
+    ID_PREFIX,
+    PassageReader,
+    ask_about_passages,
+)
+from services.redaction.handlers.rules.second_reading.file_questions import (
+    FileState,
+    Recipient,
+    list_questions,
+)
+from services.redaction.handlers.rules.secret_questions import FileSecrets, load_file_secrets
+from shared.domain.copies.audience import Audience, AudienceKind
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.vault import Vault
+
+_REPEAT = "It repeats what was left out of another record for this relative"
+
+
+@dataclass(frozen=True, slots=True)
+class DocumentQuestions:
+    """What the questions about one document depend on, besides the marks of each file."""
+
+    review: Review
+    register: Register
+    omissions: DocumentOmissions
+    late_names: Sequence[Risk]
+    agreed_keeps: KeptMarks
+    units: UnitOfWorkFactory
+    vault: Vault
+
+    def ask_about_file(
+        self,
+        item: Item,
+        marks: Sequence[Proposal],
+        readers: Mapping[Audience, RequestersCopy | None],
+    ) -> list[tuple[Recipient, tuple[Risk, ...]]]:
+        """Return each reader with the questions about their copy of a file.
+
+        A subject access requester is given with what she reads beyond a relative's copy.
+        """
+        reading = self.omissions.open_reading(item)
+        with self.units() as uow:
+            register = apply_to_file(self.register, item, uow)
+        secrets = load_file_secrets(
+            item,
+            reading.text,
+            register,
+            self.units,
+            self.vault,
+            has_earlier_sentences=reading.has_earlier_sentences,
+        )
+        recipients = tuple(
+            self._describe_recipient(audience, requesters_copy, secrets, marks)
+            for audience, requesters_copy in readers.items()
+        )
+        state = FileState(
+            item=item.id,
+            proposals=tuple(marks),
+            register=register,
+            agreed=frozenset(self.agreed_keeps.agreed),
+            late=tuple(risk for risk in self.late_names if risk.item == item.id),
+            is_record=self.omissions.is_record(item),
+            agreed_for_public=frozenset(self.agreed_keeps.agreed_for_public),
+        )
+        questions = compute_once(list_questions, reading, state, recipients)
+        return list(zip(recipients, questions, strict=True))
+
+    def ask_about_passages(
+        self, item: Item, marks: Sequence[Proposal], recipient: Recipient
+    ) -> tuple[Risk, ...]:
+        """Return a question for each passage of a record, if no officer has chosen for her."""
+        audience = recipient.audience
+        is_relatives_record = (
+            self.omissions.is_record(item) and audience.kind is AudienceKind.FAMILY
+        )
+        if not is_relatives_record or recipient.is_chosen or self.omissions.find_holder(item):
+            return ()
+        reading = self.omissions.open_reading(item)
+        selection = self.omissions.find_selection(audience, for_request=recipient.is_requester)
+        choices = parse_choices(selection.choices if selection else ())
+        with self.units() as uow:
+            older_answers = list_older_answers(self.review, audience, uow)
+            versions = list_versions(self.review, uow)
+            left_out = load_left_out(item.case, audience, uow, self.vault)
+        reader = PassageReader(
+            item=item.id,
+            audience=audience,
+            marks=tuple(marks),
+            register=self.register,
+            withheld=recipient.withheld,
+            approved_before=tuple(FileChoices.of(item.id, choices).shown.list_within(*EVERYTHING)),
+            older_answers=older_answers,
+            lineage=f"{versions[-1]} {item.path}",
+        )
+        if recipient.is_requester:
+            speech = _ask_about_speech(reading, marks, audience, self.register)
+            reader = replace(reader, requesters_questions=(*recipient.sentences, *speech))
+
+        repeats = Covered((found.start, found.end) for found in left_out.find_repeats(reading.text))
+        questions = []
+        for risk in compute_once(ask_about_passages, reading, reader):
+            is_repeat = any(repeats.touches(*place) for place in risk.places)
+            questions.append(replace(risk, source=_REPEAT) if is_repeat else risk)
+        return tuple(questions)
+
+    def _describe_recipient(
+        self,
+        audience: Audience,
+        requesters_copy: RequestersCopy | None,
+        secrets: FileSecrets,
+        marks: Sequence[Proposal],
+    ) -> Recipient:
+        """Return what is left out for an audience in a file, and what she reads as a requester."""
+        item, for_request = secrets.item, requesters_copy is not None
+        omissions = self.omissions.describe(item, audience, self.register, for_request=for_request)
+        withheld = omissions.withheld
+        if for_request:
+            secrets = secrets.for_requester()
+        risks = [
+            *secrets.list_risks(audience, withheld),
+            *self._ask_about_repeats(secrets, marks, audience, withheld),
+        ]
+        recipient = Recipient(
+            audience=audience,
+            withheld=tuple(withheld),
+            about_secrets=tuple({risk.id: risk for risk in risks}.values()),
+            is_chosen=omissions.is_by_officer and audience.kind is AudienceKind.FAMILY,
+        )
+        if requesters_copy is None:
+            return recipient
+        withheld_places = [(passage.start, passage.end) for passage in withheld]
+        sentences = requesters_copy.list_risks(item.id, secrets.text, withheld_places)
+        own_places = frozenset((span.start, span.end) for span in requesters_copy.shown)
+        return replace(recipient, is_requester=True, own=own_places, sentences=tuple(sentences))
+
+    def _ask_about_repeats(
+        self,
+        secrets: FileSecrets,
+        marks: Sequence[Proposal],
+        audience: Audience,
+        withheld: Sequence[Replacement],
+    ) -> Iterator[Risk]:
+        """Yield the questions about where a copy repeats what was left out of a record."""
+        item, text = secrets.item, secrets.text
+        is_record = self.omissions.is_record(item)
+        with self.units() as uow:
+            sought, origins = load_asked_about(
+                item.case, audience, uow, self.vault, is_record=is_record
+            )
+            if sought.is_empty:
+                return
+            labels = list_labels(item.case, text, marks, self.register, uow, self.vault)
+            names = name_documents(item.case, uow)
+
+        gone = Covered((place.start, place.end) for place in withheld)
+        taken_back: dict[Origin, list[tuple[int, int]]] = defaultdict(list)
+        left_out: dict[tuple[int, int], Origin] = {}
+        for start, end, source in sought.list_every_repeat(text, labels):
+            origin = origins[source]
+            if not list_pieces(text, [(start, end)], gone):
+                continue
+            if origin.taken_back_as and origin.audience == audience:
+                taken_back[origin].append((start, end))
+            else:
+                left_out.setdefault((start, end), origin)
+
+        for origin, places in taken_back.items():
+            id_source = f"{item.id} {origin.taken_back_as}"
+            yield replace(
+                make_risk(id_source, RiskKind.SECRET_SHOWN, places),
+                item=item.id,
+                source=f"Taken back from {audience.label} in {names[origin.document]}",
+                about=(TAKEN_BACK, origin.taken_back_as),
+            )
+        asked = Covered(place for places in taken_back.values() for place in places)
+        for place, origin in left_out.items():
+            if not asked.holds(*place):
+                yield replace(
+                    make_risk(f"{item.id} {audience}", RiskKind.SECRET_SHOWN, [place]),
+                    item=item.id,
+                    source=f"Left out for {origin.audience.label} in {names[origin.document]}",
+                    about=(LEFT_OUT,),
+                )
+
+
+def _ask_about_speech(
+    reading: Reading, marks: Sequence[Proposal], requester: Audience, register: Register
+) -> list[Risk]:
+    """Return the sentences that report what anybody but the requester said."""
+    speakers = compute_once(reported, reading, tuple(marks), register)
+    return [
+        make_risk("", RiskKind.REPORTED, [place])
+        for place, labels in speakers.items()
+        if labels - {requester.label}
+    ]
+
+
+def list_older_answers(review: Review, audience: Audience, uow: UnitOfWork) -> frozenset[str]:
+    """Return the ids of the questions about paragraphs that were answered under release 0.5.0."""
+    answered = list_answered_passages(review, audience, uow)
+    return frozenset(risk for risk in answered if not risk.startswith(ID_PREFIX))

@@ -1,0 +1,4 @@
+"""Form controls in office files, such as boxes to tick, and their answers.
+
+Start with ``activex.py``.
+"""

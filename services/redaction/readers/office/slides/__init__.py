@@ -1,0 +1,1 @@
+"""The reader of PowerPoint presentations. Start with ``presentation.py``."""

@@ -1,0 +1,4 @@
+"""The reader of Excel workbooks: sheets, rows, comments and drawings.
+
+Start with ``workbook.py``.
+"""

@@ -1,0 +1,1 @@
+"""The reader of Word documents. Start with ``document.py``."""

@@ -1,0 +1,4 @@
+"""What a typed PDF page draws besides words: strikes, underlines, ticks, fills and bar codes.
+
+Start with ``page_marks.py``.
+"""

@@ -1,0 +1,4 @@
+"""Reads a scanned page: sets it level, takes off bars and rings, and finds its tables and ticks.
+
+Start with ``page.py``.
+"""

@@ -1,0 +1,4 @@
+"""The pages and API of the integrated chronology, and of agencies' chronology files.
+
+Start with ``page.py``.
+"""

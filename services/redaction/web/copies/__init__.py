@@ -1,0 +1,4 @@
+"""The pages for a copy's preview and title, and for the schedule of an information request.
+
+Start with ``preview.py``.
+"""

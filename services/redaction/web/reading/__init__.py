@@ -1,0 +1,4 @@
+"""The page on which an officer has a document's scanned pages read again.
+
+Start with ``read_again.py``.
+"""

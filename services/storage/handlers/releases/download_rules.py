@@ -1,0 +1,70 @@
+"""Whether a release may be downloaded: its own rule, else its case's, else the default."""
+
+from __future__ import annotations
+
+from services.storage.domain.reader_records import DownloadRule
+from services.storage.domain.records import Release
+from services.storage.transparency.log import Log
+from services.storage.transparency.release_entries import log_release
+from shared.domain.copies.audience import AudienceKind
+from shared.domain.ids import new_id
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import LogEntry
+
+DEFAULTS: dict[str, bool] = {
+    AudienceKind.REVIEWER: True,
+    AudienceKind.FAMILY: True,
+    AudienceKind.PARTNER: False,
+    AudienceKind.PANEL: False,
+}
+"""By kind of audience. Programs rely on downloading a reviewer's and a relative's release."""
+_CHANGED = "release.downloads-changed"
+
+
+def allowed(release: Release, uow: UnitOfWork) -> bool:
+    """Whether its recipient may have the files."""
+    kind = release.audience.partition(":")[0]
+    of_kind = f"{release.case}/{kind}"
+    rules = {one.id: one.allowed for one in uow.find(DownloadRule, id=(release.id, of_kind))}
+    return rules.get(release.id, rules.get(of_kind, DEFAULTS.get(kind, False)))
+
+
+def of_case(case: str, uow: UnitOfWork) -> dict[str, bool]:
+    """By kind of audience, for releases without a rule of their own, also future ones."""
+    found = uow.find(DownloadRule, id=[f"{case}/{kind}" for kind in DEFAULTS])
+    return DEFAULTS | {one.id.rpartition("/")[2]: one.allowed for one in found}
+
+
+def find_exceptions(case: str, uow: UnitOfWork) -> list[tuple[Release, bool]]:
+    """Return each release whose own rule differs from its case's, with whether it allows downloads.
+
+    Closed releases are included, because their rule holds again if they are opened.
+    """
+    case_rules = of_case(case, uow)
+    releases = uow.find(Release, case=case, order_by="opened_at")
+    exceptions = []
+    for release in releases:
+        is_allowed = allowed(release, uow)
+        if is_allowed != case_rules.get(release.audience.partition(":")[0], False):
+            exceptions.append((release, is_allowed))
+    return exceptions
+
+
+def set_for_release(release_id: str, actor: str, *, allow: bool, uow: UnitOfWork, log: Log) -> None:
+    """Give one release a rule of its own; raises Invalid ``release-missing``."""
+    release = uow.get(Release, release_id)
+    _keep(DownloadRule(release.id, allow), uow)
+    log_release(release, _CHANGED, actor, {"allowed": "yes" if allow else "no"}, uow, log)
+
+
+def set_for_case(case: str, kinds: set[str], actor: str, *, uow: UnitOfWork, log: Log) -> None:
+    """Let these kinds of audience download, and no others."""
+    for kind, before in of_case(case, uow).items():
+        if before != (kind in kinds):
+            _keep(DownloadRule(f"{case}/{kind}", not before), uow)
+            facts = {"actor": actor, "audience": str(kind), "allowed": "no" if before else "yes"}
+            log.append(uow, LogEntry(new_id("log"), _CHANGED, case, facts))
+
+
+def _keep(rule: DownloadRule, uow: UnitOfWork) -> None:
+    (uow.save if uow.count(DownloadRule, id=rule.id) else uow.add)(rule)

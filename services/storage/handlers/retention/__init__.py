@@ -1,0 +1,4 @@
+"""How long a case is kept, its destruction by two people, and deleting a wrong child's file.
+
+Start with ``lifecycle.py``.
+"""

@@ -1,0 +1,4 @@
+"""Reading a release in the browser: contents, search, private notes and marked passages.
+
+Start with ``reading.py``.
+"""

@@ -1,0 +1,1 @@
+"""One service asking another over HTTP, where they run apart. Start with ``client.py``."""

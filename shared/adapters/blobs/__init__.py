@@ -1,0 +1,4 @@
+"""Where sealed bytes are stored: a folder, or an S3 store.
+
+Start with ``folder.py`` or ``s3.py``.
+"""

@@ -1,0 +1,186 @@
+"""Blob stores that can also erase: what is needed of a copy of the keyring.
+
+A folder overwrites the bytes of a file in place before it unlinks it, also those of a file that was
+replaced. A bucket overwrites the object and then removes every version of it; versions that were
+replaced go when the copies are reconciled. What a disk or a provider keeps below that (spare blocks
+of an SSD, snapshots) is out of reach: see docs/runbooks/key-rotation.md.
+"""
+
+from __future__ import annotations
+
+import os
+import secrets
+from collections.abc import Iterable, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Protocol
+
+from minio.datatypes import Object
+
+from shared.adapters.blobs.folder import FolderBlobs
+from shared.adapters.blobs.keys import check_key
+from shared.adapters.blobs.s3 import S3Blobs
+from shared.adapters.blobs.s3_client import store_errors
+from shared.domain.errors import Invalid, Unavailable
+from shared.files.durable import advice
+from shared.files.mounts import is_share_missing
+from shared.ports.blobs import Blobs
+
+_UPDATE = os.O_RDWR | os.O_NOFOLLOW | os.O_CLOEXEC
+_SUFFIX = "="
+_TEMPORARY = ".temporary"
+
+
+class ErasableBlobs(Blobs, Protocol):
+    """A blob store whose blobs can be destroyed."""
+
+    def erase(self, key: str) -> None:
+        """Destroy a blob as far as this store reaches; one that is not there is no error."""
+        ...
+
+    def erase_leftovers(self, mark: bytes) -> None:
+        """Destroy what broken writes left behind that contains ``mark``."""
+        ...
+
+    def erase_replaced(self) -> None:
+        """Destroy what was replaced and is still kept beside what took its place."""
+        ...
+
+
+class ErasableFolder(FolderBlobs):
+    """The keyring's own folder. One that belongs on a network share is away without that share."""
+
+    def __init__(self, root: Path, now: float, *, make: bool = True) -> None:
+        self._path = root
+        super().__init__(root, now, make=make)
+
+    def make(self) -> None:
+        """Make the folder a store, but never the bare mount point of a share."""
+        self._check_share()
+        super().make()
+
+    def put(self, key: str, chunks: Iterable[bytes]) -> int:
+        """As a folder of blobs, and what is replaced is overwritten."""
+        replaced = self._opened(key)
+        try:
+            size = super().put(key, chunks)
+            if replaced is not None:
+                _overwrite(replaced)
+            return size
+        finally:
+            if replaced is not None:
+                os.close(replaced)
+
+    def erase(self, key: str) -> None:
+        """Overwrite the file with random bytes, synchronise, then unlink it."""
+        found = self._opened(key)
+        if found is None:
+            return
+        try:
+            _overwrite(found)
+        finally:
+            os.close(found)
+        self.delete(key)
+
+    def erase_leftovers(self, mark: bytes) -> None:
+        """Unfinished files of a killed process hold a record, or its beginning."""
+        try:
+            for left in sorted((self._path / _TEMPORARY).iterdir()):
+                with suppress(FileNotFoundError):  # finished meanwhile
+                    _erase_if_marked(left, mark)
+        except OSError as error:
+            raise _unavailable(error) from error
+
+    def erase_replaced(self) -> None:
+        """A folder keeps nothing of the kind: ``put`` overwrites what it replaces."""
+
+    def _enter_root(self) -> int:
+        # The mark of a store is not enough: the folder below a share may once have been the mirror.
+        self._check_share()
+        return super()._enter_root()
+
+    def _check_share(self) -> None:
+        if is_share_missing(self._path):
+            raise Unavailable(
+                "blob-unavailable", "The keyring's network share is not mounted. Mount it."
+            )
+
+    def _sweep(self, now: float) -> None:
+        # A share whose server is down must not stop a start. ``away`` reports that copy.
+        with suppress(OSError):
+            super()._sweep(now)
+
+    def _opened(self, key: str) -> int | None:
+        *folders, name = check_key(key).split("/")
+        try:
+            with self._walk(folders) as folder:
+                return os.open(name + _SUFFIX, _UPDATE, dir_fd=folder)
+        except FileNotFoundError:
+            return None
+        except OSError as error:
+            raise _unavailable(error) from error
+
+
+class ErasableS3(S3Blobs):
+    """The keyring's own bucket; it must not be the one of the objects."""
+
+    def erase(self, key: str) -> None:
+        """Overwrite the object, then remove every version of it and every delete marker.
+
+        It stays in sight until only random bytes are left of it: whoever is killed on the way finds
+        it again.
+        """
+        try:
+            size = self.size(key)
+        except Invalid:
+            size = 0  # deleted, but older versions may be left
+        with store_errors():
+            if size:
+                self.put(key, [secrets.token_bytes(size)])
+                self._remove(_replaced(self._versions(key)))
+                self.delete(key)
+            self._remove(self._versions(key))
+
+    def erase_replaced(self) -> None:
+        """Remove every version but the newest of each object."""
+        with store_errors():
+            self._remove(_replaced(self._listed("")))
+
+    def erase_leftovers(self, mark: bytes) -> None:
+        """A bucket shows nothing of a write that did not end, and records are one part."""
+
+
+def _replaced(versions: Sequence[Object]) -> list[Object]:
+    """Versions behind the one that is seen; a deleted object may still be wanted, and keeps all."""
+    seen = {one.object_name for one in versions if _is_newest(one) and not one.is_delete_marker}
+    return [one for one in versions if one.object_name in seen and not _is_newest(one)]
+
+
+def _is_newest(version: Object) -> bool:
+    return version.is_latest == "true"
+
+
+def _erase_if_marked(path: Path, mark: bytes) -> None:
+    file = os.open(path, _UPDATE)
+    try:
+        if mark not in os.pread(file, 1 << 20, 0):
+            return
+        _overwrite(file)
+    finally:
+        os.close(file)
+    path.unlink()
+
+
+def _overwrite(file: int) -> None:
+    try:
+        size = os.fstat(file).st_size
+        os.pwrite(file, secrets.token_bytes(size), 0)
+        os.fsync(file)
+    except OSError as error:
+        raise _unavailable(error) from error
+
+
+def _unavailable(error: OSError) -> Unavailable:
+    return Unavailable(
+        "blob-unavailable", f"The keyring cannot be used. {advice(error)}", errno=error.errno
+    )
