@@ -46,10 +46,16 @@ _VERIFY_WITH_OCR = tuple(
     f"tests/unit/redaction/{folder}/test_{name}.py"
     for folder, names in {
         "chronology": "command",
-        "editions": "page_marks",
-        "proof": "eyes rotated_and_faint verify",
-        "service": "case_labels chronology detection editions labels linked_registers "
-        "number_editions offline_parts ordinary_names pages",
+        "editions/typeset": "page_marks",
+        "proof": "verify",
+        "proof/recognition": "eyes rotated_and_faint",
+        "service": "pages",
+        "service/chronology": "chronology",
+        "service/commands": "offline_parts",
+        "service/copies": "editions number_editions",
+        "service/detection": "detection",
+        "service/names": "case_labels labels ordinary_names",
+        "service/register": "linked_registers",
     }.items()
     for name in names.split()
 )

@@ -18,7 +18,7 @@ from services.redaction.engine.detection.ner_model import NerModel, ner_detector
 from shared.domain.errors import Invalid
 from tests.builders.detectors.detecting import detection
 
-PROJECT = Path(__file__).parents[4]
+PROJECT = Path(__file__).parents[5]
 MODEL = "dslim/bert-base-NER-uncased"
 COMMIT = "301540b48433e31000058882c971ddd7bc726547"
 ENTRIES = json.dumps(

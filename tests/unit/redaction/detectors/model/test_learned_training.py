@@ -16,7 +16,7 @@ from services.redaction.detectors.model.weights import decode
 
 pytestmark = pytest.mark.rules_alone("it runs no detection")
 
-ROOT = Path(__file__).parents[4]
+ROOT = Path(__file__).parents[5]
 TOWNS = ["Abelton", "Borwick", "Cadmoor", "Dunsley", "Elmstow", "Fernholt"]
 NOTES = "The plan was reviewed at the meeting.\nShe is a [[glass blower]] from [[Borwick]].\n"
 

@@ -22,7 +22,7 @@ from shared.crypto.merkle import (
 from shared.crypto.notes import Checkpoint, NoteVerifier, parse_note, verify_checkpoint, verify_note
 from shared.domain.errors import Corrupt
 
-FOLDER = Path(__file__).parents[2] / "vectors" / "log"
+FOLDER = Path(__file__).parents[3] / "vectors" / "log"
 
 
 def cases(name: str, kind: str, parts: int) -> Iterator[list[str]]:
