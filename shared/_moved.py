@@ -186,6 +186,7 @@ MODULES = {
         "command>merge_chronologies"
     ),
     ("services.redaction.commands", "services.redaction.commands"): ("_stop_message>stop_message"),
+    ("services.redaction.detectors", "services.redaction.detectors"): "tables>word_lists",
     ("services.redaction.detectors", "services.redaction.detectors.entities"): (
         "bodies>organisations completed>span_extension cued initials lettered linked messages "
         "name_places>name_positions name_shape persons placed>places proper "
@@ -563,7 +564,7 @@ MODULES = {
     ("services.redaction.proof", "services.redaction.proof.papers"): (
         "_paper_text>paper_text _tagged_text>tagged_text"
     ),
-    ("services.redaction.proof", "services.redaction.proof.passages"): ("case_secrets withheld"),
+    ("services.redaction.proof", "services.redaction.proof.withholding"): ("case_secrets withheld"),
     ("services.redaction.proof", "services.redaction.proof.pdfs"): (
         "cmaps content_stream outlines pdf_bytes>document pdf_fonts>fonts pdf_raw>raw "
         "pdf_values>values signature specimen structure visual"

@@ -1,4 +1,4 @@
-"""Word lists: short ones written as running text, long ones loaded from ``tables/data/*.txt``.
+"""Word lists: short ones written as running text, long ones loaded from ``word_lists/data/*.txt``.
 
 A data file opens with ``# Source:`` and ``# Licence:``. A line that begins with ``#`` is a comment,
 and ``[name]`` opens a section. A section holds words parted by white space, phrases parted by ``|``
@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from pathlib import Path
 
-DATA = Path(__file__).parent / "tables" / "data"
+DATA = Path(__file__).parent / "word_lists" / "data"
 
 
 def words(text: str) -> frozenset[str]:

@@ -29,10 +29,10 @@ from services.redaction.proof.pages.evidence import (
     read_pictures,
 )
 from services.redaction.proof.papers.paper_text import PaperText
-from services.redaction.proof.passages.case_secrets import Secrets
-from services.redaction.proof.passages.withheld import Withheld
 from services.redaction.proof.registered.kept import read_kept
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.withholding.case_secrets import Secrets
+from services.redaction.proof.withholding.withheld import Withheld
 from shared.domain.errors import Corrupt, Invalid, LockgateError
 
 _OPTIONS = frozenset({"audience", "kept", "edition", "ocr", "show", "quote", "withheld"})

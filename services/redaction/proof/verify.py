@@ -23,8 +23,6 @@ from services.redaction.proof.memo import make_key
 from services.redaction.proof.pages.evidence import Evidence
 from services.redaction.proof.pages.sharing import Account, shared_views
 from services.redaction.proof.papers.paper_text import find_difference
-from services.redaction.proof.passages.case_secrets import SecretRuns
-from services.redaction.proof.passages.withheld import Runs, Withheld
 from services.redaction.proof.pdfs.structure import edition_faults, letters
 from services.redaction.proof.recognition import model_client
 from services.redaction.proof.recognition import ocr as eyes
@@ -42,6 +40,8 @@ from services.redaction.proof.typeset.word_counts import _list_lost_words
 from services.redaction.proof.typeset.wording import list_missing
 from services.redaction.proof.views.looking import look, open_part
 from services.redaction.proof.views.parts import Found, Part, Unreadable, sniff
+from services.redaction.proof.withholding.case_secrets import SecretRuns
+from services.redaction.proof.withholding.withheld import Runs, Withheld
 
 VERIFIER = "lockgate-proof/10"
 _BEYOND_ASCII = 128

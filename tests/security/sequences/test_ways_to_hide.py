@@ -7,8 +7,8 @@ from functools import partial
 
 import pytest
 
-from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
 from services.redaction.proof.registered.search import View
+from services.redaction.proof.withholding.case_secrets import SecretRuns, Secrets
 from tests.security.sequences.notes import case, exchange
 
 __all__ = ["case", "exchange"]

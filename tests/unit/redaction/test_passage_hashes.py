@@ -9,8 +9,8 @@ from services.redaction.engine.withholding.secret_matching import (
     SecretMatcher,
     hash_wording,
 )
-from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
 from services.redaction.proof.registered.search import View
+from services.redaction.proof.withholding.case_secrets import SecretRuns, Secrets
 
 KEY = b"k" * 32
 TOLD = "Kofi told his teacher that he hides in the airing cupboard when his dad has been drinking."

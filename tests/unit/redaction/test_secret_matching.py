@@ -6,8 +6,8 @@ import pytest
 
 from services.redaction.domain.withholding.secret_records import Match, SecretKind, Wording
 from services.redaction.engine.withholding.secret_matching import FoldedText, SecretMatcher
-from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
 from services.redaction.proof.registered.search import View
+from services.redaction.proof.withholding.case_secrets import SecretRuns, Secrets
 
 TOLD = "Kofi told his teacher that he hides in the airing cupboard when his dad has been drinking."
 BEFORE, AFTER = "The term began well. " * 60, " Attendance was good throughout the year."

@@ -12,8 +12,8 @@ from services.redaction.detectors.cells.rows import get_pages, rows_of
 from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
-from services.redaction.detectors.tables.function_words import DETERMINERS
 from services.redaction.detectors.text.seams import Fit, Range, Seam, find_seams
+from services.redaction.detectors.word_lists.function_words import DETERMINERS
 from services.redaction.domain.detection.overlap import PEOPLE, READ_BY_SOME, SURE, moved, resolve
 from services.redaction.domain.ranges import merge_ranges
 from services.redaction.domain.register.entries import Register

@@ -10,12 +10,12 @@ from services.redaction.detectors.entities.names.shape import NO_NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.identifiers import labelled_values
 from services.redaction.detectors.structured.identifiers.illegible import announces_birth
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.field_names import WORD, words_of
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from shared.text.folding import fold
 

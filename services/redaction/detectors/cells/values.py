@@ -6,9 +6,9 @@ import re
 
 from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name, is_town
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.cues import RELATIONS
-from services.redaction.detectors.tables.short_surnames import SHORT_SURNAMES
-from services.redaction.detectors.tables.surname_spellings import SPELLINGS
+from services.redaction.detectors.word_lists.cues import RELATIONS
+from services.redaction.detectors.word_lists.short_surnames import SHORT_SURNAMES
+from services.redaction.detectors.word_lists.surname_spellings import SPELLINGS
 
 _SURNAMES = SHORT_SURNAMES | SPELLINGS.keys()
 _LONGEST_CODE = 16  # characters

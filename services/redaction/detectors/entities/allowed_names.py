@@ -14,8 +14,8 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.allow_list import Ranges, is_famous, is_whole_name
 from services.redaction.detectors.scoring.context import after, is_deed
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 

@@ -13,15 +13,15 @@ from itertools import takewhile
 
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.names import TITLES
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import (
+from services.redaction.detectors.word_lists import heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.function_words import (
     AUXILIARIES,
     DETERMINERS,
     ENGLISH,
     PREPOSITIONS,
 )
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
 
 _REACH = 60  # characters of a post

@@ -12,17 +12,17 @@ from itertools import pairwise
 
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.nations import (
+from services.redaction.detectors.word_lists import heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.nations import (
     COUNTRIES,
     COUNTRY_PHRASES,
     FAITHS,
     PEOPLES,
 )
-from services.redaction.detectors.tables.places import CITIES, PLACE_PHRASES, TOWNS
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists.places import CITIES, PLACE_PHRASES, TOWNS
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 
 SOLE_BODIES = words("railways fund authority association company institute academy museum")

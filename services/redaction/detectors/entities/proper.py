@@ -53,7 +53,7 @@ from services.redaction.detectors.scoring.allow_list import public_ranges
 from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.tables.nations import COUNTRIES, PEOPLES
+from services.redaction.detectors.word_lists.nations import COUNTRIES, PEOPLES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Span, stamped

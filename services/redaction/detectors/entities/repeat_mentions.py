@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator
 from services.redaction.detectors.entities.runs import LINKING, NAME, Memory
 from services.redaction.detectors.scoring.context import judge
 from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary, wordy
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.multisearch import occurrences
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.domain.spans import Category, Reason, Span
 
 _DOUBT = 0.35  # where it may be the word as well

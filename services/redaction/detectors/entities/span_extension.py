@@ -20,9 +20,9 @@ from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.detection.overlap import moved
 from services.redaction.domain.names.person_names import PARTICLES

@@ -7,9 +7,9 @@ import re
 from collections.abc import Iterator
 
 from services.redaction.detectors.entities.runs import NAME
-from services.redaction.detectors.tables import heads
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists import heads
 from services.redaction.domain.spans import Category, Reason, Span
 
 _CODES = (

@@ -36,11 +36,11 @@ from services.redaction.detectors.scoring.context import ARTICLES, before, judge
 from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.language import is_caseless
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.common_words import COMMON_WORDS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists import heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.common_words import COMMON_WORDS
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.dates.birth_dates import UNCLEAR
 from services.redaction.domain.register.entries import Register

@@ -12,8 +12,8 @@ from typing import NamedTuple
 
 from services.redaction.detectors.model.word_classes import GROUPS
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import CITIES, TOWNS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import CITIES, TOWNS
 
 # Every character belongs to some piece, so lengths give places; a piece may begin with blanks.
 # The first alternative is the commonest case of the second, and quicker.

@@ -25,7 +25,7 @@ from services.redaction.detectors.model.features import (
     of_word,
 )
 from services.redaction.detectors.scoring.vocabulary import abbreviated
-from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.wordlist import words
 from shared.domain.errors import Corrupt
 

@@ -7,8 +7,8 @@ needs not have seen each word of it.
 
 from __future__ import annotations
 
-from services.redaction.detectors.tables.heads import BODIES, OCCUPATIONS, RELATIONS
-from services.redaction.detectors.tables.nations import COUNTRIES, FAITHS, PEOPLES
+from services.redaction.detectors.word_lists.heads import BODIES, OCCUPATIONS, RELATIONS
+from services.redaction.detectors.word_lists.nations import COUNTRIES, FAITHS, PEOPLES
 from services.redaction.detectors.wordlist import words
 
 _WORK = words(

@@ -22,8 +22,8 @@ from services.redaction.detectors.ner.words import is_shouted
 from services.redaction.detectors.registered.index import initials_of
 from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.vocabulary import listed
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.domain.detection.overlap import PEOPLE, moved
 from services.redaction.domain.names.name_forms import name_form, shortens
 from services.redaction.domain.ranges import Covered

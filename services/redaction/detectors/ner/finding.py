@@ -34,11 +34,16 @@ from services.redaction.detectors.scoring.false_names import without_false_names
 from services.redaction.detectors.scoring.language import foreign_sentences
 from services.redaction.detectors.scoring.placeholders import is_optional_ending
 from services.redaction.detectors.scoring.vocabulary import abbreviated, ordinary
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import WELSH
-from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, HOME, PEOPLES
-from services.redaction.detectors.tables.places import CITIES, TOWNS
 from services.redaction.detectors.text.folding import lowered
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.function_words import WELSH
+from services.redaction.detectors.word_lists.nations import (
+    COUNTRIES,
+    COUNTRY_PHRASES,
+    HOME,
+    PEOPLES,
+)
+from services.redaction.detectors.word_lists.places import CITIES, TOWNS
 from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE, READ_BY_SOME
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span, made_by

@@ -33,10 +33,10 @@ from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.form_words import FORM_WORDS
-from services.redaction.detectors.tables.heads import FIELDS, PLAIN
 from services.redaction.detectors.text.gaps import Gap, Gaps
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.form_words import FORM_WORDS
+from services.redaction.detectors.word_lists.heads import FIELDS, PLAIN
 from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE, moved
 from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.ranges import Covered

@@ -13,9 +13,9 @@ from services.redaction.detectors.ner.words import (
     is_role,
 )
 from services.redaction.detectors.scoring.vocabulary import listed
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import ENGLISH
-from services.redaction.detectors.tables.places import TOWNS
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.function_words import ENGLISH
+from services.redaction.detectors.word_lists.places import TOWNS
 from shared.text.folding import fold_word
 
 _MODAL = frozenset(("will", "may"))  # given names, but not with a small letter among capitals

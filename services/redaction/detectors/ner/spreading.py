@@ -36,9 +36,9 @@ from services.redaction.detectors.structured.identifiers.same_numbers import (
     find_numbers,
     list_forms,
 )
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.function_words import DETERMINERS, PRONOUNS
 from services.redaction.detectors.text.folding import lowered
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.function_words import DETERMINERS, PRONOUNS
 from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.names.name_forms import name_form
 from services.redaction.domain.ranges import Covered

@@ -27,8 +27,8 @@ from services.redaction.detectors.ner.words import (
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.places import TOWNS
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.places import TOWNS
 from services.redaction.domain.detection.overlap import DROP_BELOW, LISTED, PEOPLE
 from services.redaction.domain.spans import Category, Span
 from shared.text.folding import fold_word

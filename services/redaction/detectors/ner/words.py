@@ -21,21 +21,21 @@ from services.redaction.detectors.scoring.known_names import (
 from services.redaction.detectors.scoring.known_names import is_town as is_town  # noqa: PLC0414
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import PLURAL_TITLES, ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.dictionary import load_words
-from services.redaction.detectors.tables.function_words import (
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.dictionary import load_words
+from services.redaction.detectors.word_lists.function_words import (
     AUXILIARIES,
     ENGLISH,
     FULL_VERBS,
     PREPOSITIONS,
 )
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.public_names import PUBLIC
-from services.redaction.detectors.tables.record_words import RECORD_WORDS
-from services.redaction.detectors.tables.trade_names import MEDICINES, TRADE
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.public_names import PUBLIC
+from services.redaction.detectors.word_lists.record_words import RECORD_WORDS
+from services.redaction.detectors.word_lists.trade_names import MEDICINES, TRADE
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 
 _ROLES = TITLES | cues.RELATIONS
 _EVERYDAY = _ROLES | ENGLISH | WORD_NAMES

@@ -19,7 +19,7 @@ from services.redaction.detectors.people.name_fields import (
 )
 from services.redaction.detectors.registered.name_fit import split_name
 from services.redaction.detectors.structured.dates.nominals import NOMINAL
-from services.redaction.detectors.tables import cues, heads
+from services.redaction.detectors.word_lists import cues, heads
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.names.name_forms import NameForm
 from services.redaction.domain.names.person_labels import forms_in

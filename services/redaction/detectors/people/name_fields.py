@@ -15,7 +15,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from services.redaction.detectors.cells.headings import of_people
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.detection.overlap import PEOPLE, moved
 from services.redaction.domain.spans import Span
 

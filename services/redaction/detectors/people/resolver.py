@@ -16,7 +16,7 @@ from services.redaction.detectors.ner.words import is_given_name
 from services.redaction.detectors.people.everybody import Everybody
 from services.redaction.detectors.people.mentions import Mention
 from services.redaction.detectors.registered.name_fit import Fit, Person
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.names.person_names import list_pieces
 
 _RECENT = 3  # sentences

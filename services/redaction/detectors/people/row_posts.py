@@ -18,7 +18,7 @@ from services.redaction.detectors.entities.posts import (
     _read_post,
     find_role,
 )
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.reading.model import Block
 from services.redaction.domain.recipients.policy import is_numbered

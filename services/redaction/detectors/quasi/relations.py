@@ -10,10 +10,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from services.redaction.detectors.tables import cues
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import by_word, leading
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 

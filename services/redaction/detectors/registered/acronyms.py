@@ -13,7 +13,7 @@ from collections.abc import Container, Iterable, Iterator
 from services.redaction.detectors.registered.short_forms import acts
 from services.redaction.detectors.scoring.context import VERBS, after, before, is_somebody
 from services.redaction.detectors.scoring.vocabulary import abbreviated
-from services.redaction.detectors.tables.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.spans import Category, Reason, Span
 

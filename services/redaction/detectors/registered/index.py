@@ -13,8 +13,8 @@ from services.redaction.detectors.registered.short_forms import clips, ends
 from services.redaction.detectors.registered.variants import SHORT_NAME, FormKind, forms_of
 from services.redaction.detectors.scoring.names import parse_name
 from services.redaction.detectors.scoring.vocabulary import ordinary, wordy
-from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.folding import squash
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.register.entries import Entry, EntryKind
 

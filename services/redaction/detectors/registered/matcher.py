@@ -43,12 +43,12 @@ from services.redaction.detectors.scoring.compounds import in_file_name, made_in
 from services.redaction.detectors.scoring.function_names import is_function_word
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, wordy
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
 from services.redaction.detectors.text.windows import places
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register.entries import EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span

@@ -15,9 +15,9 @@ from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import is_when
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.names.person_names import PARTICLES
 from shared.text.date_names import month_number

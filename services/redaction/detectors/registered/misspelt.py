@@ -19,9 +19,9 @@ from services.redaction.detectors.registered.short_forms import acts, cued
 from services.redaction.detectors.registered.variants import FormKind
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.phonetics import LOOKS_LIKE, blurred, blurs, shape, sounded
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 
 Owners = dict[int, FormKind]
 Found = TypeVar("Found")

@@ -14,13 +14,13 @@ from services.redaction.detectors.registered.naming import NAME
 from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.form_words import FORM_WORDS
-from services.redaction.detectors.tables.function_words import ENGLISH
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.heads import FIELDS
-from services.redaction.detectors.tables.word_names import CARRY_ON, WORD_NAMES
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.form_words import FORM_WORDS
+from services.redaction.detectors.word_lists.function_words import ENGLISH
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.heads import FIELDS
+from services.redaction.detectors.word_lists.word_names import CARRY_ON, WORD_NAMES
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.spans import Span
 

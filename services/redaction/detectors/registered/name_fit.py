@@ -10,8 +10,8 @@ from typing import NamedTuple
 from rapidfuzz.distance import OSA
 
 from services.redaction.detectors.scoring.names import parse_name, parts
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.names.labels import without_number
 from services.redaction.domain.names.name_forms import NameForm, shortens
 from services.redaction.domain.names.person_names import join_like, list_pieces, tidy_mention

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from services.redaction.detectors.registered.mentions import PERSONAL, Hit
 from services.redaction.detectors.registered.name_fit import describe_entry, split_name
 from services.redaction.detectors.registered.variants import FormKind
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.register.entries import Entry, EntryKind
 from services.redaction.domain.register.roles import is_professional
 from services.redaction.domain.spans import Category, Reason, Span

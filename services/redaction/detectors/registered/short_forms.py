@@ -6,8 +6,8 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from services.redaction.detectors.tables import cues
 from services.redaction.detectors.text.windows import places
+from services.redaction.detectors.word_lists import cues
 from services.redaction.detectors.wordlist import words
 
 _SHORTEST = 3

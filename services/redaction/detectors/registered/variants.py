@@ -16,8 +16,8 @@ from typing import NamedTuple
 from services.redaction.detectors.registered.other_scripts import list_chinese_forms
 from services.redaction.detectors.scoring import names as nm
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists import heads
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.names.person_names import PersonName
 from services.redaction.domain.register.entries import Entry, EntryKind

@@ -18,16 +18,16 @@ from types import MappingProxyType
 from services.redaction.detectors.scoring.case_citations import authorities
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.helplines import PRINTED
-from services.redaction.detectors.tables.household_names import HOUSEHOLD
-from services.redaction.detectors.tables.public_names import PUBLIC, THINKERS
-from services.redaction.detectors.tables.trade_names import TRADE
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import once
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.helplines import PRINTED
+from services.redaction.detectors.word_lists.household_names import HOUSEHOLD
+from services.redaction.detectors.word_lists.public_names import PUBLIC, THINKERS
+from services.redaction.detectors.word_lists.trade_names import TRADE
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 
 # What a test, a sign or a disease is called after is a word of the trade and nobody here.

@@ -17,12 +17,12 @@ from typing import NamedTuple
 
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.nations import COUNTRIES, COUNTRY_PHRASES, PEOPLES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.windows import once, places
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.nations import COUNTRIES, COUNTRY_PHRASES, PEOPLES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 
 _REPORT = r" (?:\[(?:18|19|20)\d\d\](?: \d{1,2})?(?: [A-Z][A-Za-z]{0,5}){1,2}|\((?:18|19|20)\d\d\)(?: \d{1,2})? (?:[EW]HRR|F[LC]R|WLR|QB|AC|All ER|Cr App R|BMLR|LGR|HLR)) \d+(?: \([A-Za-z]+\))?"
 _NUMBERS = r"nos?\. \d{1,6}/\d\d(?:(?:,| and|, and) (?:no\. )?\d{1,6}/\d\d)*"

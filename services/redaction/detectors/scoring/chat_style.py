@@ -11,9 +11,9 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, DONE, LEADS, QUALITIES
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_uses import AFTER, DEEDS, DONE, LEADS, QUALITIES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.register.kinship import select_kin
 from shared.text.date_names import SHORT_MONTH

@@ -12,12 +12,12 @@ from services.redaction.detectors.scoring.lowercase import SPOKE_TO, small_name
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS, never_name
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.function_words import MODALS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.word_uses import AFTER
 from services.redaction.detectors.text.windows import places
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.function_words import MODALS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.word_uses import AFTER
 from services.redaction.detectors.wordlist import words
 
 VERBS = cues.SPEECH | words(

@@ -15,11 +15,11 @@ from services.redaction.detectors.scoring.function_names import is_function_word
 from services.redaction.detectors.scoring.language import WORD, foreign_sentences
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import POLITE_YOU, WELSH
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import SURNAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.function_words import POLITE_YOU, WELSH
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import SURNAMES, WORD_NAMES
 from services.redaction.domain.detection.overlap import PEOPLE, moved
 from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.spans import Category, Reason, Span

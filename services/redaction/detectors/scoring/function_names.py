@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring import context
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.function_words import (
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.function_words import (
     ADVERBS,
     AUXILIARIES,
     DETERMINERS,

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.domain.spans import Category, Span
 
 # Not news, decisions or reports, which may be of one case; not a council's or a trust's own host.

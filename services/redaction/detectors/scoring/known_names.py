@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from services.redaction.detectors.scoring.vocabulary import surname_word
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import CITIES, TOWNS
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import CITIES, TOWNS
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 
 
 def is_listed_name(low: str) -> bool:

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from enum import Enum, auto
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.function_words import ENGLISH, ONLY_WELSH, WELSH
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.function_words import ENGLISH, ONLY_WELSH, WELSH
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from shared.text.folding import fold
 from shared.text.sentences import Layout, split_sentences
 

@@ -12,8 +12,8 @@ import re
 from services.redaction.detectors.scoring.chat_style import addressed, apart, is_word, unkempt
 from services.redaction.detectors.scoring.never_names import never_name
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, SETS
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.word_uses import AFTER, DEEDS, SETS
 from services.redaction.detectors.wordlist import words
 
 DOUBTFUL = 0.45

@@ -11,8 +11,8 @@ import re
 from services.redaction.detectors.scoring.context import VERBS, after, before, is_deed
 from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.function_words import AUXILIARIES, ENGLISH, FULL_VERBS
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.function_words import AUXILIARIES, ENGLISH, FULL_VERBS
 
 # The lists of surnames hold "Was" and "Has" too. "Am", "Be", "Do" and "Made" do begin names.
 _HELPING_VERBS = AUXILIARIES - FULL_VERBS - {"am", "be"}

@@ -7,8 +7,8 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.surname_spellings import SPELLINGS
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.surname_spellings import SPELLINGS
 from services.redaction.domain.names.person_names import NAMES_TOO, PARTICLES, PersonName, read_name
 from shared.text.folding import fold
 

@@ -5,10 +5,10 @@ from __future__ import annotations
 import re
 
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.field_names import words_of
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.domain.spans import Span
 
 _OPENS = re.compile(r"(?:\{\{|<<|\u00ab=|\$\{) ?\Z")

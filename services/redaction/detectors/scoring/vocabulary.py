@@ -5,20 +5,20 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.common_words import COMMON_WORDS
-from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
-from services.redaction.detectors.tables.form_words import FORM_WORDS
-from services.redaction.detectors.tables.formal_words import FORMAL_WORDS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.hurried_words import HURRIED_WORDS
-from services.redaction.detectors.tables.kin_words import KIN_WORDS
-from services.redaction.detectors.tables.record_words import RECORD_WORDS
-from services.redaction.detectors.tables.things import THINGS
-from services.redaction.detectors.tables.trade_names import MEDICINES
-from services.redaction.detectors.tables.word_names import CARRY_ON, SURNAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.common_words import COMMON_WORDS
+from services.redaction.detectors.word_lists.everyday_words import EVERYDAY_WORDS
+from services.redaction.detectors.word_lists.form_words import FORM_WORDS
+from services.redaction.detectors.word_lists.formal_words import FORMAL_WORDS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.hurried_words import HURRIED_WORDS
+from services.redaction.detectors.word_lists.kin_words import KIN_WORDS
+from services.redaction.detectors.word_lists.record_words import RECORD_WORDS
+from services.redaction.detectors.word_lists.things import THINGS
+from services.redaction.detectors.word_lists.trade_names import MEDICINES
+from services.redaction.detectors.word_lists.word_names import CARRY_ON, SURNAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from shared.text.date_names import LOWER_MONTHS
 

@@ -16,8 +16,8 @@ from itertools import pairwise
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary
 from services.redaction.detectors.structured.ocr_repair_dates import redated
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.windows import from_mixed, once
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.wordlist import words
 from shared.text.date_names import SHORT_MONTH
 from shared.text.identifiers import in_postcode_area

@@ -13,7 +13,7 @@ from enum import IntEnum
 from itertools import chain, pairwise, product
 from typing import NamedTuple
 
-from services.redaction.detectors.tables.function_words import AUXILIARIES, PREPOSITIONS
+from services.redaction.detectors.word_lists.function_words import AUXILIARIES, PREPOSITIONS
 from services.redaction.domain.reading.model import Block, Page
 from shared.text.sentences import ends_sentence
 from shared.text.words import WORD

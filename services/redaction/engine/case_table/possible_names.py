@@ -21,10 +21,10 @@ from services.redaction.detectors.ner.words import (
 )
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.dictionary import load_words
-from services.redaction.detectors.tables.function_words import ADVERBS, ENGLISH, OPENERS
-from services.redaction.detectors.tables.word_names import CARRY_ON
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.dictionary import load_words
+from services.redaction.detectors.word_lists.function_words import ADVERBS, ENGLISH, OPENERS
+from services.redaction.detectors.word_lists.word_names import CARRY_ON
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.reader_headings import list_reader_headings

@@ -75,9 +75,9 @@ from services.redaction.engine.proving.shown_pages import ShownPages, show_page
 from services.redaction.engine.proving.verifier_requests import SECONDS, ask_verifier
 from services.redaction.engine.proving.witness import WITNESS_BYTES as WITNESS_BYTES  # noqa: PLC0414
 from services.redaction.engine.proving.witness import Witness as Witness  # noqa: PLC0414
-from services.redaction.proof.passages.case_secrets import Secrets
-from services.redaction.proof.passages.withheld import Withheld
 from services.redaction.proof.report import FileReport, Finding, Report
+from services.redaction.proof.withholding.case_secrets import Secrets
+from services.redaction.proof.withholding.withheld import Withheld
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.system.heap import give_back

@@ -29,7 +29,7 @@ from services.redaction.detectors.registered.matcher import REGISTERED
 from services.redaction.detectors.registered.name_fit import Fit, Person, describe_entry
 from services.redaction.detectors.registered.naming import is_shared_name
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.names import person_labels
 from services.redaction.domain.names.labels import Labeller, without_number

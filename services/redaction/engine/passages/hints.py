@@ -10,7 +10,7 @@ import re
 from collections.abc import Iterator, Sequence
 from enum import StrEnum
 
-from services.redaction.detectors.tables import topics
+from services.redaction.detectors.word_lists import topics
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import span_of
 from services.redaction.domain.names.labels import Labeller

@@ -9,7 +9,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 from services.redaction.detectors.registered.name_fit import describe_entry
-from services.redaction.detectors.tables import cues, heads, topics
+from services.redaction.detectors.word_lists import cues, heads, topics
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.register.entries import EntryKind, Register

@@ -13,9 +13,9 @@ import re
 from bisect import bisect_left
 from collections.abc import Sequence
 
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.common_words import COMMON_WORDS
-from services.redaction.detectors.tables.kin_words import KIN_WORDS
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.common_words import COMMON_WORDS
+from services.redaction.detectors.word_lists.kin_words import KIN_WORDS
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.register.entries import Register

@@ -20,10 +20,10 @@ import ahocorasick
 from rapidfuzz import fuzz
 from rapidfuzz.distance import Levenshtein
 
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.common_words import COMMON_WORDS
-from services.redaction.detectors.tables.everyday_words import EVERYDAY_WORDS
-from services.redaction.detectors.tables.function_words import ENGLISH
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.common_words import COMMON_WORDS
+from services.redaction.detectors.word_lists.everyday_words import EVERYDAY_WORDS
+from services.redaction.detectors.word_lists.function_words import ENGLISH
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.withholding.secret_records import (
     Match,

@@ -44,7 +44,7 @@ from services.redaction.handlers.documents.reviews import name_documents
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.withholding.case_secrets import describe_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
-from services.redaction.proof.passages.case_secrets import Secrets
+from services.redaction.proof.withholding.case_secrets import Secrets
 from shared.domain.copies.audience import Audience, name_audiences
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault

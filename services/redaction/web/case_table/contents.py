@@ -11,7 +11,7 @@ from typing import Any
 
 from PIL import Image
 
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.case_table.rows import Row, RowState, Section
 from services.redaction.domain.case_table.terms import Marks, Owner
 from services.redaction.domain.detection.overlap import PEOPLE

@@ -13,12 +13,12 @@ from services.redaction.domain.register.entries import Entry, EntryKind, Registe
 from services.redaction.editions.pages.page_edition import build_page_edition
 from services.redaction.editions.typeset.text_edition import build_text_edition
 from services.redaction.engine.detection.verifier_matches import DETECT
-from services.redaction.proof.passages.withheld import Runs, Withheld
 from services.redaction.proof.pdfs.document import pdf_bytes
 from services.redaction.proof.registered.needles import derive
 from services.redaction.proof.registered.register import Value, Values
 from services.redaction.proof.registered.search import search
 from services.redaction.proof.views.pdf_pages import page_texts
+from services.redaction.proof.withholding.withheld import Runs, Withheld
 from shared.pdf import typesetting
 from shared.pdf.glyphs import drawable
 from shared.reader import program

@@ -19,17 +19,17 @@ from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.name_starts import is_called_by_kin, is_only_a_verb
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.nations import COUNTRIES, FAITHS, HOME_PEOPLES, PEOPLES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.record_words import RECORD_WORDS
-from services.redaction.detectors.tables.things import THINGS
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.nations import COUNTRIES, FAITHS, HOME_PEOPLES, PEOPLES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.record_words import RECORD_WORDS
+from services.redaction.detectors.word_lists.things import THINGS
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 

@@ -13,12 +13,12 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import ACRONYMS, VERBS
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS as EVERY_ACRONYM
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.windows import places
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS as EVERY_ACRONYM
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -14,9 +14,9 @@ from itertools import chain
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import before, opens_sentence
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS
 from services.redaction.detectors.text.multisearch import occurrences
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import SHORT_MONTH

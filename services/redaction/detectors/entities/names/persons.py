@@ -23,12 +23,12 @@ from services.redaction.detectors.scoring.vocabulary import (
     ordinary,
     spare_name,
 )
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.nations import FAITHS, HOME, HOME_PEOPLES, PEOPLES
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.nations import FAITHS, HOME, HOME_PEOPLES, PEOPLES
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.names.person_names import PARTICLES
 from services.redaction.domain.spans import Category

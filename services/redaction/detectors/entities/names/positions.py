@@ -29,11 +29,11 @@ from services.redaction.detectors.scoring import context
 from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, abbreviated, ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -17,12 +17,12 @@ from services.redaction.detectors.scoring.allow_list import Ranges
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.never_names import WEEKDAYS
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.things import THINGS
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.things import THINGS
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.detection.overlap import DROP_BELOW, moved
 from services.redaction.domain.names.person_names import PARTICLES

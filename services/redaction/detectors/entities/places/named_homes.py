@@ -9,7 +9,7 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.model.word_classes import AGENCY_WORDS
 from services.redaction.detectors.scoring.context import before
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.spans import Category, Reason, Span

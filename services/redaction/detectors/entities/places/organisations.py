@@ -17,15 +17,15 @@ from services.redaction.detectors.entities.runs import (
 )
 from services.redaction.detectors.scoring.names import TITLES
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, listed, ordinary
-from services.redaction.detectors.tables import heads
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.care_words import CARE_WORDS
-from services.redaction.detectors.tables.function_words import MODALS, OPENERS
-from services.redaction.detectors.tables.nations import PEOPLES
-from services.redaction.detectors.tables.places import TOWNS
-from services.redaction.detectors.tables.record_words import RECORD_WORDS
-from services.redaction.detectors.tables.things import THINGS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists import heads
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.care_words import CARE_WORDS
+from services.redaction.detectors.word_lists.function_words import MODALS, OPENERS
+from services.redaction.detectors.word_lists.nations import PEOPLES
+from services.redaction.detectors.word_lists.places import TOWNS
+from services.redaction.detectors.word_lists.record_words import RECORD_WORDS
+from services.redaction.detectors.word_lists.things import THINGS
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category
 

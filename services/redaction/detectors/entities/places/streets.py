@@ -9,9 +9,9 @@ from collections.abc import Iterator
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import heads
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists import heads
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -10,9 +10,11 @@ from services.redaction.detectors.entities.prefilter import PHRASE_STARTS
 from services.redaction.detectors.entities.runs import NAME, Run, Token, is_word_name
 from services.redaction.detectors.scoring.context import VERBS
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.hospitals import LETTERS, NAMES
-from services.redaction.detectors.tables.nations import (
+from services.redaction.detectors.text.folding import lowered
+from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.hospitals import LETTERS, NAMES
+from services.redaction.detectors.word_lists.nations import (
     COUNTRIES,
     COUNTRY_PHRASES,
     FAITHS,
@@ -20,10 +22,13 @@ from services.redaction.detectors.tables.nations import (
     HOME_PEOPLES,
     PEOPLES,
 )
-from services.redaction.detectors.tables.places import CITIES, PLACE_PHRASES, PLAIN_PLACES, TOWNS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
-from services.redaction.detectors.text.folding import lowered
-from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists.places import (
+    CITIES,
+    PLACE_PHRASES,
+    PLAIN_PLACES,
+    TOWNS,
+)
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

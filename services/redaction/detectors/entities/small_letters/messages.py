@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

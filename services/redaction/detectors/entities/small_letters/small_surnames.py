@@ -9,11 +9,11 @@ from services.redaction.detectors.entities.runs import NAME
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import after, used_as_word
 from services.redaction.detectors.scoring.vocabulary import ordinary, surname_word
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.function_words import WELSH
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import FORENAMES
-from services.redaction.detectors.tables.word_uses import AFTER
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.function_words import WELSH
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import FORENAMES
+from services.redaction.detectors.word_lists.word_uses import AFTER
 from services.redaction.domain.detection.overlap import DROP_BELOW, PEOPLE, moved
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -9,15 +9,15 @@ from collections.abc import Container, Iterable, Iterator
 from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.context import OWNS, VERBS
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary, surname_word
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.nations import FAITHS, HOME_PEOPLES, PEOPLES
-from services.redaction.detectors.tables.places import CITIES, TOWNS
-from services.redaction.detectors.tables.word_names import WORD_NAMES
-from services.redaction.detectors.tables.word_uses import AFTER, DEEDS, DONE
 from services.redaction.detectors.text.multisearch import occurrences
 from services.redaction.detectors.text.windows import places
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.nations import FAITHS, HOME_PEOPLES, PEOPLES
+from services.redaction.detectors.word_lists.places import CITIES, TOWNS
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists.word_uses import AFTER, DEEDS, DONE
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -14,12 +14,12 @@ from services.redaction.detectors.entities.runs import LINKING, NAME
 from services.redaction.detectors.scoring.chat_style import unkempt
 from services.redaction.detectors.scoring.context import judge
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import FORENAMES, WORD_NAMES
-from services.redaction.detectors.tables.word_uses import DEEDS, DONE
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import FORENAMES, WORD_NAMES
+from services.redaction.detectors.word_lists.word_uses import DEEDS, DONE
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span
 

@@ -6,10 +6,10 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator
 
-from services.redaction.detectors.tables import cues
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first
+from services.redaction.detectors.word_lists import cues
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.numbers import ONES, TEENS, TENS
 

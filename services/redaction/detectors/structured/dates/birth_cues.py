@@ -11,8 +11,8 @@ import re
 from enum import Enum, auto
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
-from services.redaction.detectors.tables import cues, heads
-from services.redaction.detectors.tables.function_words import (
+from services.redaction.detectors.word_lists import cues, heads
+from services.redaction.detectors.word_lists.function_words import (
     ADVERBS,
     AUXILIARIES,
     DETERMINERS,
@@ -20,8 +20,8 @@ from services.redaction.detectors.tables.function_words import (
     PREPOSITIONS,
     PRONOUNS,
 )
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import WORD_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import WORD_NAMES
 from services.redaction.detectors.wordlist import WordFile
 from shared.text.date_lists import find_dates, parse_date
 from shared.text.sentences import Layout, find_sentence, split_sentences

@@ -15,9 +15,9 @@ from collections.abc import Iterator
 from datetime import date
 from typing import Any, NamedTuple
 
-from services.redaction.detectors.tables.date_words import ACTS
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.windows import from_first, once
+from services.redaction.detectors.word_lists.date_words import ACTS
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.dates.birth_dates import list_days
 from shared.text.date_lists import find_dates, parse_date

@@ -36,10 +36,10 @@ from services.redaction.detectors.structured.dates.derived_birth_dates import re
 from services.redaction.detectors.structured.dates.plain_facts import is_nobodys_age
 from services.redaction.detectors.structured.ocr_repair import mended
 from services.redaction.detectors.structured.ocr_repair_dates import unread_births
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text import windows
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.spoken_numbers import spoken_days
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.dates.birth_dates import (
     BIRTH,
     BIRTHDAY,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.spans import Category, Span
 
 NOMINAL = re.compile(r"([A-Z'-]{2,})/([A-Z-]{2,})/([0-3]\d[01]\d(?:19|20)\d\d)")

@@ -13,8 +13,8 @@ from services.redaction.detectors.scoring.context import BEFORE_PERSON, VERBS
 from services.redaction.detectors.scoring.function_names import FUNCTION_WORDS
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.identifiers.labelled_values import is_counted
-from services.redaction.detectors.tables.function_words import ENGLISH, PREPOSITIONS
 from services.redaction.detectors.text.windows import automaton
+from services.redaction.detectors.word_lists.function_words import ENGLISH, PREPOSITIONS
 from services.redaction.detectors.wordlist import words
 from services.redaction.domain.spans import Category, Reason, Span, made_by
 from shared.text.date_names import SHORT_MONTH

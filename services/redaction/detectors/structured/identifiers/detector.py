@@ -29,9 +29,9 @@ from services.redaction.detectors.structured.identifiers.telephones import (
     find_telephones_abroad,
 )
 from services.redaction.detectors.structured.ocr_repair import mended
-from services.redaction.detectors.tables.helplines import HELPLINES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.rescan import again
+from services.redaction.detectors.word_lists.helplines import HELPLINES
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import MONTHS, SHORT_MONTHS

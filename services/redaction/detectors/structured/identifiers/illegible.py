@@ -14,11 +14,11 @@ from typing import NamedTuple
 
 from services.redaction.detectors.scoring.vocabulary import ordinary
 from services.redaction.detectors.structured.identifiers.labelled_values import RULES
-from services.redaction.detectors.tables.acronyms import ACRONYMS
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
 from services.redaction.detectors.text.folding import lowered
 from services.redaction.detectors.text.keyword_index import standing, watch
 from services.redaction.detectors.text.phonetics import LOOKS_LIKE
+from services.redaction.detectors.word_lists.acronyms import ACRONYMS
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.domain.detection.overlap import DROP_BELOW
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span

@@ -9,7 +9,7 @@ from enum import StrEnum
 from functools import cached_property, partial
 from typing import NamedTuple
 
-from services.redaction.detectors.tables import topics
+from services.redaction.detectors.word_lists import topics
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.passages.record_passages import PassageKind, RecordPassage
 from services.redaction.domain.passages.secret_part import list_secret_ranges

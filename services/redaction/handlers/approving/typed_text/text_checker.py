@@ -26,8 +26,8 @@ from services.redaction.handlers.documents.register.stored_register import (
     open_register,
 )
 from services.redaction.handlers.rules.reconciling import open_rules
-from services.redaction.proof.passages.withheld import Withheld
 from services.redaction.proof.report import Report
+from services.redaction.proof.withholding.withheld import Withheld
 from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Unavailable

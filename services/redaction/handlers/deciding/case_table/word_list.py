@@ -9,8 +9,8 @@ from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
-from services.redaction.detectors.tables.given_names import GIVEN_NAMES
-from services.redaction.detectors.tables.word_names import FORENAMES
+from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
+from services.redaction.detectors.word_lists.word_names import FORENAMES
 from services.redaction.domain.case_table.rows import Row
 from services.redaction.domain.case_table.terms import IN_PLACE, MarkKey
 from services.redaction.domain.detection.found_names import (

@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.copies.boxes import is_handwritten
 from services.redaction.domain.dates.birth_dates import QUESTIONS, is_confirmed
 from services.redaction.domain.marks.decisions import in_doubt

@@ -10,7 +10,7 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 
-from services.redaction.detectors.tables.nicknames import NICKNAMES
+from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.names.person_labels import forms_in, suggest_people
 from services.redaction.domain.names.strangers import Named, Stranger, is_stranger, strangers

@@ -9,7 +9,7 @@ from collections.abc import Collection
 from dataclasses import replace
 
 from services.redaction.detectors.registered.matcher import REGISTERED
-from services.redaction.detectors.tables.cues import TITLES
+from services.redaction.detectors.word_lists.cues import TITLES
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.register.kinship import select_kin

@@ -13,7 +13,7 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from services.redaction.cache import MINUTE, Cache
-from services.redaction.detectors.tables.cues import TITLES
+from services.redaction.detectors.word_lists.cues import TITLES
 from services.redaction.domain.case_table.hidden_words import (
     HiddenWords,
     RowName,

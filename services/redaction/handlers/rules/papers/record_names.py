@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from services.redaction.detectors.tables.cues import TITLES
+from services.redaction.detectors.word_lists.cues import TITLES
 from services.redaction.domain.detection.found_names import derive_key
 from services.redaction.domain.records import UNDER_REVIEW, Review
 from services.redaction.domain.register.generic_words import GENERIC

@@ -7,7 +7,7 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.reading.reader_notes import blank_pictures
 from services.redaction.domain.records import Item, Proposal

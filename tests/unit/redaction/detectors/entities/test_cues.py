@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from services.redaction.detectors.entities.names.lettered import lone_letters
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from tests.builders.detectors.case_register import EMPTY
 from tests.builders.detectors.detecting import detect
 

@@ -15,8 +15,8 @@ from services.redaction.domain.reading.serialising import from_bytes, to_bytes
 from services.redaction.editions.apply import Piece
 from services.redaction.editions.papers.labels import write_labels
 from services.redaction.editions.papers.paper_edition import list_left_out
-from services.redaction.proof.passages.case_secrets import SecretRuns, Secrets
 from services.redaction.proof.registered.search import View
+from services.redaction.proof.withholding.case_secrets import SecretRuns, Secrets
 from shared.ports.source import BytesSource
 from shared.reader.released import released_screen
 from tests.build_once import SANDBOX

@@ -20,8 +20,8 @@ from services.redaction.editions.papers import outline as paper_outline
 from services.redaction.editions.papers import paper_edition
 from services.redaction.engine.copies import pipeline
 from services.redaction.engine.proving.paper_wording import list_wording
-from services.redaction.proof.passages.withheld import Withheld
 from services.redaction.proof.verify import verify_files
+from services.redaction.proof.withholding.withheld import Withheld
 from shared.domain.copies.audience import Audience
 from tests.builders import word_report
 from tests.builders.editions.papers import PAPER, list_pages, read, save

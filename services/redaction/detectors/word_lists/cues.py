@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from services.redaction.detectors.tables import heads
+from services.redaction.detectors.word_lists import heads
 from services.redaction.detectors.wordlist import WordFile
 from services.redaction.domain.names.titles import select_titles
 from services.redaction.domain.register.kinship import select_kin

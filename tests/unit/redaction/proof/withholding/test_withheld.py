@@ -9,9 +9,9 @@ from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import TO_THE_END, WITHHELD
 from services.redaction.engine.copies import pipeline
-from services.redaction.proof.passages.withheld import Runs, Withheld
 from services.redaction.proof.registered.search import View
 from services.redaction.proof.views.looking import look
+from services.redaction.proof.withholding.withheld import Runs, Withheld
 from shared.domain.copies.audience import Audience
 from tests.builders.redaction.room import paragraphs
 

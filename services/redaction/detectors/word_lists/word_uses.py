@@ -1,6 +1,6 @@
 """Names that are words: what each is as a word, and the company it keeps as one."""
 
-from services.redaction.detectors.tables.word_sayings import SAYINGS
+from services.redaction.detectors.word_lists.word_sayings import SAYINGS
 from services.redaction.detectors.wordlist import WordFile
 
 _FILE = WordFile("word_uses")

@@ -1,6 +1,6 @@
 """Given names in use in the United Kingdom, of many origins, in lower case and without accents."""
 
-from services.redaction.detectors.tables.more_given_names import MORE_GIVEN_NAMES
+from services.redaction.detectors.word_lists.more_given_names import MORE_GIVEN_NAMES
 from services.redaction.detectors.wordlist import WordFile
 
 _FILE = WordFile("given_names")

@@ -16,8 +16,8 @@ from functools import cached_property
 
 from services.redaction.proof.fold import plain, spaced
 from services.redaction.proof.papers.paper_text import PaperText
-from services.redaction.proof.passages.case_secrets import Secrets
 from services.redaction.proof.registered.search import View
+from services.redaction.proof.withholding.case_secrets import Secrets
 
 RUN = 4
 _PAGE = re.compile(r"\d{1,3}")

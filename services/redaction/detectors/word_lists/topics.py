@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from services.redaction.detectors.tables import cues
+from services.redaction.detectors.word_lists import cues
 from services.redaction.detectors.wordlist import WordFile
 
 _TOPICS = WordFile("topics")
