@@ -122,6 +122,9 @@ def test_an_old_module_is_the_new_one_and_not_a_copy():
         "from services.redaction.proof.shapes import *; grown, above",
         "import services.redaction.detectors as d; d.roster.REGISTERED",
         "import shared.web.again",
+        "from services.redaction.domain.register import *; Register, load_register",
+        "from services.redaction.domain import passages; passages.Passage",
+        "import services.redaction.detectors.tables.cues",
     ],
 )
 def test_an_old_name_is_the_first_thing_that_a_program_imports(program):
