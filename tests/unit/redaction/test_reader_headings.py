@@ -5,13 +5,12 @@ from __future__ import annotations
 import re
 from dataclasses import replace
 
-from tests.builders.detectors.word_lists import reading_of
-
 from services.redaction.domain.reading.model import BlockKind, Reading
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Category, Reason, Span
 from services.redaction.engine.detection.past_notes import detect_past_notes
 from services.redaction.engine.names.case_names import find_case_mentions
+from tests.builders.detectors.tables import reading_of
 
 
 def make_mail(*parts) -> Reading:

@@ -1,11 +1,11 @@
 """Tables reach detection as cells: headings speak for their own column and are nobody."""
 
 import pytest
-from tests.builders.detectors.word_lists import shown
 
 from services.redaction.domain.reading.model import BlockKind
 from tests.builders.detectors.case_register import CASE, EMPTY
 from tests.builders.detectors.detecting import detection
+from tests.builders.detectors.tables import shown
 
 BORN = "[date of birth: March 2016]"
 

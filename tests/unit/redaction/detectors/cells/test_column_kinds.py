@@ -1,10 +1,10 @@
 """A column or field has one kind, from its heading and its values together."""
 
 import pytest
-from tests.builders.detectors.word_lists import reading_of, shown
 
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.domain.reading.model import BlockKind
+from tests.builders.detectors.tables import reading_of, shown
 from tests.builders.detectors.written_model import PERSON, find
 
 

@@ -1,7 +1,6 @@
 """What the judge may set aside. This one rejects every word, unless a test gives it a score."""
 
 import pytest
-from tests.builders.detectors.word_lists import reading_of
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.cells.rows import with_cells
@@ -9,6 +8,7 @@ from services.redaction.detectors.ner.scores import Scores
 from services.redaction.domain.detection.overlap import resolve
 from services.redaction.domain.register.entries import Entry, EntryKind, Register
 from services.redaction.domain.spans import Category, Reason, Span
+from tests.builders.detectors.tables import reading_of
 from tests.builders.detectors.written_model import PERSON, find, judge_by
 
 pytestmark = pytest.mark.rules_alone

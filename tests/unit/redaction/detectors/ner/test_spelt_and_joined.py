@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from tests.builders.detectors.word_lists import reading_of
 
 from services.redaction.domain.names.name_forms import name_form
 from services.redaction.domain.spans import Category
 from services.redaction.engine.names.case_names import find_case_mentions, list_open_words
 from tests.builders.detectors.case_register import CASE, EMPTY, at, category, covered, found
 from tests.builders.detectors.detecting import detect
+from tests.builders.detectors.tables import reading_of
 
 
 @pytest.mark.parametrize(
