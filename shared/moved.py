@@ -3,6 +3,9 @@
 An old module name gives the very module that has the new one. An old name in a module is looked
 up when it is first asked for, so it costs nothing to those who use the new one. A package that has
 taken a module's name gives that module's names in the same way.
+
+The tables are ``moved_modules`` and ``moved_names``. Code that is kept only for such programs is in
+the packages called ``earlier_programs``.
 """
 
 from __future__ import annotations
@@ -14,15 +17,18 @@ from importlib.machinery import ModuleSpec, PathFinder
 from types import ModuleType
 from typing import Any
 
-from shared import _moved
+from shared import moved_modules
+from shared.moved_names import NAMES
 
 MODULES = {
     f"{old}.{one.partition('>')[0]}": f"{new}.{one.rpartition('>')[2]}"
-    for (old, new), modules in _moved.MODULES.items()
+    for (old, new), modules in moved_modules.MODULES.items()
     for one in modules.split()
 }
 """The next name of each module that moved."""
-_FORWARDING = frozenset((*(old for old, _ in _moved.MODULES), *_moved.NAMES, *_moved.PACKAGES))
+_FORWARDING = frozenset(
+    (*(old for old, _ in moved_modules.MODULES), *NAMES, *moved_modules.PACKAGES)
+)
 """The modules and packages of today that answer to old names."""
 
 
@@ -59,7 +65,7 @@ def _forward(module: ModuleType, names: Mapping[str, str]) -> None:
 
 def _find_former_module(package: ModuleType, name: str) -> ModuleType | None:
     """Return the module that had this package's name, unless ``name`` is the package's own."""
-    former = _moved.PACKAGES.get(package.__name__)
+    former = moved_modules.PACKAGES.get(package.__name__)
     if former is None or (name.startswith("__") and name != "__all__"):
         return None
     # Python asks for the attribute before it imports a module of the package. Loading the former
@@ -90,7 +96,7 @@ class _Forwarding:
 
     def exec_module(self, module: ModuleType) -> None:
         self._loader.exec_module(module)
-        _forward(module, _moved.NAMES.get(module.__name__, {}))
+        _forward(module, NAMES.get(module.__name__, {}))
 
 
 class _Finder:

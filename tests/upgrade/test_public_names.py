@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from shared import _moved, moved
+from shared import moved, moved_names
 from shared.adapters.sandbox.process import ProcessSandbox
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
@@ -110,7 +110,7 @@ def test_an_old_module_is_the_new_one_and_not_a_copy():
     for old in sorted(released):
         assert importlib.import_module(old) is importlib.import_module(moved.present_name(old))
     assert set(moved.MODULES) <= released
-    assert all(moved.present_name(one) == one for one in _moved.NAMES)
+    assert all(moved.present_name(one) == one for one in moved_names.NAMES)
 
 
 @pytest.mark.parametrize(

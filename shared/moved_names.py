@@ -1,0 +1,402 @@
+"""The table of names that a module had in a release, and no longer has. ``shared.moved`` reads it.
+
+Every process loads it as it starts, so it holds only strings and imports nothing.
+"""
+
+# A module, by its name of today: {a name that it had: where that is now}. The place is written
+# "module:name", or just "name" if it was only renamed. Modules are in alphabetical order.
+# Some names were never the module's own: it imported them, and so ``import *`` gave them too.
+NAMES = {
+    "services.commands.backup.restoring": {
+        "check_ready": "services.hosting.restore_marker:check_ready",
+    },
+    "services.intake.domain.decision.decisions": {
+        "missing_seats": "services.intake._released:missing_seats",
+    },
+    "services.intake.handlers.register_people": {
+        "labels_of": "services.intake.register_labels:labels_of",
+    },
+    "services.intake.review.handlers.family.taking_part": {
+        "on_release_recalled": "services.intake._released:on_release_recalled",
+    },
+    "services.intake.review.handlers.information_requests.answers": {
+        "FOI_EXEMPTIONS": (
+            "services.intake.review.handlers.information_requests.refusal_notices:FOI_EXEMPTIONS"
+        ),
+    },
+    "services.intake.review.handlers.messages.answers": {
+        "on_answer_checked": "services.intake.review.handlers.checked_texts:on_answer_checked",
+        "on_people_listed": "services.intake.review.handlers.checked_texts:on_people_listed",
+        "on_secrets_changed": "services.intake.review.handlers.checked_texts:on_secrets_changed",
+    },
+    "services.notification.web.pack_pages": {
+        "of_case": "get_case_target",
+    },
+    "services.redaction.chronology.when": {
+        "LEAP_YEAR": "shared.text.dates:LEAP_YEAR",
+        "MONTHS": "shared.text.date_names:LOWER_MONTHS",
+        "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
+        "full_year": "shared.text.dates:full_year",
+        "month_number": "shared.text.date_names:month_number",
+        "strip_remarks": "services.redaction._released:strip_remarks",
+        "unicodedata": "shared.text.dates:unicodedata",
+    },
+    "services.redaction.detectors": {
+        "DEFAULT": "services.redaction.detectors.base:DEFAULT",
+        "Detector": "services.redaction.detectors.base:Detector",
+        "detect": "services.redaction.detectors.base:detect",
+        "spans_to_json": "services.redaction.detectors.base:spans_to_json",
+    },
+    "services.redaction.detectors.ner.words": {
+        "WORD": "shared.text.words:LETTER_WORD",
+        "fold_word": "shared.text.folding:fold_word",
+    },
+    "services.redaction.detectors.registered.name_ends": {
+        "cut_at_line_ends": "services.redaction._released:cut_at_line_ends",
+    },
+    "services.redaction.detectors.structured.dates.date_parser": {
+        "SPELLED": "shared.text.numbers:ORDINAL",
+    },
+    "services.redaction.detectors.structured.identifiers.labelled_values": {
+        "C": "Category",
+    },
+    "services.redaction.detectors.structured.identifiers.shapes": {
+        "C": "Category",
+        "in_postcode_area": "shared.text.identifiers:in_postcode_area",
+    },
+    "services.redaction.detectors.text.folding": {
+        "Folded": "shared.text.folding:Folded",
+    },
+    "services.redaction.domain.case_table.terms": {
+        "make_named_term": "services.redaction._released:make_named_term",
+        "normal": "services.redaction.domain.names.labels:normal",
+    },
+    "services.redaction.domain.copies.comparison": {
+        "merged": "merge_ranges",
+    },
+    "services.redaction.domain.dates.parsing": {
+        "MONTHS": "shared.text.date_names:LOWER_MONTHS",
+        "ORDINAL_WORDS": "shared.text.numbers:ORDINAL_WORDS",
+        "PartialDate": "shared.text.dates:PartialDate",
+        "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
+        "full_year": "shared.text.dates:full_year",
+        "month_number": "shared.text.date_names:month_number",
+        "parse_date": "shared.text.date_lists:parse_date",
+    },
+    "services.redaction.domain.marks.decisions": {
+        "Covered": "services.redaction.domain.ranges:Covered",
+        "bisect_left": "bisect:bisect_left",
+        "bisect_right": "bisect:bisect_right",
+        "whole_words": "services.redaction._released:whole_words",
+    },
+    "services.redaction.domain.papers.date_marks": {
+        "is_kept_by_rule": "services.redaction.domain.marks.decisions:is_kept_by_rule",
+    },
+    "services.redaction.domain.reading.reader_notes": {
+        "find_notes": "services.redaction._released:find_notes",
+        "strip_notes": "services.redaction._released:strip_notes",
+    },
+    "services.redaction.domain.recipients.policy": {
+        "age_band": "services.redaction.domain.dates.age_labels:age_band",
+        "days_from": "services.redaction.domain.dates.date_labels:days_from",
+        "month_and_year": "services.redaction.domain.dates.date_labels:month_and_year",
+        "read_dates": "shared.text.date_lists:read_dates",
+        "replace": "dataclasses:replace",
+    },
+    "services.redaction.domain.records": {
+        "RECORDS": "services.redaction.domain.schema:RECORDS",
+    },
+    "services.redaction.editions.pages.drawing.chips": {
+        "SHORTER": "services.redaction._released:SHORTER",
+        "clipped": "services.redaction._released:clipped",
+        "initials": "services.redaction._released:initials",
+        "shorten": "services.redaction._released:shorten",
+    },
+    "services.redaction.editions.pages.drawing.pixels": {
+        "DARK_GROUND": "services.redaction.imaging.pixels:DARK_GROUND",
+        "above": "services.redaction.imaging.pixels:above",
+        "below": "services.redaction.imaging.pixels:below",
+        "closed": "services.redaction.imaging.pixels:closed",
+        "dark_on_light": "services.redaction.imaging.pixels:dark_on_light",
+        "ground_of": "services.redaction.imaging.pixels:ground_of",
+        "grown": "services.redaction.imaging.pixels:grown",
+        "ink": "services.redaction.imaging.pixels:ink",
+        "opened": "services.redaction.imaging.pixels:opened",
+        "shades_around": "services.redaction.imaging.pixels:shades_around",
+    },
+    "services.redaction.editions.pages.painted.strips": {
+        "SHORTER": "services.redaction._released:SHORTER",
+        "clipped": "services.redaction._released:clipped",
+        "initials": "services.redaction._released:initials",
+        "shorten": "services.redaction._released:shorten",
+    },
+    "services.redaction.editions.typeset.fixed_width.finding": {
+        "Cells": "services.redaction._released:Cells",
+        "list_tables": "services.redaction._released:list_tables",
+    },
+    "services.redaction.engine.copies.page_cache": {
+        "share_page_cache": "services.redaction._released:share_page_cache",
+    },
+    "services.redaction.engine.passages.reported_speech": {
+        "split_sentences": "services.redaction._released:split_block",
+    },
+    "services.redaction.engine.recipients.paragraphs": {
+        "judge_paragraphs": "services.redaction._released:judge_paragraphs",
+    },
+    "services.redaction.engine.withholding.secret_matching": {
+        "join_wrapped_lines": "services.redaction._released:join_wrapped_lines",
+        "list_sentences": "shared.text.sentences:split_sentences",
+    },
+    "services.redaction.handlers.approving.board.work_queue": {
+        "progress_of": "services.redaction._released:progress_of",
+    },
+    "services.redaction.handlers.approving.second_reading": {
+        "remembered": "services.redaction._released:remembered",
+    },
+    "services.redaction.handlers.building.editions": {
+        "case_labels": "services.redaction._released:case_labels",
+        "current_items": "services.redaction.handlers.documents.reviews:current_items",
+    },
+    "services.redaction.handlers.deciding.copies.file_titles": {
+        "choose_title": "services.redaction._released:choose_title",
+    },
+    "services.redaction.handlers.deciding.marks.case_decisions": {
+        "WORDS": "services.redaction.handlers.rules.older_decisions:WORDS",
+        "remember": "services.redaction._released:remember",
+        "remember_words": "services.redaction._released:remember_words",
+        "selected_words": "services.redaction._released:selected_words",
+    },
+    "services.redaction.handlers.deciding.marks.proposals": {
+        "decide_label": "services.redaction._released:decide_label",
+        "decide_value": "services.redaction._released:decide_value",
+    },
+    "services.redaction.handlers.deciding.marks.term_decisions": {
+        "AudienceKind": "shared.domain.copies.audience:AudienceKind",
+        "Edition": "services.redaction.domain.records:Edition",
+        "LIVE": "services.redaction.handlers.documents.copies.withdrawals:LIVE",
+        "end_outdated_keeps": (
+            "services.redaction.handlers.rules.case_table.following:end_outdated_keeps"
+        ),
+        "follow_decisions": "services.redaction.handlers.released:follow_decisions",
+        "follow_if_undecided": "services.redaction.handlers.released:follow_if_undecided",
+        "has_decisions": "services.redaction.handlers.released:has_decisions",
+        "list_kept_marks": "services.redaction.handlers.rules.case_rules:list_kept_marks",
+        "load_decisions": "services.redaction.handlers.rules.case_table.word_rules:load_decisions",
+        "withdraw_for_approval": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
+        ),
+        "withdraw_unasked": "services.redaction._released:withdraw_unasked",
+    },
+    "services.redaction.handlers.deciding.withholding.passages": {
+        "Edition": "services.redaction.domain.records:Edition",
+        "LIVE": "services.redaction.handlers.documents.copies.withdrawals:LIVE",
+        "announce_wanted": (
+            "services.redaction.handlers.documents.copies.withdrawals:announce_wanted"
+        ),
+        "carried_passages": (
+            "services.redaction.handlers.reading.versions.carried_passages:carried_passages"
+        ),
+        "withdraw_edition": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_edition"
+        ),
+        "withdraw_for_approval": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
+        ),
+        "withheld_from": "services.redaction.handlers.documents.withheld_passages:withheld_from",
+        "withheld_hash": "services.redaction.handlers.documents.withheld_passages:withheld_hash",
+    },
+    "services.redaction.handlers.documents.copies.withdrawals": {
+        "Audience": "shared.domain.copies.audience:Audience",
+        "AudienceKind": "shared.domain.copies.audience:AudienceKind",
+        "Category": "services.redaction.domain.spans:Category",
+        "DateStyle": "services.redaction.domain.register.entries:DateStyle",
+        "Item": "services.redaction.domain.records:Item",
+        "Proposal": "services.redaction.domain.records:Proposal",
+        "ProposalState": "services.redaction.domain.records:ProposalState",
+        "apply_to_file": (
+            "services.redaction.handlers.documents.recipients.record_dates:apply_to_file"
+        ),
+        "cache": "functools:cache",
+        "date_style": "services.redaction.domain.recipients.policy:date_style",
+        "follow_entry": "services.redaction.domain.copies.boxes:follow_entry",
+        "no_longer_kept": "services.redaction.domain.recipients.policy:no_longer_kept",
+        "outdates_dates": "services.redaction.domain.recipients.policy:outdates_dates",
+        "partial": "functools:partial",
+        "showing_more": "services.redaction._released:showing_more",
+        "withdraw_for_approval": "services.redaction._released:withdraw_for_approval",
+        "withdraw_outdated": "services.redaction._released:withdraw_outdated",
+    },
+    "services.redaction.handlers.documents.reviews": {
+        "Event": "shared.contracts.envelope:Event",
+        "ReviewState": "services.redaction.domain.records:ReviewState",
+        "announce_names": "services.redaction.handlers.rules.found_names:announce_names",
+        "on_document_replaced": (
+            "services.redaction.handlers.reading.versions.ended_versions:on_document_replaced"
+        ),
+        "on_document_withdrawn": (
+            "services.redaction.handlers.reading.versions.ended_versions:on_document_withdrawn"
+        ),
+        "on_membership_granted": (
+            "services.redaction.handlers.approving.board.waiting_work:on_membership_granted"
+        ),
+        "reopen_twins": "services.redaction.handlers.rules.repeats.checked_pages:reopen_twins",
+        "replace": "dataclasses:replace",
+        "supersede": "services.redaction.handlers.reading.versions.ended_versions:supersede",
+        "withdraw_editions": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_editions"
+        ),
+    },
+    "services.redaction.handlers.reading.outdated_copies": {
+        "Audience": "shared.domain.copies.audience:Audience",
+        "Proposal": "services.redaction.domain.records:Proposal",
+        "ProposalState": "services.redaction.domain.records:ProposalState",
+        "concerns": "services.redaction.domain.withholding.withheld:concerns",
+        "shows_unexplained_value": (
+            "services.redaction.handlers.documents.second_reading.kept_values:shows_unexplained_value"
+        ),
+        "withdraw_for_approval": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
+        ),
+        "withdraw_showing_more": "services.redaction.handlers.released:withdraw_showing_more",
+    },
+    "services.redaction.handlers.reading.register.registers": {
+        "labelled_otherwise": "services.redaction._released:labelled_otherwise",
+        "linked_part": "services.redaction.handlers.documents.register.stored_register:linked_part",
+        "shared_files": "services.redaction._released:shared_files",
+        "withdraw_for_approval": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
+        ),
+        "withdraw_outdated": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_outdated"
+        ),
+    },
+    "services.redaction.handlers.rules.case_table.taken_words": {
+        "load_taken": "services.redaction.handlers.released:load_taken",
+    },
+    "services.redaction.handlers.rules.copies.closing": {
+        "close_copies": "services.redaction._released:close_copies",
+    },
+    "services.redaction.handlers.rules.found_names": {
+        "Any": "typing:Any",
+        "Iterator": "collections.abc:Iterator",
+        "announce_reopened": "services.redaction.handlers.released:announce_reopened",
+    },
+    "services.redaction.handlers.rules.names.search": {
+        "Corrupt": "shared.domain.errors:Corrupt",
+        "Iterator": "collections.abc:Iterator",
+        "contextmanager": "contextlib:contextmanager",
+        "fold_word": "services.redaction.detectors.ner.words:fold_word",
+        "ignore_destroyed_key": "shared.sealed.sealed_text:ignore_destroyed_key",
+        "itemgetter": "operator:itemgetter",
+        "on_names_changed": "services.redaction.handlers.released:on_names_changed",
+        "spread_and_follow": "services.redaction.handlers.released:spread_and_follow",
+        "spread_names": "services.redaction.handlers.released:spread_names",
+    },
+    "services.redaction.handlers.rules.role_changes": {
+        "note_roles": "services.redaction.handlers.released:note_roles",
+    },
+    "services.redaction.handlers.rules.withholding.case_secrets": {
+        "SEARCHER": "services.redaction.handlers.documents.case_files:SEARCHER",
+        "find_in_typed_text": "services.redaction.handlers.released:find_in_typed_text",
+        "json": "services.redaction.handlers.rules.withholding.sealed_passages:json",
+        "open_noted_text": "services.redaction.handlers.documents.case_files:open_noted_text",
+        "open_secret_finder": "services.redaction.handlers.released:open_secret_finder",
+        "refuse_secret_labels": (
+            "services.redaction.handlers.deciding.names.typed_labels:refuse_secret_labels"
+        ),
+        "seal_wordings": "services.redaction.handlers.released:seal_wordings",
+    },
+    "services.redaction.handlers.rules.withholding.secret_origins": {
+        "Item": "services.redaction.domain.records:Item",
+        "ReviewState": "services.redaction.domain.records:ReviewState",
+        "list_secrets": "services.redaction.handlers.released:list_secrets",
+    },
+    "services.redaction.handlers.rules.withholding.secret_search": {
+        "Audience": "shared.domain.copies.audience:Audience",
+        "Edition": "services.redaction.domain.records:Edition",
+        "LIVE": "services.redaction.handlers.documents.copies.withdrawals:LIVE",
+        "apply_secrets": "services.redaction.handlers.released:apply_secrets",
+        "concerns": "services.redaction.domain.withholding.withheld:concerns",
+        "find_files": "services.redaction.handlers.documents.case_files:find_files",
+        "is_as_approved": (
+            "services.redaction.handlers.documents.second_reading.decision_hashes:is_as_approved"
+        ),
+        "list_files": "services.redaction.handlers.documents.case_files:list_files",
+        "on_secrets_changed": "services.redaction.handlers.released:on_secrets_changed",
+        "withdraw_for_approval": (
+            "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
+        ),
+    },
+    "services.redaction.proof.recognition.morphology": {
+        "Blot": "Component",
+        "blots": "connected_components",
+        "filled": "closing",
+        "grown": "dilate",
+        "solid": "opening",
+        "worn": "erode",
+    },
+    "services.redaction.proof.recognition.rotated_and_faint": {
+        "cuts_astray": "services.redaction._released:cuts_astray",
+    },
+    "services.redaction.readers.office.cell_formats.cell_values": {
+        "plain_number": "services.redaction._released:plain_number",
+    },
+    "services.redaction.readers.office.spreadsheets.parts": {
+        "merged_down": "services.redaction._released:merged_down",
+    },
+    "services.redaction.readers.office.word.body": {
+        "DRAWING": "shared.office.word_text:DRAWING",
+    },
+    "services.redaction.readers.office.word.document": {
+        "chart_texts": "services.redaction.readers.office.charts:chart_texts",
+    },
+    "services.redaction.readers.recognition.scans.page": {
+        "read_scan": "services.redaction._released:read_scan",
+    },
+    "services.redaction.readers.recognition.turned_words": {
+        "with_turned": "services.redaction._released:with_turned",
+    },
+    "services.redaction.web.named": {
+        "meant_for": "services.redaction._released:meant_for",
+    },
+    "services.redaction.web.second_reading.release": {
+        "list_by_paragraph": "services.redaction._released:list_by_paragraph",
+    },
+    "services.storage.domain.search": {
+        "folded": "shared.text.folding:fold_case",
+    },
+    "services.storage.handlers.reader.edition_titles": {
+        "copy_title": "services.storage._released:copy_title",
+    },
+    "services.storage.handlers.reader.reading": {
+        "advocates": "services.storage.handlers:advocates",
+        "readable_item": "services.storage._released:readable_item",
+    },
+    "services.storage.handlers.releases.lifecycle": {
+        "advocates": "services.storage.handlers:advocates",
+        "recall_all": "services.storage.transparency.release_entries:recall_all",
+    },
+    "shared.pdf.typesetting": {
+        "fonts": "bundled_fonts",
+    },
+    "shared.ports.retry": {
+        "RACES": "COMMIT_RACES",
+        "lasting": "commit_with_retry",
+    },
+    "shared.ports.unit_of_work": {
+        "RACES": "shared.ports.retry:DEFAULT_RACES",
+        "after_races": "shared.ports.retry:retry_transaction",
+    },
+    "shared.text.identifiers": {
+        "asn": "passes_asn_check",
+        "cro": "passes_cro_check",
+        "digits": "_keep_digits",
+        "iban": "passes_iban_check",
+        "luhn": "passes_luhn_check",
+        "nhs": "passes_nhs_check",
+        "nino": "passes_nino_check",
+        "pnc": "passes_pnc_check",
+        "uln": "passes_uln_check",
+        "upn": "passes_upn_check",
+    },
+}
