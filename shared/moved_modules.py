@@ -36,7 +36,7 @@ MODULES = {
         "_building>building _command>command _going_back>going_back _progress>progress "
         "_releases>releases _replacing>replacing"
     ),
-    ("services.intake", "services.intake"): ("figures>metrics"),
+    ("services.intake", "services.intake"): ("_released>earlier_programs figures>metrics"),
     ("services.intake", "services.intake.views"): ("own_requests"),
     ("services.intake.api", "services.intake.api"): ("_client_description>client_description"),
     ("services.intake.api", "services.intake.review.api"): ("cases decisions"),
@@ -176,7 +176,9 @@ MODULES = {
         "api case_pack desk notice_files pack_pages pages"
     ),
     ("services.notification.web", "services.notification.web"): ("_correspondence>correspondence"),
-    ("services.redaction", "services.redaction"): ("_cache>cache figures>metrics"),
+    ("services.redaction", "services.redaction"): (
+        "_cache>cache _released>earlier_programs figures>metrics"
+    ),
     ("services.redaction", "services.redaction.commands"): ("offline>redact"),
     ("services.redaction", "services.redaction.engine"): (
         "detection disputed>verifier_matches ner_model pipeline register_import reported_speech "
@@ -382,6 +384,7 @@ MODULES = {
     ("services.redaction.engine", "services.redaction.engine.withholding"): (
         "_passage_hashes>passage_hashes retellings secret_matching"
     ),
+    ("services.redaction.handlers", "services.redaction.earlier_programs"): ("released>case_rules"),
     ("services.redaction.handlers", "services.redaction.handlers.approving"): (
         "answer_texts approvals authorship clearance deadlines decision_hashes decision_texts "
         "outdated second_reading secret_questions text_checker title_checker withdrawals "
@@ -449,6 +452,9 @@ MODULES = {
         "chronology_checks>checks chronology_copies>copies chronology_files>files "
         "chronology_filters>filters chronology_marks>marks chronology_views>views"
     ),
+    ("services.redaction.handlers.deciding", "services.redaction.earlier_programs"): (
+        "case_decisions"
+    ),
     ("services.redaction.handlers.deciding", "services.redaction.handlers.approving"): (
         "differences"
     ),
@@ -459,7 +465,7 @@ MODULES = {
         "file_titles own_titles"
     ),
     ("services.redaction.handlers.deciding", "services.redaction.handlers.deciding.marks"): (
-        "_columns>columns case_decisions faults page_views proposals term_decisions"
+        "_columns>columns faults page_views proposals term_decisions"
     ),
     ("services.redaction.handlers.deciding", "services.redaction.handlers.deciding.names"): (
         "relabelling renaming strangers typed_labels"
@@ -480,7 +486,9 @@ MODULES = {
         "case_secrets case_terms checked_pages role_changes secret_files secret_origins "
         "secret_search"
     ),
-    ("services.redaction.handlers.documents", "services.redaction"): ("outdated>_released"),
+    ("services.redaction.handlers.documents", "services.redaction.earlier_programs"): (
+        "outdated>outdated_copies"
+    ),
     ("services.redaction.handlers.documents", "services.redaction.handlers.documents"): (
         "_selections>selections _versions>versions"
     ),
@@ -664,6 +672,9 @@ MODULES = {
         "extraction_check font_sample ligatures pdf_clips>clips pdf_signs>signs "
         "pdf_strings>strings pdf_words>extraction rotated_text word_visibility"
     ),
+    ("services.redaction.readers.recognition", "services.redaction.earlier_programs"): (
+        "turned_words"
+    ),
     ("services.redaction.readers.recognition", "services.redaction.readers.recognition.regions"): (
         "_print_beside>print_beside codes photographed_sheets scanned_marks signature_prompts "
         "unread_regions"
@@ -721,7 +732,7 @@ MODULES = {
     ("services.redaction.web.pages", "services.redaction.web.withholding"): (
         "_case_passages>case_passages withhold"
     ),
-    ("services.storage", "services.storage"): ("figures>metrics"),
+    ("services.storage", "services.storage"): ("_released>earlier_programs figures>metrics"),
     ("services.storage", "services.storage.maintenance"): (
         "case_work jobs key_jobs resealing rotation scrubbing"
     ),

@@ -10,14 +10,23 @@ NAMES = {
     "services.commands.backup.restoring": {
         "check_ready": "services.hosting.restore_marker:check_ready",
     },
+    "services.intake.domain.deadlines.clocks": {
+        "all_clocks": "services.intake.earlier_programs.deadlines:all_clocks",
+        "c1": "services.intake.earlier_programs.deadlines:c1",
+        "c10": "services.intake.earlier_programs.deadlines:c10",
+    },
     "services.intake.domain.decision.decisions": {
-        "missing_seats": "services.intake._released:missing_seats",
+        "missing_seats": "services.intake.earlier_programs.decision:missing_seats",
+    },
+    "services.intake.earlier_programs": {
+        "missing_seats": "services.intake.earlier_programs.decision:missing_seats",
+        "on_release_recalled": "services.intake.earlier_programs.family:on_release_recalled",
     },
     "services.intake.handlers.register_people": {
         "labels_of": "services.intake.register_labels:labels_of",
     },
     "services.intake.review.handlers.family.taking_part": {
-        "on_release_recalled": "services.intake._released:on_release_recalled",
+        "on_release_recalled": "services.intake.earlier_programs.family:on_release_recalled",
     },
     "services.intake.review.handlers.information_requests.answers": {
         "FOI_EXEMPTIONS": (
@@ -32,13 +41,16 @@ NAMES = {
     "services.notification.web.pack_pages": {
         "of_case": "get_case_target",
     },
+    "services.redaction.chronology.strays": {
+        "strays": "services.redaction.earlier_programs.chronology:strays",
+    },
     "services.redaction.chronology.when": {
         "LEAP_YEAR": "shared.text.dates:LEAP_YEAR",
         "MONTHS": "shared.text.date_names:LOWER_MONTHS",
         "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
         "full_year": "shared.text.dates:full_year",
         "month_number": "shared.text.date_names:month_number",
-        "strip_remarks": "services.redaction._released:strip_remarks",
+        "strip_remarks": "services.redaction.earlier_programs.reader_notes:strip_remarks",
         "unicodedata": "shared.text.dates:unicodedata",
     },
     "services.redaction.detectors": {
@@ -52,7 +64,7 @@ NAMES = {
         "fold_word": "shared.text.folding:fold_word",
     },
     "services.redaction.detectors.registered.name_ends": {
-        "cut_at_line_ends": "services.redaction._released:cut_at_line_ends",
+        "cut_at_line_ends": "services.redaction.earlier_programs.names:cut_at_line_ends",
     },
     "services.redaction.detectors.structured.dates.date_parser": {
         "SPELLED": "shared.text.numbers:ORDINAL",
@@ -68,7 +80,7 @@ NAMES = {
         "Folded": "shared.text.folding:Folded",
     },
     "services.redaction.domain.case_table.terms": {
-        "make_named_term": "services.redaction._released:make_named_term",
+        "make_named_term": "services.redaction.earlier_programs.names:make_named_term",
         "normal": "services.redaction.domain.names.labels:normal",
     },
     "services.redaction.domain.copies.comparison": {
@@ -83,34 +95,93 @@ NAMES = {
         "month_number": "shared.text.date_names:month_number",
         "parse_date": "shared.text.date_lists:parse_date",
     },
+    "services.redaction.domain.detection.page_remarks": {
+        "REMARK": "services.redaction.earlier_programs.reader_notes:REMARK",
+    },
     "services.redaction.domain.marks.decisions": {
         "Covered": "services.redaction.domain.ranges:Covered",
         "bisect_left": "bisect:bisect_left",
         "bisect_right": "bisect:bisect_right",
-        "whole_words": "services.redaction._released:whole_words",
+        "whole_words": "services.redaction.earlier_programs.case_decisions:whole_words",
     },
     "services.redaction.domain.papers.date_marks": {
         "is_kept_by_rule": "services.redaction.domain.marks.decisions:is_kept_by_rule",
+        "start_paper_dates": "services.redaction.earlier_programs.marks:start_paper_dates",
     },
     "services.redaction.domain.reading.reader_notes": {
-        "find_notes": "services.redaction._released:find_notes",
-        "strip_notes": "services.redaction._released:strip_notes",
+        "find_notes": "services.redaction.earlier_programs.reader_notes:find_notes",
+        "strip_notes": "services.redaction.earlier_programs.reader_notes:strip_notes",
     },
     "services.redaction.domain.recipients.policy": {
         "age_band": "services.redaction.domain.dates.age_labels:age_band",
         "days_from": "services.redaction.domain.dates.date_labels:days_from",
         "month_and_year": "services.redaction.domain.dates.date_labels:month_and_year",
+        "no_longer_kept": "services.redaction.earlier_programs.outdated_copies:no_longer_kept",
         "read_dates": "shared.text.date_lists:read_dates",
         "replace": "dataclasses:replace",
     },
     "services.redaction.domain.records": {
         "RECORDS": "services.redaction.domain.schema:RECORDS",
     },
+    "services.redaction.domain.repeats.likeness": {
+        "likeness": "services.redaction.earlier_programs.repeats:likeness",
+    },
+    "services.redaction.earlier_programs": {
+        "Cells": "services.redaction.earlier_programs.fixed_width_tables:Cells",
+        "SHORTER": "services.redaction.earlier_programs.short_labels:SHORTER",
+        "SharedFile": "services.redaction.earlier_programs.outdated_copies:SharedFile",
+        "case_labels": "services.redaction.earlier_programs.names:case_labels",
+        "choose_title": "services.redaction.earlier_programs.copies:choose_title",
+        "clipped": "services.redaction.earlier_programs.short_labels:clipped",
+        "close_copies": "services.redaction.earlier_programs.outdated_copies:close_copies",
+        "cut_at_line_ends": "services.redaction.earlier_programs.names:cut_at_line_ends",
+        "cuts_astray": "services.redaction.earlier_programs.proof:cuts_astray",
+        "decide_label": "services.redaction.earlier_programs.marks:decide_label",
+        "decide_value": "services.redaction.earlier_programs.marks:decide_value",
+        "find_notes": "services.redaction.earlier_programs.reader_notes:find_notes",
+        "initials": "services.redaction.earlier_programs.short_labels:initials",
+        "join_wrapped_lines": "services.redaction.earlier_programs.passages:join_wrapped_lines",
+        "judge_paragraphs": "services.redaction.earlier_programs.passages:judge_paragraphs",
+        "labelled_otherwise": (
+            "services.redaction.earlier_programs.outdated_copies:labelled_otherwise"
+        ),
+        "list_by_paragraph": "services.redaction.earlier_programs.passages:list_by_paragraph",
+        "list_tables": "services.redaction.earlier_programs.fixed_width_tables:list_tables",
+        "make_named_term": "services.redaction.earlier_programs.names:make_named_term",
+        "meant_for": "services.redaction.earlier_programs.approving:meant_for",
+        "merged_down": "services.redaction.earlier_programs.spreadsheets:merged_down",
+        "plain_number": "services.redaction.earlier_programs.spreadsheets:plain_number",
+        "progress_of": "services.redaction.earlier_programs.approving:progress_of",
+        "read_scan": "services.redaction.earlier_programs.page_reading:read_scan",
+        "remember": "services.redaction.earlier_programs.case_decisions:remember",
+        "remember_words": "services.redaction.earlier_programs.case_decisions:remember_words",
+        "remembered": "services.redaction.earlier_programs.approving:remembered",
+        "selected_words": "services.redaction.earlier_programs.case_decisions:selected_words",
+        "share_page_cache": "services.redaction.earlier_programs.copies:share_page_cache",
+        "shared_files": "services.redaction.earlier_programs.outdated_copies:shared_files",
+        "shorten": "services.redaction.earlier_programs.short_labels:shorten",
+        "showing_more": "services.redaction.earlier_programs.outdated_copies:showing_more",
+        "split_block": "services.redaction.earlier_programs.passages:split_block",
+        "strip_notes": "services.redaction.earlier_programs.reader_notes:strip_notes",
+        "strip_remarks": "services.redaction.earlier_programs.reader_notes:strip_remarks",
+        "whole_words": "services.redaction.earlier_programs.case_decisions:whole_words",
+        "with_turned": "services.redaction.earlier_programs.turned_words:with_turned",
+        "withdraw_for_approval": (
+            "services.redaction.earlier_programs.outdated_copies:withdraw_for_approval"
+        ),
+        "withdraw_outdated": (
+            "services.redaction.earlier_programs.outdated_copies:withdraw_outdated"
+        ),
+        "withdraw_unasked": "services.redaction.earlier_programs.outdated_copies:withdraw_unasked",
+    },
+    "services.redaction.earlier_programs.case_decisions": {
+        "WORDS": "services.redaction.handlers.rules.older_decisions:WORDS",
+    },
     "services.redaction.editions.pages.drawing.chips": {
-        "SHORTER": "services.redaction._released:SHORTER",
-        "clipped": "services.redaction._released:clipped",
-        "initials": "services.redaction._released:initials",
-        "shorten": "services.redaction._released:shorten",
+        "SHORTER": "services.redaction.earlier_programs.short_labels:SHORTER",
+        "clipped": "services.redaction.earlier_programs.short_labels:clipped",
+        "initials": "services.redaction.earlier_programs.short_labels:initials",
+        "shorten": "services.redaction.earlier_programs.short_labels:shorten",
     },
     "services.redaction.editions.pages.drawing.pixels": {
         "DARK_GROUND": "services.redaction.imaging.pixels:DARK_GROUND",
@@ -120,55 +191,62 @@ NAMES = {
         "dark_on_light": "services.redaction.imaging.pixels:dark_on_light",
         "ground_of": "services.redaction.imaging.pixels:ground_of",
         "grown": "services.redaction.imaging.pixels:grown",
-        "ink": "services.redaction.imaging.pixels:ink",
+        "ink": "services.redaction.earlier_programs.drawing:ink",
         "opened": "services.redaction.imaging.pixels:opened",
         "shades_around": "services.redaction.imaging.pixels:shades_around",
     },
+    "services.redaction.editions.pages.lines.strip_places": {
+        "rise": "services.redaction.earlier_programs.drawing:rise",
+    },
     "services.redaction.editions.pages.painted.strips": {
-        "SHORTER": "services.redaction._released:SHORTER",
-        "clipped": "services.redaction._released:clipped",
-        "initials": "services.redaction._released:initials",
-        "shorten": "services.redaction._released:shorten",
+        "SHORTER": "services.redaction.earlier_programs.short_labels:SHORTER",
+        "clipped": "services.redaction.earlier_programs.short_labels:clipped",
+        "initials": "services.redaction.earlier_programs.short_labels:initials",
+        "shorten": "services.redaction.earlier_programs.short_labels:shorten",
     },
     "services.redaction.editions.typeset.fixed_width.finding": {
-        "Cells": "services.redaction._released:Cells",
-        "list_tables": "services.redaction._released:list_tables",
+        "Cells": "services.redaction.earlier_programs.fixed_width_tables:Cells",
+        "list_tables": "services.redaction.earlier_programs.fixed_width_tables:list_tables",
     },
     "services.redaction.engine.copies.page_cache": {
-        "share_page_cache": "services.redaction._released:share_page_cache",
+        "Hashable": "collections.abc:Hashable",
+        "WeakValueDictionary": "weakref:WeakValueDictionary",
+        "share_page_cache": "services.redaction.earlier_programs.copies:share_page_cache",
+    },
+    "services.redaction.engine.passages.repeated_sentences": {
+        "hash_sentences": "services.redaction.earlier_programs.repeats:hash_sentences",
     },
     "services.redaction.engine.passages.reported_speech": {
-        "split_sentences": "services.redaction._released:split_block",
+        "split_sentences": "services.redaction.earlier_programs.passages:split_block",
+    },
+    "services.redaction.engine.proving.paper_wording": {
+        "list_wording": "services.redaction.earlier_programs.proof:list_wording",
     },
     "services.redaction.engine.recipients.paragraphs": {
-        "judge_paragraphs": "services.redaction._released:judge_paragraphs",
+        "judge_paragraphs": "services.redaction.earlier_programs.passages:judge_paragraphs",
     },
     "services.redaction.engine.withholding.secret_matching": {
-        "join_wrapped_lines": "services.redaction._released:join_wrapped_lines",
+        "join_wrapped_lines": "services.redaction.earlier_programs.passages:join_wrapped_lines",
         "list_sentences": "shared.text.sentences:split_sentences",
     },
     "services.redaction.handlers.approving.board.work_queue": {
-        "progress_of": "services.redaction._released:progress_of",
+        "progress_of": "services.redaction.earlier_programs.approving:progress_of",
     },
     "services.redaction.handlers.approving.second_reading": {
-        "remembered": "services.redaction._released:remembered",
+        "remembered": "services.redaction.earlier_programs.approving:remembered",
     },
     "services.redaction.handlers.building.editions": {
-        "case_labels": "services.redaction._released:case_labels",
+        "case_labels": "services.redaction.earlier_programs.names:case_labels",
         "current_items": "services.redaction.handlers.documents.reviews:current_items",
+        "preview_file": "services.redaction.earlier_programs.copies:preview_file",
     },
     "services.redaction.handlers.deciding.copies.file_titles": {
-        "choose_title": "services.redaction._released:choose_title",
-    },
-    "services.redaction.handlers.deciding.marks.case_decisions": {
-        "WORDS": "services.redaction.handlers.rules.older_decisions:WORDS",
-        "remember": "services.redaction._released:remember",
-        "remember_words": "services.redaction._released:remember_words",
-        "selected_words": "services.redaction._released:selected_words",
+        "choose_title": "services.redaction.earlier_programs.copies:choose_title",
     },
     "services.redaction.handlers.deciding.marks.proposals": {
-        "decide_label": "services.redaction._released:decide_label",
-        "decide_value": "services.redaction._released:decide_value",
+        "decide": "services.redaction.earlier_programs.marks:decide",
+        "decide_label": "services.redaction.earlier_programs.marks:decide_label",
+        "decide_value": "services.redaction.earlier_programs.marks:decide_value",
     },
     "services.redaction.handlers.deciding.marks.term_decisions": {
         "AudienceKind": "shared.domain.copies.audience:AudienceKind",
@@ -177,15 +255,15 @@ NAMES = {
         "end_outdated_keeps": (
             "services.redaction.handlers.rules.case_table.following:end_outdated_keeps"
         ),
-        "follow_decisions": "services.redaction.handlers.released:follow_decisions",
-        "follow_if_undecided": "services.redaction.handlers.released:follow_if_undecided",
-        "has_decisions": "services.redaction.handlers.released:has_decisions",
+        "follow_decisions": "services.redaction.earlier_programs.case_rules:follow_decisions",
+        "follow_if_undecided": "services.redaction.earlier_programs.case_rules:follow_if_undecided",
+        "has_decisions": "services.redaction.earlier_programs.case_rules:has_decisions",
         "list_kept_marks": "services.redaction.handlers.rules.case_rules:list_kept_marks",
         "load_decisions": "services.redaction.handlers.rules.case_table.word_rules:load_decisions",
         "withdraw_for_approval": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
         ),
-        "withdraw_unasked": "services.redaction._released:withdraw_unasked",
+        "withdraw_unasked": "services.redaction.earlier_programs.outdated_copies:withdraw_unasked",
     },
     "services.redaction.handlers.deciding.withholding.passages": {
         "Edition": "services.redaction.domain.records:Edition",
@@ -219,12 +297,16 @@ NAMES = {
         "cache": "functools:cache",
         "date_style": "services.redaction.domain.recipients.policy:date_style",
         "follow_entry": "services.redaction.domain.copies.boxes:follow_entry",
-        "no_longer_kept": "services.redaction.domain.recipients.policy:no_longer_kept",
+        "no_longer_kept": "services.redaction.earlier_programs.outdated_copies:no_longer_kept",
         "outdates_dates": "services.redaction.domain.recipients.policy:outdates_dates",
         "partial": "functools:partial",
-        "showing_more": "services.redaction._released:showing_more",
-        "withdraw_for_approval": "services.redaction._released:withdraw_for_approval",
-        "withdraw_outdated": "services.redaction._released:withdraw_outdated",
+        "showing_more": "services.redaction.earlier_programs.outdated_copies:showing_more",
+        "withdraw_for_approval": (
+            "services.redaction.earlier_programs.outdated_copies:withdraw_for_approval"
+        ),
+        "withdraw_outdated": (
+            "services.redaction.earlier_programs.outdated_copies:withdraw_outdated"
+        ),
     },
     "services.redaction.handlers.documents.reviews": {
         "Event": "shared.contracts.envelope:Event",
@@ -257,12 +339,16 @@ NAMES = {
         "withdraw_for_approval": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
         ),
-        "withdraw_showing_more": "services.redaction.handlers.released:withdraw_showing_more",
+        "withdraw_showing_more": (
+            "services.redaction.earlier_programs.case_rules:withdraw_showing_more"
+        ),
     },
     "services.redaction.handlers.reading.register.registers": {
-        "labelled_otherwise": "services.redaction._released:labelled_otherwise",
+        "labelled_otherwise": (
+            "services.redaction.earlier_programs.outdated_copies:labelled_otherwise"
+        ),
         "linked_part": "services.redaction.handlers.documents.register.stored_register:linked_part",
-        "shared_files": "services.redaction._released:shared_files",
+        "shared_files": "services.redaction.earlier_programs.outdated_copies:shared_files",
         "withdraw_for_approval": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
         ),
@@ -271,15 +357,15 @@ NAMES = {
         ),
     },
     "services.redaction.handlers.rules.case_table.taken_words": {
-        "load_taken": "services.redaction.handlers.released:load_taken",
+        "load_taken": "services.redaction.earlier_programs.case_rules:load_taken",
     },
     "services.redaction.handlers.rules.copies.closing": {
-        "close_copies": "services.redaction._released:close_copies",
+        "close_copies": "services.redaction.earlier_programs.outdated_copies:close_copies",
     },
     "services.redaction.handlers.rules.found_names": {
         "Any": "typing:Any",
         "Iterator": "collections.abc:Iterator",
-        "announce_reopened": "services.redaction.handlers.released:announce_reopened",
+        "announce_reopened": "services.redaction.earlier_programs.case_rules:announce_reopened",
     },
     "services.redaction.handlers.rules.names.search": {
         "Corrupt": "shared.domain.errors:Corrupt",
@@ -288,44 +374,47 @@ NAMES = {
         "fold_word": "services.redaction.detectors.ner.words:fold_word",
         "ignore_destroyed_key": "shared.sealed.sealed_text:ignore_destroyed_key",
         "itemgetter": "operator:itemgetter",
-        "on_names_changed": "services.redaction.handlers.released:on_names_changed",
-        "spread_and_follow": "services.redaction.handlers.released:spread_and_follow",
-        "spread_names": "services.redaction.handlers.released:spread_names",
+        "on_names_changed": "services.redaction.earlier_programs.case_rules:on_names_changed",
+        "spread_and_follow": "services.redaction.earlier_programs.case_rules:spread_and_follow",
+        "spread_names": "services.redaction.earlier_programs.case_rules:spread_names",
     },
     "services.redaction.handlers.rules.role_changes": {
-        "note_roles": "services.redaction.handlers.released:note_roles",
+        "note_roles": "services.redaction.earlier_programs.case_rules:note_roles",
     },
     "services.redaction.handlers.rules.withholding.case_secrets": {
         "SEARCHER": "services.redaction.handlers.documents.case_files:SEARCHER",
-        "find_in_typed_text": "services.redaction.handlers.released:find_in_typed_text",
+        "find_in_typed_text": "services.redaction.earlier_programs.case_rules:find_in_typed_text",
         "json": "services.redaction.handlers.rules.withholding.sealed_passages:json",
         "open_noted_text": "services.redaction.handlers.documents.case_files:open_noted_text",
-        "open_secret_finder": "services.redaction.handlers.released:open_secret_finder",
+        "open_secret_finder": "services.redaction.earlier_programs.case_rules:open_secret_finder",
         "refuse_secret_labels": (
             "services.redaction.handlers.deciding.names.typed_labels:refuse_secret_labels"
         ),
-        "seal_wordings": "services.redaction.handlers.released:seal_wordings",
+        "seal_wordings": "services.redaction.earlier_programs.case_rules:seal_wordings",
     },
     "services.redaction.handlers.rules.withholding.secret_origins": {
         "Item": "services.redaction.domain.records:Item",
         "ReviewState": "services.redaction.domain.records:ReviewState",
-        "list_secrets": "services.redaction.handlers.released:list_secrets",
+        "list_secrets": "services.redaction.earlier_programs.case_rules:list_secrets",
     },
     "services.redaction.handlers.rules.withholding.secret_search": {
         "Audience": "shared.domain.copies.audience:Audience",
         "Edition": "services.redaction.domain.records:Edition",
         "LIVE": "services.redaction.handlers.documents.copies.withdrawals:LIVE",
-        "apply_secrets": "services.redaction.handlers.released:apply_secrets",
+        "apply_secrets": "services.redaction.earlier_programs.case_rules:apply_secrets",
         "concerns": "services.redaction.domain.withholding.withheld:concerns",
         "find_files": "services.redaction.handlers.documents.case_files:find_files",
         "is_as_approved": (
             "services.redaction.handlers.documents.second_reading.decision_hashes:is_as_approved"
         ),
         "list_files": "services.redaction.handlers.documents.case_files:list_files",
-        "on_secrets_changed": "services.redaction.handlers.released:on_secrets_changed",
+        "on_secrets_changed": "services.redaction.earlier_programs.case_rules:on_secrets_changed",
         "withdraw_for_approval": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
         ),
+    },
+    "services.redaction.imaging.pixels": {
+        "ink": "services.redaction.earlier_programs.drawing:ink",
     },
     "services.redaction.proof.recognition.morphology": {
         "Blot": "Component",
@@ -336,13 +425,16 @@ NAMES = {
         "worn": "erode",
     },
     "services.redaction.proof.recognition.rotated_and_faint": {
-        "cuts_astray": "services.redaction._released:cuts_astray",
+        "cuts_astray": "services.redaction.earlier_programs.proof:cuts_astray",
+    },
+    "services.redaction.proof.typeset.word_counts": {
+        "lacks_words": "services.redaction.earlier_programs.proof:lacks_words",
     },
     "services.redaction.readers.office.cell_formats.cell_values": {
-        "plain_number": "services.redaction._released:plain_number",
+        "plain_number": "services.redaction.earlier_programs.spreadsheets:plain_number",
     },
     "services.redaction.readers.office.spreadsheets.parts": {
-        "merged_down": "services.redaction._released:merged_down",
+        "merged_down": "services.redaction.earlier_programs.spreadsheets:merged_down",
     },
     "services.redaction.readers.office.word.body": {
         "DRAWING": "shared.office.word_text:DRAWING",
@@ -350,31 +442,51 @@ NAMES = {
     "services.redaction.readers.office.word.document": {
         "chart_texts": "services.redaction.readers.office.charts:chart_texts",
     },
-    "services.redaction.readers.recognition.scans.page": {
-        "read_scan": "services.redaction._released:read_scan",
+    "services.redaction.readers.pdfs.marks.tick_boxes": {
+        "with_ticks": "services.redaction.earlier_programs.page_reading:with_ticks",
     },
-    "services.redaction.readers.recognition.turned_words": {
-        "with_turned": "services.redaction._released:with_turned",
+    "services.redaction.readers.recognition.scans.page": {
+        "read_scan": "services.redaction.earlier_programs.page_reading:read_scan",
     },
     "services.redaction.web.named": {
-        "meant_for": "services.redaction._released:meant_for",
+        "meant_for": "services.redaction.earlier_programs.approving:meant_for",
+    },
+    "services.redaction.web.passages.paragraphs": {
+        "KEYS": "services.redaction.earlier_programs.screens:KEYS",
     },
     "services.redaction.web.second_reading.release": {
-        "list_by_paragraph": "services.redaction._released:list_by_paragraph",
+        "list_by_paragraph": "services.redaction.earlier_programs.passages:list_by_paragraph",
+    },
+    "services.redaction.web.views": {
+        "BLOCKS_AT_ONCE": "services.redaction.earlier_programs.screens:BLOCKS_AT_ONCE",
     },
     "services.storage.domain.search": {
         "folded": "shared.text.folding:fold_case",
     },
+    "services.storage.earlier_programs": {
+        "copy_title": "services.storage.earlier_programs.reader:copy_title",
+        "readable_item": "services.storage.earlier_programs.reader:readable_item",
+    },
     "services.storage.handlers.reader.edition_titles": {
-        "copy_title": "services.storage._released:copy_title",
+        "copy_title": "services.storage.earlier_programs.reader:copy_title",
     },
     "services.storage.handlers.reader.reading": {
         "advocates": "services.storage.handlers:advocates",
-        "readable_item": "services.storage._released:readable_item",
+        "readable_item": "services.storage.earlier_programs.reader:readable_item",
     },
     "services.storage.handlers.releases.lifecycle": {
         "advocates": "services.storage.handlers:advocates",
         "recall_all": "services.storage.transparency.release_entries:recall_all",
+    },
+    "shared.crypto.recipient_keys": {
+        "bare": "shared.earlier_programs.crypto:bare",
+    },
+    "shared.crypto.sealed": {
+        "read_key_id": "shared.earlier_programs.crypto:read_key_id",
+        "sealed_object_size": "shared.earlier_programs.crypto:sealed_object_size",
+    },
+    "shared.office.crossed_out": {
+        "said": "shared.earlier_programs.document_text:said",
     },
     "shared.pdf.typesetting": {
         "fonts": "bundled_fonts",
@@ -386,6 +498,9 @@ NAMES = {
     "shared.ports.unit_of_work": {
         "RACES": "shared.ports.retry:DEFAULT_RACES",
         "after_races": "shared.ports.retry:retry_transaction",
+    },
+    "shared.reader.merged_cells": {
+        "align_rows": "shared.earlier_programs.document_text:align_rows",
     },
     "shared.text.identifiers": {
         "asn": "passes_asn_check",

@@ -41,11 +41,6 @@ def protect_with_key(secret: RecipientSecret, key: bytes) -> bytes:
     return _sealed(secret, key, SHARES)
 
 
-def bare(secret: RecipientSecret) -> bytes:
-    """The file of a key without protection: whoever has the file has the key."""
-    return _layout(secret.public, NONE, secret.raw)
-
-
 def protection_of(text: bytes) -> str:
     """``none``, ``shares``, or how the passphrase is stretched; raises Corrupt as ``public_of``."""
     return _parsed(text)["protection"]

@@ -98,11 +98,6 @@ class Header:
         return parsed
 
 
-def sealed_object_size(size: int) -> int:
-    """Bytes that an object of ``size`` bytes takes when sealed."""
-    return HEADER_SIZE + stream.sealed_size(size)
-
-
 def seal_object(
     case_key: bytes, key_id: str, context: Context, chunks: Iterable[bytes]
 ) -> Iterator[bytes]:
@@ -114,11 +109,6 @@ def seal_object(
     document_key = new_key()
     header = Header(key_id, wrap(case_key, _wrap_context(key_id, context), document_key))
     return _chain(header.to_bytes(), stream.encrypt(document_key, _body_context(context), chunks))
-
-
-def read_key_id(header: bytes) -> str:
-    """Which case key opens the object whose first 168 bytes are given."""
-    return Header.parse(header).key_id
 
 
 def rewrap_header(

@@ -10,8 +10,8 @@ import re
 from collections.abc import Callable, Sequence
 from itertools import groupby
 
-from shared.office.notes import unsign_notes, write_note
-from shared.office.text_styles import LOOK_SIGNS, strike_letter, strip_styles
+from shared.office.notes import write_note
+from shared.office.text_styles import LOOK_SIGNS, strike_letter
 from shared.text.sentences import ends_sentence
 
 _ON, _OFF = "\ufdd0", "\ufdd1"  # no characters: Unicode keeps them for a program's own use
@@ -47,11 +47,6 @@ def replace_struck(text: str, write: Callable[[str], str]) -> str:
     return _STRUCK.sub(
         lambda one: write(one[1]) if one[1].strip() else one[1], text.replace(_OFF + _ON, "")
     )
-
-
-def said(text: str) -> str:
-    """The text with what is crossed out in square brackets that say so."""
-    return strip_styles(unsign_notes(note_struck(text))) if _ON in text else text
 
 
 def note_struck(text: str) -> str:

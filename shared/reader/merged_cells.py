@@ -60,11 +60,6 @@ def list_irregular(rows: Sequence[Sequence[Cell]], heading: Sequence[Cell]) -> l
     return irregular
 
 
-def align_rows(rows: Sequence[Sequence[Cell]]) -> list[tuple[str, ...]]:
-    """Return the texts of ``fill_grid``: an empty one wherever a merged cell goes on."""
-    return [tuple(slot.text for slot in row) for row in fill_grid(rows)]
-
-
 def fill_grid(rows: Sequence[Sequence[Cell]]) -> list[tuple[Slot, ...]]:
     """Return each row with a slot for every column. A cell that is alone in its row has one slot.
 

@@ -4,12 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from services.redaction.chronology.accounting import account_for
-from services.redaction.chronology.lines import Line, read_lines
+from services.redaction.chronology.lines import Line
 from services.redaction.chronology.listing import DOUBTED, find_untaken
 from services.redaction.chronology.rows import Rows
-from services.redaction.chronology.tables import Table, tables_in
-from services.redaction.domain.reading.model import Reading
 
 
 def find_stray_pages(rows: Rows, lines: Sequence[Line]) -> list[int]:
@@ -17,11 +14,3 @@ def find_stray_pages(rows: Rows, lines: Sequence[Line]) -> list[int]:
     first = min((lines[row.lines[0]].block for row in rows.rows), default=float("inf"))
     doubted = (at for at, reason in find_untaken(rows, lines).items() if reason in DOUBTED)
     return [lines[at].page for at in doubted if lines[at].block > first]
-
-
-def strays(reading: Reading, lines: Sequence[Line], taken: Sequence[Table]) -> list[int]:
-    """The same for a reading and the tables that are taken of its lines; none without pages."""
-    if not reading.pages:
-        return []
-    whole = read_lines(reading)
-    return find_stray_pages(account_for(whole, taken, tables_in(lines), paged=True), whole)

@@ -83,11 +83,6 @@ def _cut_around(
     return image.crop((left, top, max(right, left), max(bottom, top)))
 
 
-def ink(image: Image.Image, level: int) -> int | tuple[int, int, int]:
-    """A shade of grey as the picture's mode wants it."""
-    return level if image.mode == "L" else (level, level, level)
-
-
 def above(grey: Image.Image, level: float) -> Image.Image:
     """White where a grey picture is lighter than a level, black elsewhere."""
     return grey.point(lambda shade: 255 * (shade > level))

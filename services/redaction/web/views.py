@@ -15,9 +15,6 @@ from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Proposal
 from services.redaction.domain.spans import Replacement
 
-BLOCKS_AT_ONCE = 120
-"""No page of text has more blocks than this; ``domain.pagination`` divides them."""
-
 Withheld = tuple[int, int, Look]
 """The start, the end and the look of a withheld passage."""
 

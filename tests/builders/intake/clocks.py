@@ -5,10 +5,10 @@ from __future__ import annotations
 from datetime import UTC, date, datetime
 from itertools import count
 
-from services.intake.domain.deadlines.clocks import all_clocks
 from services.intake.domain.deadlines.due_dates import RuleSet
 from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.deadlines.facts import FactKind as F
+from services.intake.earlier_programs.deadlines import all_clocks
 from shared.adapters import holidays_govuk
 from shared.adapters.holidays_govuk import england_and_wales
 from tests.builders.intake.room import MANAGER

@@ -330,7 +330,6 @@ _WAITS_FOR = {
     _F.PUBLICATION_PLANNED: "a day for publication to be planned",
     _F.LCSPR_PUBLISHED: "publication",
 }
-_DEFAULT = RuleSet.FROM_NOTIFICATION
 _USUAL = LocalPractice()
 _OF_A_COMMISSION = frozenset({ClockCode.C9, ClockCode.C11, ClockCode.C16})
 _OVERSEEN = (_F.PANEL_ANSWERED, _F.NATIONAL_REVIEW, _F.REVIEWER_APPOINTED, _F.REVIEW_CHECKED)
@@ -443,19 +442,9 @@ def _breach(
     )
 
 
-def c1(times: Timeline, today: date, calendar: Calendar) -> ClockView:
-    """C1: from awareness to the serious incident notification."""
-    return reckon(ClockCode.C1, times, _DEFAULT, today, calendar)
-
-
 def c5(times: Timeline, rules: RuleSet, today: date, calendar: Calendar) -> ClockView:
     """C5: from the rule-set's start to the sending of the pack; a meeting does not stop it."""
     return reckon(ClockCode.C5, times, rules, today, calendar)
-
-
-def c10(times: Timeline, today: date, calendar: Calendar) -> ClockView:
-    """C10: from the decision to initiate a local review to its publication."""
-    return reckon(ClockCode.C10, times, _DEFAULT, today, calendar)
 
 
 def is_over(times: Timeline) -> bool:
@@ -490,17 +479,6 @@ def case_clocks(
 ) -> tuple[ClockView, ...]:
     """C1, C5 and C10 of one case as of ``today``."""
     return tuple(one for one in every_clock(facts, rules, today, calendar) if one.code in MAIN)
-
-
-def all_clocks(
-    facts: Iterable[ClockFact],
-    rules: RuleSet,
-    today: date,
-    calendar: Calendar,
-    practice: LocalPractice = _USUAL,
-) -> tuple[ClockView, ...]:
-    """The clocks that apply to one case; C6 is each request's own, C15 each breach's."""
-    return tuple(one for one in every_clock(facts, rules, today, calendar, practice) if one.applies)
 
 
 def every_clock(

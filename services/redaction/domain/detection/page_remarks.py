@@ -9,12 +9,6 @@ from services.redaction.domain.reading.model import Word
 from services.redaction.domain.reading.recognised import Range, overlaps
 from services.redaction.domain.spans import Replacement
 
-REMARK = re.compile(
-    r"\[(?:partly |an earlier word is )?"
-    r"(?:ringed|highlighted|shaded [a-z]+|comment|drawing|picture|not read)\]"
-    r"|\[(?:ringed|highlighted): [A-Za-z]+\]"
-)
-"""The wording of such notes, for programs. For where they are, ask ``reader_notes.list_notes``."""
 _COMMENT = re.compile(r"\[comment\]")
 
 

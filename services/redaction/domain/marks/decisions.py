@@ -56,7 +56,6 @@ BY_RULES = frozenset({Category.DATE, Category.AGE})
 _DOUBT_BELOW, _WEAK_BELOW = 0.6, 0.45
 _AROUND = 40
 _SPACE = re.compile(r"\s+")
-_WITHIN = re.compile(r"[^\W_]{2}")
 
 
 class _Finding(Protocol):

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from dataclasses import replace
-from datetime import date, datetime
 
 from services.redaction.domain.marks.decisions import BY_RULES, span_of
 from services.redaction.domain.marks.term_records import FOR_CASE
 from services.redaction.domain.names.labels import Labeller
-from services.redaction.domain.papers.days import gives_day
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.recipients.policy import replacements
 from services.redaction.domain.records import Proposal, ProposalState
@@ -51,24 +48,3 @@ def select_as_written(
         for change in replacements(text, spans, reader, register, Labeller())
     )
     return {mark.id for mark in dates if not changed.touches(mark.start, mark.end)}
-
-
-def start_paper_dates(
-    marks: Sequence[Proposal],
-    text: str,
-    incident: date | None,  # noqa: ARG001 - programs give it
-    at: datetime,
-    asked: Covered,
-) -> list[Proposal]:
-    """Return a paper's marks with its days open, and its other dates and its ages kept.
-
-    Those in ``asked`` are open in any case. The service itself judges every mark against the case.
-    """
-
-    def start(mark: Proposal) -> Proposal:
-        is_day = mark.category == Category.DATE and gives_day(text[mark.start : mark.end])
-        if is_day or asked.touches(mark.start, mark.end):
-            return replace(mark, state=ProposalState.OPEN, decided_at=None)
-        return replace(mark, state=ProposalState.REJECTED, decided_at=at)
-
-    return [start(mark) if is_unchosen(mark) else mark for mark in marks]

@@ -215,21 +215,6 @@ def may_stay(entry: Entry, category: Category, audience: Audience) -> bool:
     return category is Category.PERSON and not both_fathers
 
 
-def no_longer_kept(before: Register, after: Register, audience: Audience) -> set[str]:
-    """The labels of entries of which something might stay for this audience, and now must not.
-
-    An entry that is gone is among them: it may come back without being kept for anybody.
-    """
-    lost = set()
-    for entry in before.entries:
-        for category in (Category.PERSON, Category.ADDRESS):
-            if may_stay(entry, category, audience):
-                now = after.entry(entry.label)
-                if now is None or not may_stay(now, category, audience):
-                    lost.add(entry.label)
-    return lost
-
-
 def _words(entry: Entry) -> set[str]:
     return set(re.findall(r"[a-z]+", f"{entry.label} {entry.role}".lower()))
 

@@ -69,11 +69,6 @@ def _hash(key: bytes, run: str) -> int:
     return int.from_bytes(hashlib.blake2b(run.encode(), key=key, digest_size=8).digest())
 
 
-def likeness(one: bytes, two: bytes) -> float:
-    """How much of the smaller text stands in the other, 0 to 1; 0 where too little is known."""
-    return Sample(one).compare(Sample(two))
-
-
 class Sample:
     """A sketch, unpacked once to be compared with many.
 

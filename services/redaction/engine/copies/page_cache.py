@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 import threading
-from collections.abc import Callable, Hashable
-from weakref import WeakValueDictionary
+from collections.abc import Callable
 
 from services.redaction.readers.host.client import RenderedPage
 
@@ -27,6 +26,3 @@ class PageCache:
             while sum(len(one.pixels) for one in self._pages.values()) > self._most:
                 del self._pages[next(iter(self._pages))]
             return page
-
-
-_in_use: WeakValueDictionary[Hashable, PageCache] = WeakValueDictionary()

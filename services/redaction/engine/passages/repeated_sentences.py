@@ -99,11 +99,6 @@ def hash_both_ways(
     return sentences
 
 
-def hash_sentences(text: str, ranges: Iterable[Range], salt: bytes) -> set[bytes]:
-    """Return the entries of the same sentences only as they are written."""
-    return {sentence.as_written for sentence in hash_both_ways(text, ranges, salt, ())}
-
-
 def hash_openings(text: str, salt: bytes) -> bytes:
     """Return the hash of every run of words with which a repeat in a text could begin."""
     folded = [word.folded for word in _list_words(text, 0, len(text))]

@@ -28,7 +28,6 @@ from services.redaction.proof.papers.paper_text import PARAGRAPH_BREAK, Choices,
 from shared.pdf.glyphs import drawable
 
 RIGHT_TO_LEFT = re.compile("[\u0590-\u08ff\ufb1d-\ufefc]")
-_OTHER_SCRIPT = re.compile("[^\0-\u024f\u2000-\u206f]+")
 
 _MAIN_TEXT = "Main text"
 _NOTE_PARTS = frozenset(("Footnote", "Endnote"))
@@ -78,21 +77,6 @@ def _describe_paper(
 ) -> PaperText:
     """Return all that the copy must say. ``closing`` are the remarks that end it."""
     return _Describer(reading, written, paper).describe(closing)
-
-
-def list_wording(reading: Reading, written: Sequence[Replacement], paper: Paper) -> list[str]:
-    """The stretches in Latin letters that the copy must have somewhere, for ``list_missing``."""
-    shown = _cut_blocks(reading, written, _list_blocks(reading, written, paper))
-    stretches = (
-        stretch.text
-        for block in shown
-        if block.role is not Role.DESCRIPTION
-        and not RIGHT_TO_LEFT.search(reading.text, block.block.start, block.block.end)
-        for stretch in block.stretches
-        if stretch.kind != "note"
-    )
-    parts = (part for stretch in stretches for part in _OTHER_SCRIPT.split(stretch))
-    return sorted({part for part in parts if part.strip()})
 
 
 class _Describer:

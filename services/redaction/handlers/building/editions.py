@@ -478,31 +478,6 @@ def written_for(
     return pipeline.written(reading, wanted, labeller)
 
 
-def preview_file(
-    item: Item,
-    audience: Audience,
-    *,
-    units: UnitOfWorkFactory,
-    vault: Vault,
-    sandbox: Sandbox,
-    actor: Actor,
-    pages: Sequence[int] = (),
-    publisher: Publisher = UNNAMED,
-) -> tuple[bytes, str]:
-    """Return a preview of an edition, and its file type. It is not signed, proved or kept.
-
-    Whatever is still undecided is hidden in it. If the edition is made of the source's pages and
-    ``pages`` names some, only those are made. Raises what ``pipeline.build`` raises.
-    """
-    reading = open_reading(item, vault, actor)
-    wanted = plan_draft(item, reading, audience, publisher, units, vault, actor)
-    labeller = reserved_labels(item.case, reading, wanted, units, vault)
-    built = build_draft(
-        item, reading, wanted, labeller, vault=vault, sandbox=sandbox, actor=actor, pages=pages
-    )
-    return built, pipeline.edition_type(reading, wanted)
-
-
 def plan_draft(
     item: Item,
     reading: Reading,

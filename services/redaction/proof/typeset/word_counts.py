@@ -10,11 +10,6 @@ _WORD = re.compile("[a-z]+|[0-9]+")
 _LONGEST_PIECE = 2000  # letters: more than a line holds
 
 
-def lacks_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) -> bool:
-    """``said`` are each page's texts, by any extractor. Words may be broken or run together."""
-    return bool(_list_lost_words(expected, said))
-
-
 def _list_lost_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) -> list[str]:
     found = Counter[str]()
     for texts in said.values():

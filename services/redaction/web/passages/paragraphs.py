@@ -9,8 +9,6 @@ from services.redaction.web.desk import Desk
 from shared.domain.access.policy import Action
 from shared.web.access.guard import guarded
 
-KEYS = "123456789abcdefghijklmnopqrstuvwxyz"
-
 
 def add(pages: Blueprint, desk: Desk) -> None:
     """The two routes."""

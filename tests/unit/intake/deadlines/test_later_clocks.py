@@ -5,18 +5,13 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import (
-    ClockState,
-    all_clocks,
-    breach_clocks,
-    explain,
-    headline,
-)
+from services.intake.domain.deadlines.clocks import ClockState, breach_clocks, explain, headline
 from services.intake.domain.deadlines.due_dates import LocalPractice
 from services.intake.domain.deadlines.facts import ClockFact, Timeline
 from services.intake.domain.deadlines.facts import FactKind as F
 from services.intake.domain.deadlines.standing import Reminder, reminder_for
 from services.intake.domain.next_step import CaseNow, tasks
+from services.intake.earlier_programs.deadlines import all_clocks
 from services.intake.handlers import deadlines
 from tests.builders.intake.clocks import CALENDAR, NOTIFIED, RULES, clocks, facts
 from tests.builders.intake.room import MANAGER, START

@@ -11,13 +11,12 @@ from services.intake.domain.deadlines.clocks import (
     ClockState,
     FactKind,
     Timeline,
-    c1,
     c5,
     c6,
-    c10,
     explain,
 )
 from services.intake.domain.deadlines.due_dates import RuleSet
+from services.intake.earlier_programs.deadlines import c1, c10
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday, local_date
 from tests.builders.intake.clocks import ENGLAND

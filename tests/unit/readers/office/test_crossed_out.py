@@ -11,7 +11,8 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from shared.office.crossed_out import said, struck
+from shared.earlier_programs.document_text import said
+from shared.office.crossed_out import struck
 from tests.builders import files
 from tests.builders.readings import part_of, rows
 

@@ -22,9 +22,10 @@ from services.redaction.domain.reading.recognised import (
     list_handwritten_pages,
     list_mostly_unread,
 )
+from services.redaction.earlier_programs import turned_words
 from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import PROGRAM
-from services.redaction.readers.recognition import ocr, turned_words
+from services.redaction.readers.recognition import ocr
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.ppocr import files, lines, models
 from services.redaction.readers.recognition.ppocr.detection import find_lines

@@ -7,8 +7,9 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.repeats.likeness import NEAR, PageSamples, likeness, sketch
+from services.redaction.domain.repeats.likeness import NEAR, PageSamples, sketch
 from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages, match_within
+from services.redaction.earlier_programs.repeats import likeness
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 VOCABULARY = (

@@ -17,12 +17,12 @@ from services.redaction.domain.repeats.likeness import (
     Compared,
     PageSamples,
     Seen,
-    likeness,
     page_marks,
     sketch,
     visible_elsewhere,
 )
 from services.redaction.domain.spans import Category, Reason, Span
+from services.redaction.earlier_programs.repeats import likeness
 
 TAKEN, KEPT, OPEN = ProposalState.ACCEPTED, ProposalState.REJECTED, ProposalState.OPEN
 ITEM = Item("item", "doc", "case", 1, "0", "o", "original", "r", "txt", "text", 0, (), (), "read",

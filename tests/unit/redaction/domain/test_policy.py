@@ -18,7 +18,6 @@ from services.redaction.domain.recipients.policy import (
     date_style,
     days_from,
     may_stay,
-    no_longer_kept,
     replacements,
     treatment,
 )
@@ -30,6 +29,7 @@ from services.redaction.domain.register.entries import (
     load_register,
 )
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
+from services.redaction.earlier_programs.outdated_copies import no_longer_kept
 from shared.domain.copies.audience import Audience, AudienceKind
 
 ENTRIES = [

@@ -29,9 +29,10 @@ from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keyring.blobs import BlobKeyring
 from shared.adapters.keyring.record import key_place
 from shared.adapters.keys.transit import TransitKeys, TransitPlace
-from shared.crypto.sealed import read_key_id, value_key_id
+from shared.crypto.sealed import value_key_id
 from shared.crypto.wrap import case_key_context
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
+from shared.earlier_programs.crypto import read_key_id
 from tests.builders.storage.room import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
 from tests.builders.storage.room import own_context as context
 from tests.simulators.transit import transit_server

@@ -34,8 +34,6 @@ _FIRST_LINE = 4  # font sizes by which the first line of a justified paragraph m
 _WALL, _OFF_WALL = 1.3, 3.0  # points off a drawn line where masks end and words begin
 _BEFORE, _LONG = 4.0, 12  # points and font sizes: what tells a rule from an underline
 _SIZE = {PageSource.TEXT: 0.8, PageSource.OCR: 1.36, PageSource.NONE: 0.8}  # of a box's height
-_DEEP = 0.21  # of the font size: how far descenders reach
-_COMMA = 0.13
 _FOOT = 0.25  # of the font size: how far a line's box reaches below its base line
 _REACH = 0.8  # of the font size: how far a strip reaches around the middle of its line
 _LEAST_REACH = {PageSource.TEXT: 0.55, PageSource.OCR: 0.62, PageSource.NONE: 0.55}
@@ -141,22 +139,6 @@ def _upright(word: str) -> bool:
 
 def _descends(text: str) -> bool:
     return not _DESCENDING.isdisjoint(text) or _HIGH.issuperset(text) or _MIDDLE.issuperset(text)
-
-
-def rise(text: str, height: int, em: float, source: PageSource) -> float:
-    """How far the top of a cut-out word stands above the base line.
-
-    A scan's boxes hug their letters, so what these are tells it; other boxes are as tall as a line.
-    """
-    if source is not PageSource.OCR:
-        return height - _FOOT * em
-    if _MIDDLE.issuperset(text):
-        return 0.3 * em + height / 2
-    if _HIGH.issuperset(text):
-        return 0.75 * em
-    if text[-1] in ",;" and not _descends(text[:-1]):
-        return height - _COMMA * em
-    return height - (_DEEP * em if _descends(text) else 0.0)
 
 
 class Surroundings:

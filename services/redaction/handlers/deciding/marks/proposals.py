@@ -86,20 +86,6 @@ def decide_marks(
     return set_state(wanted, state, person, uow, clock), sorted(lost)
 
 
-def decide(
-    document: str,
-    proposals: Sequence[str],
-    state: ProposalState,
-    *,
-    person: str,
-    uow: UnitOfWork,
-    clock: Clock,
-) -> int:
-    """Accept, reject or reopen the named proposals of one document; return how many changed."""
-    marks = find_named(open_review(document, uow), proposals, uow)
-    return decide_marks(marks, None, state, person, uow, clock)[0]
-
-
 def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> int:
     """Accept every proposal of the document that is still open."""
     review = open_review(document, uow)

@@ -17,7 +17,6 @@ from services.redaction.readers.office.cell_formats.sheet_colours import SheetCo
 from services.redaction.readers.office.drawings import Theme
 
 _SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"
-_SIGNIFICANT = 15
 _BRITISH = {
     14: "dd/mm/yyyy", 20: "hh:mm", 21: "hh:mm:ss", 22: "dd/mm/yyyy hh:mm", 47: "mm:ss.0",
     44: '"\u00a3"#,##0.00;-"\u00a3"#,##0.00;"\u00a3"-',

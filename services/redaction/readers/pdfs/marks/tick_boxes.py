@@ -41,11 +41,6 @@ class _Sign(NamedTuple):
     is_plain: bool
 
 
-def with_ticks(words: Sequence[RawWord], shapes: Sequence[Shape]) -> list[RawWord] | None:
-    """The words with a sign where each tick and each box stands; None where there are none."""
-    return read_ticks(words, shapes)[0]
-
-
 def read_ticks(
     words: Sequence[RawWord], shapes: Sequence[Shape], pictured: Sequence[Answer] = ()
 ) -> tuple[list[RawWord] | None, list[Box]]:

@@ -16,10 +16,10 @@ from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.papers.publications import Opening
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
+from services.redaction.earlier_programs.proof import list_wording
 from services.redaction.editions.papers import outline as paper_outline
 from services.redaction.editions.papers import paper_edition
 from services.redaction.engine.copies import pipeline
-from services.redaction.engine.proving.paper_wording import list_wording
 from services.redaction.proof.verify import verify_files
 from services.redaction.proof.withholding.withheld import Withheld
 from shared.domain.copies.audience import Audience

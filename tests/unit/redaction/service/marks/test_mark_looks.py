@@ -10,7 +10,7 @@ import pypdfium2
 import pytest
 
 from services.redaction.domain.marks.looks import Look
-from services.redaction.handlers.building.editions import preview_file
+from services.redaction.earlier_programs.copies import preview_file
 from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import CASE, worded_pages

@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState
-from services.redaction.handlers.released import list_secrets
+from services.redaction.earlier_programs.case_rules import list_secrets
 from shared.domain.errors import Unavailable
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import reading_site

@@ -11,9 +11,9 @@ import pytest
 
 from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Proposal, ProposalState
+from services.redaction.earlier_programs.case_rules import load_taken
 from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
-from services.redaction.handlers.released import load_taken
 from services.redaction.handlers.rules.passages import questions
 from services.redaction.handlers.rules.second_reading import file_questions
 from shared.adapters.database.unit_of_work import SqlUnitOfWork

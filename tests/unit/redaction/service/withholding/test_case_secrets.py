@@ -10,6 +10,7 @@ from docx import Document
 
 from services.redaction.domain.records import EditionState, Passage, SpotState
 from services.redaction.domain.register.entries import Register
+from services.redaction.earlier_programs.case_rules import find_in_typed_text
 from services.redaction.engine.case_table import taken_words
 from services.redaction.engine.passages.reported_speech import reported
 from services.redaction.engine.withholding.secret_matching import SecretMatcher
@@ -18,7 +19,6 @@ from services.redaction.handlers.deciding import changes
 from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.released import find_in_typed_text
 from services.redaction.handlers.rules.withholding import secret_search
 from services.redaction.web.desk import Desk
 from shared.domain.copies.audience import Audience

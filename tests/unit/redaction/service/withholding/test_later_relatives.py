@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
-from services.redaction.handlers.released import find_in_typed_text
+from services.redaction.earlier_programs.case_rules import find_in_typed_text
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER

@@ -1,4 +1,4 @@
-"""Functions that only programs written against earlier releases call (``shared._moved``)."""
+"""Finds a released file, and its title."""
 
 from __future__ import annotations
 

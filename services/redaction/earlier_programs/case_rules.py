@@ -1,4 +1,4 @@
-"""Functions that only programs written against earlier releases call. They forward to ``rules``."""
+"""Earlier ways to apply a case's rules. They forward to ``handlers.rules``."""
 
 from __future__ import annotations
 

@@ -1,0 +1,19 @@
+"""Finds the pages of a chronology whose text is in none of its tables."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from services.redaction.chronology.accounting import account_for
+from services.redaction.chronology.lines import Line, read_lines
+from services.redaction.chronology.strays import find_stray_pages
+from services.redaction.chronology.tables import Table, tables_in
+from services.redaction.domain.reading.model import Reading
+
+
+def strays(reading: Reading, lines: Sequence[Line], taken: Sequence[Table]) -> list[int]:
+    """The same for a reading and the tables that are taken of its lines; none without pages."""
+    if not reading.pages:
+        return []
+    whole = read_lines(reading)
+    return find_stray_pages(account_for(whole, taken, tables_in(lines), paged=True), whole)

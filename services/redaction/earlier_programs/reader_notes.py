@@ -1,0 +1,31 @@
+"""Finds and strips a reader's notes by their wording. Today a reading says where they are."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from services.redaction.domain.reading.reader_notes import _NOTE, Range, _guess_notes
+
+
+def strip_remarks(text: str) -> str:
+    """A text without what reads like a reader's notes. A reading says where they are."""
+    return strip_notes(text).strip()
+
+
+def strip_notes(text: str) -> str:
+    """The text without the ranges of ``find_notes``."""
+    return _NOTE.sub(r"\g<words>", text) if "[" in text else text
+
+
+def find_notes(text: str) -> Iterator[Range]:
+    """The ranges of a text without pages that read like notes, in order."""
+    return _guess_notes(text, _NOTE)
+
+
+REMARK = re.compile(
+    r"\[(?:partly |an earlier word is )?"
+    r"(?:ringed|highlighted|shaded [a-z]+|comment|drawing|picture|not read)\]"
+    r"|\[(?:ringed|highlighted): [A-Za-z]+\]"
+)
+"""The wording of such notes, for programs. For where they are, ask ``reader_notes.list_notes``."""
