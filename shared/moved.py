@@ -47,7 +47,8 @@ def _forward(module: ModuleType, names: Mapping[str, str]) -> None:
     def old_name(name: str) -> Any:
         if name in names:
             home, _, now = names[name].rpartition(":")
-            return getattr(importlib.import_module(home) if home else module, now)
+            holder = importlib.import_module(home) if home else module
+            return getattr(holder, now) if now else holder
         if f"{module.__name__}.{name}" in MODULES:
             return importlib.import_module(f"{module.__name__}.{name}")
         if former := _find_former_module(module, name):

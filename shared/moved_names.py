@@ -4,16 +4,25 @@ Every process loads it as it starts, so it holds only strings and imports nothin
 """
 
 # A module, by its name of today: {a name that it had: where that is now}. The place is written
-# "module:name", or just "name" if it was only renamed. Modules are in alphabetical order.
+# "module:name", or just "name" if it was only renamed, or "module:" for a module itself.
 # Some names were never the module's own: it imported them, and so ``import *`` gave them too.
 NAMES = {
     "services.commands.backup.restoring": {
         "check_ready": "services.hosting.restore_marker:check_ready",
     },
+    "services.hosting.embedded": {
+        "THREADS": "shared.settings:WEB_THREADS",
+    },
+    "services.hosting.standalone": {
+        "GIVES_WAY": "shared.system.priority:GIVES_WAY",
+        "THREADS": "shared.settings:WEB_THREADS",
+        "WEB_THREADS": "shared.settings:WEB_THREADS",
+    },
     "services.intake.domain.deadlines.clocks": {
         "all_clocks": "services.intake.earlier_programs.deadlines:all_clocks",
         "c1": "services.intake.earlier_programs.deadlines:c1",
         "c10": "services.intake.earlier_programs.deadlines:c10",
+        "check_fact": "services.intake.domain.deadlines.facts:check_fact",
     },
     "services.intake.domain.decision.decisions": {
         "missing_seats": "services.intake.earlier_programs.decision:missing_seats",
@@ -24,6 +33,21 @@ NAMES = {
     },
     "services.intake.handlers.register_people": {
         "labels_of": "services.intake.register_labels:labels_of",
+    },
+    "services.intake.pages.requests.one_request": {
+        "REASONS": "services.intake.pages.documents.document_pages:REASONS",
+        "ShownUpload": "services.intake.handlers.documents.listing:ShownUpload",
+    },
+    "services.intake.pages.review.decision.page": {
+        "CRITERIA": "services.intake.pages.review.decision.form:CRITERIA",
+        "NATIONAL": "services.intake.pages.review.decision.form:NATIONAL",
+        "OUTCOMES": "services.intake.pages.review.decision.form:OUTCOMES",
+    },
+    "services.intake.review.handlers.decision.signing": {
+        "SIGNATURES_FORMAT": (
+            "services.intake.review.handlers.decision.completing:SIGNATURES_FORMAT"
+        ),
+        "reason_of": "services.intake.review.handlers.decision.completing:reason_of",
     },
     "services.intake.review.handlers.family.taking_part": {
         "on_release_recalled": "services.intake.earlier_programs.family:on_release_recalled",
@@ -38,6 +62,12 @@ NAMES = {
         "on_people_listed": "services.intake.review.handlers.checked_texts:on_people_listed",
         "on_secrets_changed": "services.intake.review.handlers.checked_texts:on_secrets_changed",
     },
+    "services.intake.review.handlers.overview.case_page": {
+        "documents_of": "services.intake.handlers.documents.listing:documents_of",
+    },
+    "services.notification.pack.pack_content": {
+        "signature_ids": "services.notification.pack.pack_parts:signature_ids",
+    },
     "services.notification.web.pack_pages": {
         "of_case": "get_case_target",
     },
@@ -45,13 +75,12 @@ NAMES = {
         "strays": "services.redaction.earlier_programs.chronology:strays",
     },
     "services.redaction.chronology.when": {
-        "LEAP_YEAR": "shared.text.dates:LEAP_YEAR",
         "MONTHS": "shared.text.date_names:LOWER_MONTHS",
         "WELSH_MONTHS": "shared.text.date_names:WELSH_MONTHS",
         "full_year": "shared.text.dates:full_year",
         "month_number": "shared.text.date_names:month_number",
         "strip_remarks": "services.redaction.earlier_programs.reader_notes:strip_remarks",
-        "unicodedata": "shared.text.dates:unicodedata",
+        "unicodedata": "unicodedata:",
     },
     "services.redaction.detectors": {
         "DEFAULT": "services.redaction.detectors.base:DEFAULT",
@@ -174,9 +203,6 @@ NAMES = {
         ),
         "withdraw_unasked": "services.redaction.earlier_programs.outdated_copies:withdraw_unasked",
     },
-    "services.redaction.earlier_programs.case_decisions": {
-        "WORDS": "services.redaction.handlers.rules.older_decisions:WORDS",
-    },
     "services.redaction.editions.pages.drawing.chips": {
         "SHORTER": "services.redaction.earlier_programs.short_labels:SHORTER",
         "clipped": "services.redaction.earlier_programs.short_labels:clipped",
@@ -213,6 +239,9 @@ NAMES = {
         "WeakValueDictionary": "weakref:WeakValueDictionary",
         "share_page_cache": "services.redaction.earlier_programs.copies:share_page_cache",
     },
+    "services.redaction.engine.copies.pipeline": {
+        "WITNESS_BYTES": "services.redaction.engine.proving.witness:WITNESS_BYTES",
+    },
     "services.redaction.engine.passages.repeated_sentences": {
         "hash_sentences": "services.redaction.earlier_programs.repeats:hash_sentences",
     },
@@ -231,6 +260,9 @@ NAMES = {
     },
     "services.redaction.handlers.approving.board.work_queue": {
         "progress_of": "services.redaction.earlier_programs.approving:progress_of",
+    },
+    "services.redaction.handlers.approving.questions.clearance": {
+        "Place": "services.redaction.handlers.approving.questions.disagreements:Place",
     },
     "services.redaction.handlers.approving.second_reading": {
         "remembered": "services.redaction.earlier_programs.approving:remembered",
@@ -328,6 +360,9 @@ NAMES = {
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_editions"
         ),
     },
+    "services.redaction.handlers.reading.open_files": {
+        "T": "services.redaction.cache:T",
+    },
     "services.redaction.handlers.reading.outdated_copies": {
         "Audience": "shared.domain.copies.audience:Audience",
         "Proposal": "services.redaction.domain.records:Proposal",
@@ -343,7 +378,18 @@ NAMES = {
             "services.redaction.earlier_programs.case_rules:withdraw_showing_more"
         ),
     },
+    "services.redaction.handlers.reading.readings": {
+        "ByHand": "services.redaction.handlers.reading.versions.version_before:ByHand",
+        "MAX_DEPTH": "services.redaction.handlers.reading.file_tree:MAX_DEPTH",
+        "MAX_ITEMS": "services.redaction.handlers.reading.file_tree:MAX_ITEMS",
+        "READERS": "services.redaction.handlers.reading.file_tree:READERS",
+        "TABLE_ENDINGS": "services.redaction.handlers.reading.file_tree:TABLE_ENDINGS",
+        "add_findings": "services.redaction.handlers.reading.detection.proposing:add_findings",
+        "item_print": "services.redaction.handlers.reading.detection.proposing:item_print",
+        "propose": "services.redaction.handlers.reading.detection.proposing:propose",
+    },
     "services.redaction.handlers.reading.register.registers": {
+        "LABELS": "services.redaction.handlers.documents.labels:LABELS",
         "labelled_otherwise": (
             "services.redaction.earlier_programs.outdated_copies:labelled_otherwise"
         ),
@@ -384,7 +430,7 @@ NAMES = {
     "services.redaction.handlers.rules.withholding.case_secrets": {
         "SEARCHER": "services.redaction.handlers.documents.case_files:SEARCHER",
         "find_in_typed_text": "services.redaction.earlier_programs.case_rules:find_in_typed_text",
-        "json": "services.redaction.handlers.rules.withholding.sealed_passages:json",
+        "json": "json:",
         "open_noted_text": "services.redaction.handlers.documents.case_files:open_noted_text",
         "open_secret_finder": "services.redaction.earlier_programs.case_rules:open_secret_finder",
         "refuse_secret_labels": (
@@ -418,9 +464,14 @@ NAMES = {
     },
     "services.redaction.proof.recognition.morphology": {
         "Blot": "Component",
+        "Callable": "collections.abc:Callable",
+        "ImageChops": "PIL.ImageChops:",
+        "ImageDraw": "PIL.ImageDraw:",
+        "ImageFilter": "PIL.ImageFilter:",
         "blots": "connected_components",
         "filled": "closing",
         "grown": "dilate",
+        "re": "re:",
         "solid": "opening",
         "worn": "erode",
     },
@@ -447,6 +498,9 @@ NAMES = {
     },
     "services.redaction.readers.recognition.scans.page": {
         "read_scan": "services.redaction.earlier_programs.page_reading:read_scan",
+    },
+    "services.redaction.web.marks.review": {
+        "WHY": "services.redaction.handlers.deciding.marks.faults:STOPPED_BECAUSE",
     },
     "services.redaction.web.named": {
         "meant_for": "services.redaction.earlier_programs.approving:meant_for",
@@ -478,12 +532,18 @@ NAMES = {
         "advocates": "services.storage.handlers:advocates",
         "recall_all": "services.storage.transparency.release_entries:recall_all",
     },
+    "shared.adapters.bus.lease": {
+        "Lease": "shared.records.lease:Lease",
+    },
     "shared.crypto.recipient_keys": {
         "bare": "shared.earlier_programs.crypto:bare",
     },
     "shared.crypto.sealed": {
         "read_key_id": "shared.earlier_programs.crypto:read_key_id",
         "sealed_object_size": "shared.earlier_programs.crypto:sealed_object_size",
+    },
+    "shared.domain.file_types.filetypes": {
+        "CSV_TOLD": "shared.domain.file_types.delimited:TOLD",
     },
     "shared.office.crossed_out": {
         "said": "shared.earlier_programs.document_text:said",

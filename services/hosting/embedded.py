@@ -39,12 +39,10 @@ from shared.observe.log import configure, logger
 from shared.observe.log_file import LogFile, outlive_rotation
 from shared.runtime.compose import _refuse_lost_root_file
 from shared.runtime.runner import Running
-from shared.settings import WEB_THREADS, Settings
+from shared.settings import Settings
 from shared.system.heap import stand
 from shared.web.server.serving import make_server
 
-THREADS = WEB_THREADS
-"""Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
 _PROJECT = Path(__file__).resolve().parents[2]
 _LOCK = "running.lock"

@@ -46,15 +46,12 @@ from shared.runtime import compose
 from shared.runtime.manage import Part
 from shared.runtime.runner import Lanes, queues_of, run_service
 from shared.service import Service, Tick
-from shared.settings import WEB_THREADS, Settings, variable
+from shared.settings import Settings, variable
 from shared.system.heap import stand
-from shared.system.priority import GIVES_WAY as GIVES_WAY  # noqa: PLC0414 - a released name
 from shared.system.priority import lower_priority
 from shared.web.access.tokens import service_token
 from shared.web.server.serving import make_server
 
-THREADS = WEB_THREADS
-"""Unless LOCKGATE_WEB_THREADS says otherwise."""
 PATIENCE = 30.0
 
 

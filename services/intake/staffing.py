@@ -9,7 +9,7 @@ from services.intake.domain.decision.decisions import Seat
 from services.intake.domain.documents.accepted import OWN_RECORDS, OWN_RECORDS_NAME, PARTNERSHIP
 from services.intake.people.handlers import directory
 from services.intake.people.records import Agency, CaseMembership, Person
-from services.intake.review.handlers.decision.signing import appointment_of
+from services.intake.review.handlers.seats import appointment_of
 from shared.domain.access.policy import Role
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork

@@ -17,11 +17,16 @@ from typing import NamedTuple
 from shared.office import colours
 from shared.office.colours import BLACK, WHITE, Colour
 from shared.office.crossed_out import find_struck
-from shared.office.notes import ENDED, write_note
-from shared.office.notes import NOTED as NOTED  # noqa: PLC0414 - released here
-from shared.office.text_styles import BLACKED as BLACKED  # noqa: PLC0414 - released here
-from shared.office.text_styles import BOLD as BOLD  # noqa: PLC0414 - released here
-from shared.office.text_styles import LOOK_SIGNS, STYLE_SIGNS, TextStyle, make_sign, strip_styles
+from shared.office.notes import ENDED, NOTED, write_note
+from shared.office.text_styles import (
+    BLACKED,
+    BOLD,
+    LOOK_SIGNS,
+    STYLE_SIGNS,
+    TextStyle,
+    make_sign,
+    strip_styles,
+)
 
 # No characters: Unicode keeps them for a program's own use.
 _OPEN, _CLOSE = "\ufdd7", "\ufdd8"

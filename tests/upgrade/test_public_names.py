@@ -113,6 +113,13 @@ def test_an_old_module_is_the_new_one_and_not_a_copy():
     assert all(moved.present_name(one) == one for one in moved_names.NAMES)
 
 
+def test_every_row_of_the_table_of_names_leads_somewhere():
+    """Some rows are for names that no release's record lists."""
+    for module, names in moved_names.NAMES.items():
+        loaded = importlib.import_module(module)
+        assert [name for name in names if not hasattr(loaded, name)] == [], module
+
+
 @pytest.mark.parametrize(
     "program",
     [
@@ -125,6 +132,9 @@ def test_an_old_module_is_the_new_one_and_not_a_copy():
         "from services.redaction.domain.register import *; Register, load_register",
         "from services.redaction.domain import passages; passages.Passage",
         "import services.redaction.detectors.tables.cues",
+        "from shared._moved import MODULES, NAMES",
+        "from services.redaction._released import *; strip_notes, SharedFile",
+        "from services.redaction.proof.morphology import re, ImageChops; re.sub, ImageChops.add",
     ],
 )
 def test_an_old_name_is_the_first_thing_that_a_program_imports(program):

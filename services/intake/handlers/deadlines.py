@@ -34,11 +34,16 @@ from services.intake.domain.deadlines.clocks import (
     breach_clocks,
     c6,
     case_clocks,
-    check_fact,
     every_clock,
     is_over,
 )
-from services.intake.domain.deadlines.facts import ELSEWHERE, FACTS, WITH_THE_PANEL, drop_taken_back
+from services.intake.domain.deadlines.facts import (
+    ELSEWHERE,
+    FACTS,
+    WITH_THE_PANEL,
+    check_fact,
+    drop_taken_back,
+)
 from services.intake.domain.deadlines.information_clocks import reckon_requests
 from services.intake.domain.deadlines.standing import DueChange, Reminder, Standing, reminder_for
 from services.intake.domain.decision.decisions import Decision, DecisionState

@@ -15,15 +15,12 @@ from services.notification.pack.pack_parts import (
     list_enclosures,
     noted,
     open_signed,
-    signature_ids,
 )
 from services.notification.pack.pack_pdf import pack_pdf
 from services.notification.pack.typesetting import decision_pdf
 from shared.contracts.envelope import canonical
 from shared.files.zip_stream import stream_zip
 from shared.ports.vault import ObjectContext
-
-__all__ = ["FORMAT", "OpenObject", "PackParts", "build_content", "described", "signature_ids"]
 
 FORMAT = "lockgate-panel-pack/1"
 

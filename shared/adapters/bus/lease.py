@@ -6,8 +6,6 @@ import os
 import secrets
 from pathlib import Path
 
-from shared.records.lease import Lease as Lease  # noqa: PLC0414 - part of this module's interface
-
 
 def lease_token() -> str:
     """A fresh token that also says which process holds the lease."""

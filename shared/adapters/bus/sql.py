@@ -41,7 +41,7 @@ from sqlalchemy import (
 from sqlalchemy.dialects import postgresql, sqlite
 
 from shared.adapters.bus.crash_isolation import Isolation
-from shared.adapters.bus.lease import Lease, holder_is_gone, lease_token
+from shared.adapters.bus.lease import holder_is_gone, lease_token
 from shared.adapters.bus.routes import DELIVERY_LIMIT, routing_table
 from shared.adapters.columns import TEXT
 from shared.adapters.database.engines import (
@@ -60,6 +60,7 @@ from shared.domain.errors import Invalid
 from shared.observe.log import logger
 from shared.ports.bus import DeadLetter, Handle, Message, Outcome, Received, Together, Verdict
 from shared.ports.clock import Clock
+from shared.records.lease import Lease
 
 ROOM = "bus"
 

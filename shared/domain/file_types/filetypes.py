@@ -10,7 +10,7 @@ import re
 import struct
 from collections.abc import Collection
 
-from shared.domain.file_types.delimited import TOLD, delimiter_of
+from shared.domain.file_types.delimited import delimiter_of
 from shared.domain.file_types.tab_stops import is_typed_to_stops
 from shared.domain.file_types.ziptable import BadZip, ReadAt, read_table
 
@@ -115,8 +115,6 @@ _OFFICE_XML = re.compile(
 CARD = re.compile(r"\s*BEGIN:V(?:CALENDAR|CARD)\b", re.IGNORECASE)
 """How a calendar or a file of contacts begins."""
 _SCRIPT = re.compile(r"\A\s*(?:@echo\s+off|<\?php|<%@|<script\b|<job\b|<hta:)", re.IGNORECASE)
-CSV_TOLD = TOLD
-"""The line in front of delimited text that names its delimiter and is no record."""
 _CONTROL = frozenset(range(32)) - {7, 8, 9, 10, 12, 13, 27}
 _MAX_CONTROL_SHARE = 0.002
 _MAX_ODD_SHARE = 0.1

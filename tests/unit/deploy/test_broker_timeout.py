@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 from services.redaction.engine.copies.pipeline import PROOF_SECONDS
-from services.redaction.handlers.reading.readings import MAX_ITEMS
+from services.redaction.handlers.reading.file_tree import MAX_ITEMS
 from services.redaction.readers.host.client import OCR_LIMITS, RENDER_LIMITS
 from shared.adapters.bus.rabbit_topology import PARTS
 

@@ -219,7 +219,7 @@ def shown(front: Front, case: str) -> dict[str, Any]:
         if decision is None:
             raise Invalid("decision-missing", "Nothing has been written yet.")
         version = decisions.current_version(decision, uow)
-        signatures = signing.signatures_on(decision, uow)
+        signatures = seats.signatures_on(decision, uow)
         asked = (
             ()
             if decision.state is DecisionState.COMPLETE

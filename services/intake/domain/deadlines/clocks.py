@@ -19,7 +19,6 @@ from services.intake.domain.deadlines.facts import (
     ClockFact,
     FactKind,
     Timeline,
-    check_fact,  # noqa: F401 - a name of 0.1.0
 )
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
 from shared.domain.calendar import (

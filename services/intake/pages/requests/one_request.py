@@ -21,12 +21,10 @@ from services.intake.domain.requests.asking import (
 from services.intake.front import Front, actor, own_agency
 from services.intake.handlers.case_records import Recording, holding, readable, values_of
 from services.intake.handlers.documents import listing
-from services.intake.handlers.documents.listing import ShownUpload  # noqa: F401 - a name of 0.1.0
 from services.intake.handlers.requests import agency_forms
 from services.intake.handlers.requests import asking as requests
 from services.intake.handlers.requests.awaited import is_awaited
 from services.intake.handlers.requests.details import IdentitySheet, open_identity_sheet
-from services.intake.pages.documents.document_pages import REASONS  # noqa: F401 - a name of 0.1.0
 from services.intake.pages.requests.officer_links import describe_recipients
 from services.intake.review.handlers.local_review.fact_checks import FactCheck, fact_check
 from services.intake.review.handlers.messages.agency_questions import find_place

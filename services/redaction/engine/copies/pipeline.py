@@ -73,7 +73,6 @@ from services.redaction.engine.proving.grounds import Grounds, list_typed_pages
 from services.redaction.engine.proving.paper_wording import _describe_paper
 from services.redaction.engine.proving.shown_pages import ShownPages, show_page
 from services.redaction.engine.proving.verifier_requests import SECONDS, ask_verifier
-from services.redaction.engine.proving.witness import WITNESS_BYTES as WITNESS_BYTES  # noqa: PLC0414
 from services.redaction.engine.proving.witness import Witness as Witness  # noqa: PLC0414
 from services.redaction.proof.report import FileReport, Finding, Report
 from services.redaction.proof.withholding.case_secrets import Secrets

@@ -44,7 +44,8 @@ from services.redaction.handlers.documents.register.stored_register import (
 )
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading.destroyed_files import try_surviving_copies
-from services.redaction.handlers.reading.readings import READER, ReadFile, ReadItem, propose
+from services.redaction.handlers.reading.detection.proposing import propose
+from services.redaction.handlers.reading.file_tree import READER, ReadFile, ReadItem
 from services.redaction.handlers.reading.register.registers import list_readers, save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
 from services.redaction.handlers.rules.case_table.taken_words import find_index_key

@@ -43,7 +43,7 @@ from services.redaction.handlers.documents.register.stored_register import open_
 from services.redaction.handlers.documents.reviews import edition_context
 from services.redaction.handlers.documents.second_reading.decision_hashes import is_requesters_copy
 from services.redaction.handlers.documents.transactions import join_transaction
-from services.redaction.handlers.reading.readings import ReadFile
+from services.redaction.handlers.reading.file_tree import ReadFile
 from services.redaction.handlers.reading.stored_passages import delete_passages
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_table.case_terms import load_terms

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from services.redaction.cache import MINUTE, Cache, T
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.pagination import Pagination
 from services.redaction.domain.records import Item
@@ -16,7 +16,6 @@ from services.redaction.handlers.documents.reviews import open_reading, reading_
 from shared.ports.clock import Clock
 from shared.ports.vault import Actor, Vault
 
-__all__ = ["MINUTE", "Cache", "OpenFile", "OpenFiles", "T"]
 _BYTES = 64 << 20
 _BYTES_A_CHARACTER = 16  # of a reading's text, with its blocks and the boxes of its words
 

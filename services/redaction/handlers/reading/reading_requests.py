@@ -12,7 +12,7 @@ from dataclasses import replace
 
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
 from services.redaction.handlers.documents.reviews import current_items, source_context
-from services.redaction.handlers.reading.readings import READERS
+from services.redaction.handlers.reading.file_tree import READERS
 from services.redaction.handlers.rules.reconciling import reconcile_case
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWorkFactory

@@ -47,19 +47,12 @@ from services.redaction.handlers.documents.register.stored_register import (
 from services.redaction.handlers.documents.reviews import unreadable
 from services.redaction.handlers.reading.detection.proposing import (
     Detected,
-    add_findings,
     detect_in_files,
-    item_print,
     list_spots,
-    propose,
 )
 from services.redaction.handlers.reading.detection.verifier_readings import VerifierReadings
 from services.redaction.handlers.reading.file_tree import (
-    MAX_DEPTH,
-    MAX_ITEMS,
     READER,
-    READERS,
-    TABLE_ENDINGS,
     ReadFile,
     ReadItem,
     TreeReader,
@@ -84,7 +77,6 @@ from services.redaction.handlers.reading.twins import (
 from services.redaction.handlers.reading.versions.carried_selections import carry_selections
 from services.redaction.handlers.reading.versions.ended_versions import supersede
 from services.redaction.handlers.reading.versions.version_before import (
-    ByHand,
     carry_boxes,
     compare_with_last_reading,
     find_earlier_items,
@@ -104,21 +96,6 @@ from shared.ports.retry import commit_with_retry, is_lost_race, retry_transactio
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
-
-__all__ = [
-    "MAX_DEPTH",
-    "MAX_ITEMS",
-    "READER",
-    "READERS",
-    "TABLE_ENDINGS",
-    "ByHand",
-    "ReadFile",
-    "ReadItem",
-    "add_findings",
-    "item_print",
-    "on_document_accepted",
-    "propose",
-]
 
 _PROGRESS_STEP = 10
 

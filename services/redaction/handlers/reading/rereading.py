@@ -57,13 +57,14 @@ from services.redaction.handlers.documents.second_reading.decision_hashes import
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.documents.wrong_child import list_twin_items
 from services.redaction.handlers.reading.detection.model_answers import keep_answers
+from services.redaction.handlers.reading.detection.proposing import add_findings, propose
 from services.redaction.handlers.reading.detection.verifier_readings import (
     VerifierReadings,
     add_new_spots,
     propose_missed,
 )
+from services.redaction.handlers.reading.file_tree import READER, ReadItem
 from services.redaction.handlers.reading.papers.answers import choose_detection, prepare_marks
-from services.redaction.handlers.reading.readings import READER, ReadItem, add_findings, propose
 from services.redaction.handlers.rules.case_table.taken_words import open_index_key
 from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.names.namesakes import identify_proposals

@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import math
-import re  # noqa: F401 - a released name
-from collections.abc import Callable, Iterator, Sequence  # noqa: F401 - a released name
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from PIL import Image, ImageChops, ImageDraw, ImageFilter  # noqa: F401 - a released name
+from PIL import Image
 
 Box = tuple[int, int, int, int]
 _SMALL = 160  # points: enough to tell a degree

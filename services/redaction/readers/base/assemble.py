@@ -31,8 +31,6 @@ from services.redaction.readers.base.warnings import WARNINGS
 from shared.domain.file_types.filetypes import PICTURES
 from shared.office.control_characters import clean as clean  # noqa: PLC0414 - readers take it here
 from shared.office.formatting import (
-    BLACKED,
-    BOLD,
     find_signed,
     keep_styles,
     names_a_look,
@@ -41,6 +39,7 @@ from shared.office.formatting import (
     strip_signs,
 )
 from shared.office.notes import NOTED, find_written
+from shared.office.text_styles import BLACKED, BOLD
 from shared.ports.program import Emit, ProgramRefusal
 
 MAX_TEXT = 20_000_000

@@ -13,7 +13,8 @@ from itertools import pairwise
 from shared.domain.file_types.delimited import MOST_TITLES, heading_row
 from shared.office import colours
 from shared.office.colours import Colour
-from shared.office.formatting import BLACKED, is_answer, name_look, strip_signs
+from shared.office.formatting import is_answer, name_look, strip_signs
+from shared.office.text_styles import BLACKED
 
 FilledRow = tuple[Sequence[str], Mapping[int, Colour]]
 """The texts of a row's cells, and their fills by column from 0."""

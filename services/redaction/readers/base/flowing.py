@@ -23,8 +23,9 @@ from services.redaction.readers.base.assemble import Assembly, clean
 from services.redaction.readers.base.fills import name_fills
 from services.redaction.readers.base.formatting_record import UNSTYLED
 from shared.office.colours import Colour
-from shared.office.formatting import BOLD, add_sign, strip_signs
+from shared.office.formatting import add_sign, strip_signs
 from shared.office.notes import write_note
+from shared.office.text_styles import BOLD
 
 BULLETS = ("\u2022", "\u2013")
 """What stands before an entry of a list in a cell, and before one of a list inside a list."""

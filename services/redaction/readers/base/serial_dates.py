@@ -13,8 +13,9 @@ from datetime import date, timedelta
 from itertools import chain, islice
 from typing import NamedTuple
 
-from shared.office.formatting import BLACKED, add_sign, strip_signs
+from shared.office.formatting import add_sign, strip_signs
 from shared.office.notes import ENDED, NOTED, drop_notes, write_note
+from shared.office.text_styles import BLACKED
 from shared.text.dates import read_date
 
 _Row = Sequence[str]

@@ -38,7 +38,8 @@ from services.redaction.readers.text.plain import (
 from services.redaction.readers.text.web_page import add_html, decode_html, html_text
 from shared.office.colours import BLACK, name_colour, parse_colour
 from shared.office.crossed_out import is_marked
-from shared.office.formatting import BLACKED, add_sign
+from shared.office.formatting import add_sign
+from shared.office.text_styles import BLACKED
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 SHOWN = MAIL_HEADINGS

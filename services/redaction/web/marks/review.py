@@ -105,7 +105,6 @@ _EDGES = ("left", "top", "right", "bottom")
 _JUST_CHANGED = Outcome(Look.OPEN, "Load this page again to see who reads it.")
 SPOTS = SPOT_NAMES
 _SPOT = (29, 112, 184)
-WHY = faults.STOPPED_BECAUSE
 _IN_WORDS = {
     Reason.DIRECT_ID: "Identifies somebody directly",
     Reason.QUASI_ID: "Identifies somebody together with other facts",

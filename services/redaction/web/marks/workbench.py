@@ -11,6 +11,7 @@ from typing import Any
 
 from PIL import Image
 
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.case_table.terms import IN_PLACE, LISTED
 from services.redaction.domain.copies.boxes import get_label
 from services.redaction.domain.marks.decisions import places_of
@@ -68,7 +69,7 @@ from services.redaction.handlers.documents.second_reading.reopenings import (
     note_visits,
 )
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile, OpenFiles
+from services.redaction.handlers.reading.open_files import OpenFile, OpenFiles
 from services.redaction.handlers.reading.repeats.repeated_pages import CopiedPage, describe_copies
 from services.redaction.handlers.rules.copies.closing import WouldWithdraw
 from services.redaction.handlers.rules.found_names import list_found_by_rules

@@ -35,7 +35,8 @@ from services.redaction.handlers.approving.papers.author_lists import (
     find_author_list,
     send_to_author,
 )
-from services.redaction.handlers.approving.questions.clearance import Answered, AskedRisk, Clearance
+from services.redaction.handlers.approving.questions.asked_risks import AskedRisk
+from services.redaction.handlers.approving.questions.clearance import Answered, Clearance
 from services.redaction.handlers.deciding.marks import faults
 from services.redaction.handlers.deciding.papers.rewording import (
     Typed,

@@ -23,12 +23,8 @@ from services.redaction.domain.records import ReviewState, RiskAnswer
 from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, Answer, RiskKind
 from services.redaction.domain.spans import Replacement
 from services.redaction.domain.withholding.withheld import REASONS, TO_THE_END
-from services.redaction.handlers.approving.questions.clearance import (
-    MAX_NOTE,
-    Answered,
-    AskedRisk,
-    Clearance,
-)
+from services.redaction.handlers.approving.questions.asked_risks import AskedRisk
+from services.redaction.handlers.approving.questions.clearance import MAX_NOTE, Answered, Clearance
 from services.redaction.web import views
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import (

@@ -11,10 +11,10 @@ from services.intake.domain.deadlines.clocks import (
     ClockState,
     FactKind,
     Timeline,
-    check_fact,
     explain,
 )
 from services.intake.domain.deadlines.due_dates import RuleSet
+from services.intake.domain.deadlines.facts import check_fact
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday
 from shared.domain.errors import Conflict, Invalid

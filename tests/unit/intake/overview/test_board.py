@@ -16,6 +16,7 @@ from services.intake.domain.documents.accepted import DocumentProgress, Withdraw
 from services.intake.domain.next_step import CaseNow, Place, next_step
 from services.intake.handlers import deadlines
 from services.intake.handlers.documents import withdrawal as documents
+from services.intake.handlers.documents.listing import documents_of
 from services.intake.review.handlers.overview import board, case_page
 from shared.adapters.database.unit_of_work import SqlUnitOfWork
 from shared.web.pages.paging import pagination
@@ -71,14 +72,14 @@ def test_the_case_page_shows_documents_by_their_own_name_and_stage(room):
     with room.unit() as uow:
         uow.save(DocumentProgress(document.id, case, WorkStage.READING, START, done=3, total=9))
     with room.units() as uow:
-        shown = case_page.documents_of(case=case, uow=uow, desk=room.desk)[0]
+        shown = documents_of(case=case, uow=uow, desk=room.desk)[0]
     assert shown.stage_words == "Being read: 3 of 9"
     with room.unit() as uow:
         documents.withdraw_document(
             document.id, WithdrawReason.WRONG_CHILD, by=MANAGER, **room.ports(uow)
         )
     with room.units() as uow:
-        shown = case_page.documents_of(request=document.request, uow=uow, desk=room.desk)[0]
+        shown = documents_of(request=document.request, uow=uow, desk=room.desk)[0]
     assert shown.stage_words == "Withdrawn: nobody can open it"
 
 

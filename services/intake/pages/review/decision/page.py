@@ -13,11 +13,6 @@ from services.intake.front import Front, actor
 from services.intake.handlers.deadlines import timeline
 from services.intake.pages.review.decision import form as decision_form
 from services.intake.pages.review.decision import second_reader
-from services.intake.pages.review.decision.form import (  # noqa: F401 - names of 0.1.0
-    CRITERIA,
-    NATIONAL,
-    OUTCOMES,
-)
 from services.intake.pages.review.decision.words import STAGES, STATES, paragraphs, why
 from services.intake.review.handlers.decision import decisions, marks, signing
 from services.intake.review.handlers.decision import drafts as decision_drafts

@@ -34,11 +34,9 @@ from services.intake.log_entries import log_made_again
 from services.intake.notices import send_notice
 from services.intake.review.handlers.decision.annexes import check_annexes, is_approved
 from services.intake.review.handlers.decision.completing import (
-    SIGNATURES_FORMAT,
     complete_if_signed,
     draft_pack,
     reason_context,
-    reason_of,
 )
 from services.intake.review.handlers.decision.decisions import (
     ask_to_sign,
@@ -62,20 +60,6 @@ from shared.domain.ids import new_id
 from shared.domain.typed_text import SIGNATORY_POST
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry
-
-__all__ = [
-    "SIGNATURES_FORMAT",
-    "Signing",
-    "appoint",
-    "appointment_of",
-    "dissent_blocked",
-    "dissent_cleared",
-    "reason_context",
-    "reason_of",
-    "reasons_to_check",
-    "sign_decision",
-    "signatures_on",
-]
 
 
 @dataclass(frozen=True, slots=True)

@@ -15,7 +15,7 @@ from services.intake.domain.documents.accepted import (
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.handlers.deadlines import open_reference
 from services.intake.handlers.desk import Desk
-from services.intake.handlers.documents.listing import ShownDocument, documents_of, shown_documents
+from services.intake.handlers.documents.listing import ShownDocument, shown_documents
 from services.intake.review.handlers.decision.decisions import current_decision
 from services.intake.review.handlers.overview.board import (
     BoardRow,
@@ -25,7 +25,6 @@ from services.intake.review.handlers.overview.board import (
 )
 from shared.ports.unit_of_work import UnitOfWork
 
-__all__ = ["DOCUMENTS", "CasePage", "ShownDocument", "case_page", "documents_of"]
 DOCUMENTS = 50
 _CACHED = 100
 

@@ -69,8 +69,6 @@ from services.redaction.editions.typeset.content import bracketed
 from services.redaction.imaging.pixels import above
 from services.redaction.imaging.ruled_lines import Box, Rule, Rules
 
-__all__ = ["SHORTER", "PagePainter", "clipped", "initials"]  # noqa: F822 - see shared.moved_names
-
 _WHITE = 255
 _SHADED = 6  # levels by which a ground differs from the paper
 _LIGHT = 160  # a darker ground carries light letters

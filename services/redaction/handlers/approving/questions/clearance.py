@@ -57,7 +57,6 @@ from services.redaction.handlers.approving.questions.asked_risks import (
 from services.redaction.handlers.approving.questions.disagreements import (
     Clash,
     Decision,
-    Place,
     TwoWays,
     find_opposite_decisions,
     list_clashes,
@@ -97,23 +96,6 @@ from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
-
-__all__ = [
-    "MAX_NOTE",
-    "NOTE",
-    "Answered",
-    "AskedRisk",
-    "Clash",
-    "Clearance",
-    "Place",
-    "TwoWays",
-    "answer_risks",
-    "answers_hash",
-    "as_looked_at",
-    "look",
-    "open_note",
-    "require_clear",
-]
 
 NOTE = "redaction-risk-note"
 MAX_NOTE = 500

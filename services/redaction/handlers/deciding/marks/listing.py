@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
+from services.redaction.cache import MINUTE, Cache
 from services.redaction.detectors.word_lists.nicknames import NICKNAMES
 from services.redaction.domain.copies.boxes import is_handwritten
 from services.redaction.domain.dates.birth_dates import QUESTIONS, is_confirmed
@@ -31,7 +32,7 @@ from services.redaction.handlers.documents.labels import (
     reserving,
 )
 from services.redaction.handlers.documents.reviews import name_documents
-from services.redaction.handlers.reading.open_files import MINUTE, Cache, OpenFile
+from services.redaction.handlers.reading.open_files import OpenFile
 from services.redaction.handlers.rules.case_rules import list_kept_marks
 from services.redaction.handlers.rules.found_names import describe_origins
 from shared.ports.clock import Clock

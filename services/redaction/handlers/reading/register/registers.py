@@ -70,7 +70,6 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, ObjectContext, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
-LABELS = labels.LABELS
 MOST_LISTED = 300
 """As many labels as fit into an event."""
 _LINKER = Actor("redaction", "link-registers")

@@ -15,14 +15,9 @@ from services.redaction.readers.office.cell_formats.cell_values import CellForma
 from services.redaction.readers.office.drawings import Box
 from shared.office.colours import WHITE, Colour
 from shared.office.crossed_out import has_struck, note_struck, struck
-from shared.office.formatting import (
-    BLACKED,
-    Format,
-    add_sign,
-    describe_runs,
-    tag_run,
-)
+from shared.office.formatting import Format, add_sign, describe_runs, tag_run
 from shared.office.symbol_fonts import in_font, settled, signs_of
+from shared.office.text_styles import BLACKED
 from shared.ports.program import ProgramRefusal
 
 SHEET = "{http://schemas.openxmlformats.org/spreadsheetml/2006/main}"

@@ -49,8 +49,7 @@ from shared.office.colours import WHITE
 from shared.office.crossed_out import has_struck, note_struck
 from shared.office.formatting import Format
 from shared.office.notes import unsign_notes, write_note
-from shared.office.word_styles import Styles as Styles  # noqa: PLC0414 - a released name
-from shared.office.word_styles import find_list_depth, is_on
+from shared.office.word_styles import Styles, find_list_depth, is_on
 from shared.office.word_text import (
     DELETED,
     SILENT,

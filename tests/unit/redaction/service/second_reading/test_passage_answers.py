@@ -10,7 +10,8 @@ import pytest
 from services.redaction.domain.records import EditionState, ProposalState, Review, RiskAnswer
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.approving.questions import clearance
-from services.redaction.handlers.approving.questions.clearance import Answered, AskedRisk
+from services.redaction.handlers.approving.questions.asked_risks import AskedRisk
+from services.redaction.handlers.approving.questions.clearance import Answered
 from services.redaction.web.desk import Desk
 from shared.domain.errors import Conflict
 from tests.builders.redaction.room import REGISTER
