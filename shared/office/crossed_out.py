@@ -28,7 +28,7 @@ _PUNCTUATION = " .,;:!?()\"'\u2018\u2019\u201c\u201d"
 
 
 def struck(text: str) -> str:
-    """A piece of text known as crossed out, until ``said`` is given the whole paragraph."""
+    """A piece of text known as crossed out, until ``note_struck`` is given the whole paragraph."""
     return f"{_ON}{text.replace(_ON, '').replace(_OFF, '')}{_OFF}" if text else text
 
 
@@ -38,7 +38,7 @@ def has_struck(text: str) -> bool:
 
 
 def find_struck(text: str) -> list[tuple[int, int]]:
-    """The ranges of a text that are crossed out, before it is ``said``."""
+    """The ranges of a text that are crossed out, before ``note_struck``."""
     return [one.span() for one in _STRUCK.finditer(text)]
 
 
@@ -50,7 +50,10 @@ def replace_struck(text: str, write: Callable[[str], str]) -> str:
 
 
 def note_struck(text: str) -> str:
-    """The same with the signs of ``notes``, and of ``text_styles`` for the line through it."""
+    """Return the text with what is crossed out in a note that says so.
+
+    It has the signs of ``notes``, and those of ``text_styles`` for the line through the words.
+    """
     if _ON not in text:
         return text
     pieces = list(map(_LETTER.findall, _STRUCK.split(text)))
@@ -77,7 +80,7 @@ def note_struck(text: str) -> str:
 
 
 def is_marked(text: str) -> bool:
-    """Whether a text that was ``said`` had anything crossed out."""
+    """Whether a text from ``note_struck`` had anything crossed out."""
     return any(mark in text for mark in (WHOLLY, BEFORE, PARTLY_DRAWN))
 
 

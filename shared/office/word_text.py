@@ -81,7 +81,7 @@ class TextReader:
         self._around = Format(WHITE if is_black(paper) else None, paper or WHITE)
 
     def _read_text(self, paragraph: Element) -> str:
-        """What a paragraph shows, with the signs of ``formatting`` and yet to be ``said``."""
+        """What a paragraph shows, with the signs of ``formatting``, for ``note_struck``."""
         hidden: list[str] = []
         outer = self._style, self._around
         self._style = value_of(paragraph.find(f"{WORD}pPr"), "pStyle")

@@ -45,7 +45,7 @@ def _take_out(proposal: Proposal, by: str, at: datetime | None) -> Proposal:
 
 
 def whole_words(text: str, words: str) -> list[tuple[int, int]]:
-    """The same where they are no piece of a longer word."""
+    """Return the places where some words stand, and are no piece of a longer word."""
     return [
         (start, end)
         for start, end in places_of(text, words)

@@ -12,7 +12,7 @@ from services.redaction.domain.reading.model import Reading
 
 
 def strays(reading: Reading, lines: Sequence[Line], taken: Sequence[Table]) -> list[int]:
-    """The same for a reading and the tables that are taken of its lines; none without pages."""
+    """Return ``find_stray_pages`` for a reading and its taken tables; none without pages."""
     if not reading.pages:
         return []
     whole = read_lines(reading)

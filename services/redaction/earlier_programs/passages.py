@@ -23,7 +23,7 @@ def split_block(text: str, start: int, end: int) -> Iterator[Range]:
 
 
 def join_wrapped_lines(text: str) -> str:
-    """The same with a space for each line break after a small letter or a comma."""
+    """Return the text with a space for each line break after a small letter or a comma."""
     return re.sub(r"(?<=[a-z,])\n", " ", text)
 
 

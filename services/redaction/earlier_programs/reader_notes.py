@@ -28,4 +28,4 @@ REMARK = re.compile(
     r"(?:ringed|highlighted|shaded [a-z]+|comment|drawing|picture|not read)\]"
     r"|\[(?:ringed|highlighted): [A-Za-z]+\]"
 )
-"""The wording of such notes, for programs. For where they are, ask ``reader_notes.list_notes``."""
+"""The wording of a reader's remarks on a page."""

@@ -9,7 +9,7 @@ from services.redaction.engine.passages.repeated_sentences import Range, hash_bo
 
 
 def hash_sentences(text: str, ranges: Iterable[Range], salt: bytes) -> set[bytes]:
-    """Return the entries of the same sentences only as they are written."""
+    """Return the entries of ``hash_both_ways``, only for the sentences as they are written."""
     return {sentence.as_written for sentence in hash_both_ways(text, ranges, salt, ())}
 
 

@@ -83,7 +83,7 @@ class Sample:
         self.compared = frozenset(self.hashes[: self.count_up_to(self.compared_bound)])
 
     def compare(self, other: Sample) -> float:
-        """The ``likeness`` of the two sketches."""
+        """Return how much of the smaller text is in the other, 0 to 1; 0 if too little is known."""
         if self.is_short == other.is_short:
             bound = min(self.compared_bound, other.compared_bound)
             shared = len(self.compared & other.compared)

@@ -19,8 +19,6 @@ from shared.domain.errors import Invalid
 from shared.web.access.guard import get_case_target, guarded
 from shared.web.titles import titles_of
 
-_AROUND = 120  # characters
-
 
 def add(pages: Blueprint, desk: Desk) -> None:
     """Add the routes."""

@@ -1,7 +1,6 @@
 """The steps from which ``changes.apply`` makes a decision on proposals, boxes and pages.
 
-Routes call ``changes.apply``, never these. ``decide``, ``decide_value`` and ``decide_label`` are
-for programs that bring their own transaction, and forward to ``decide_marks``.
+Routes call ``changes.apply``, never these.
 """
 
 from __future__ import annotations

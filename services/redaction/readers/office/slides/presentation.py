@@ -272,7 +272,7 @@ class _Deck:
 
 
 def read_paragraph(paragraph: Element, theme: Theme, around: Format, *, shown: bool = False) -> str:
-    """The text of a paragraph in a shape, with what its formatting says; yet to be ``said``."""
+    """The text of a paragraph in a shape, with what its formatting says, for ``note_struck``."""
     runs = (tag_run(_run(run), theme.read_format(run, around)) for run in paragraph)
     return describe_runs(levelled(settled("".join(runs))), shown=shown)
 

@@ -74,7 +74,7 @@ class SharedStrings(Sequence[str]):
 
 
 def rich_text(element: Element, font: str = "") -> str:
-    """All text of a string item or comment without pronunciation guides, yet to be ``said``."""
+    """All text of a string item or comment without pronunciation guides, for ``note_struck``."""
     if len(element) == 1 and element[0].tag == f"{SHEET}t":  # nearly every one
         return _shown(_unescaped(element[0].text or ""), font)
     return settled(_runs(element, font))

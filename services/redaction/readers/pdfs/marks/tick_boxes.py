@@ -44,8 +44,9 @@ class _Sign(NamedTuple):
 def read_ticks(
     words: Sequence[RawWord], shapes: Sequence[Shape], pictured: Sequence[Answer] = ()
 ) -> tuple[list[RawWord] | None, list[Box]]:
-    """Return what ``with_ticks`` does, and the boxes that surely hold no more than an answer.
+    """Return the words with a sign for each tick and box, or None if there are none of those.
 
+    Beside them, return the boxes that surely hold no more than an answer.
     ``pictured`` are the answers that small pictures show. They overrule a frame drawn round them.
     """
     if not shapes and not pictured:
