@@ -8,8 +8,9 @@ from unittest.mock import patch
 import pytest
 from docx import Document
 
-from services.redaction.domain.records import EditionState, Passage, SpotState
+from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.domain.register.entries import Register
+from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.earlier_programs.case_rules import find_in_typed_text
 from services.redaction.engine.case_table import taken_words
 from services.redaction.engine.passages.reported_speech import reported
