@@ -13,6 +13,10 @@ MODULES = {
     ("services", "services.hosting"): (
         "apart>standalone composition embedded identity watched>monitoring"
     ),
+    ("services.commands", "services.commands.accounts"): ("add_administrator"),
+    ("services.commands", "services.commands.existing_cases"): ("bring_in"),
+    ("services.commands", "services.commands.integrity"): ("audit scrub witness"),
+    ("services.commands", "services.commands.stores"): ("closing_copies"),
     ("services.commands.backup", "services.commands.backup"): (
         "_opening>opening _reporting>reporting"
     ),
@@ -191,7 +195,7 @@ MODULES = {
         "command>merge_chronologies"
     ),
     ("services.redaction.commands", "services.redaction.commands"): ("_stop_message>stop_message"),
-    ("services.redaction.detectors", "services.redaction.detectors"): "tables>word_lists",
+    ("services.redaction.detectors", "services.redaction.detectors"): ("tables>word_lists"),
     ("services.redaction.detectors", "services.redaction.detectors.entities"): (
         "bodies>organisations completed>span_extension cued initials lettered linked messages "
         "name_places>name_positions name_shape persons placed>places proper "
@@ -575,7 +579,6 @@ MODULES = {
     ("services.redaction.proof", "services.redaction.proof.papers"): (
         "_paper_text>paper_text _tagged_text>tagged_text"
     ),
-    ("services.redaction.proof", "services.redaction.proof.withholding"): ("case_secrets withheld"),
     ("services.redaction.proof", "services.redaction.proof.pdfs"): (
         "cmaps content_stream outlines pdf_bytes>document pdf_fonts>fonts pdf_raw>raw "
         "pdf_values>values signature specimen structure visual"
@@ -597,6 +600,7 @@ MODULES = {
     ("services.redaction.proof", "services.redaction.proof.views"): (
         "bytes_views looking other_views pdf_pages pdf_views syntax"
     ),
+    ("services.redaction.proof", "services.redaction.proof.withholding"): ("case_secrets withheld"),
     ("services.redaction.readers", "services.redaction.readers"): (
         "ground>background leftward>right_to_left tilt>skew"
     ),
@@ -776,7 +780,7 @@ MODULES = {
     ("services.storage.web", "services.storage.web.retention"): (
         "retention_api>api retention_desk>desk retention_forms>forms retention_pages>pages"
     ),
-    ("shared", "shared.earlier_programs"): "_moved>moved_tables",
+    ("shared", "shared.earlier_programs"): ("_moved>moved_tables"),
     ("shared", "shared.files"): ("durable zip_stream"),
     ("shared", "shared.pdf"): ("fonts glyphs pdf_binding script_rules typesetting"),
     ("shared", "shared.ports"): ("sandbox_pool"),

@@ -7,8 +7,22 @@ Every process loads it as it starts, so it holds only strings and imports nothin
 # "module:name", or just "name" if it was only renamed, or "module:" for a module itself.
 # Some names were never the module's own: it imported them, and so ``import *`` gave them too.
 NAMES = {
+    "services.cli": {
+        "log_export": "services.commands.integrity.cli:log_export",
+        "log_key": "services.commands.integrity.cli:log_key",
+        "log_receipt": "services.commands.integrity.cli:log_receipt",
+        "log_verifier": "services.commands.integrity.cli:log_verifier",
+        "log_verify": "services.commands.integrity.cli:log_verify",
+    },
     "services.commands.backup.restoring": {
         "check_ready": "services.hosting.restore_marker:check_ready",
+    },
+    "services.commands.doctor": {
+        "ATTENTION": "services.commands.doctor.check:ATTENTION",
+        "BROKEN": "services.commands.doctor.check:BROKEN",
+        "Check": "services.commands.doctor.check:Check",
+        "OK": "services.commands.doctor.check:OK",
+        "examine": "services.commands.doctor.examination:examine",
     },
     "services.hosting.embedded": {
         "THREADS": "shared.settings:WEB_THREADS",

@@ -1,4 +1,4 @@
-"""What the commands of ``lockgate`` do, one file or folder to a command.
+"""The commands of ``lockgate``: their options, and what they do.
 
-Start with ``services/cli.py``, which leads to each.
+In a folder, the options are in ``cli.py``. Start with ``services/cli.py``, which leads to each.
 """

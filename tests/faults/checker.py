@@ -24,8 +24,8 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
-from services.commands.audit import own_log_key
 from services.commands.demo.stories.client import NotNow, Player, StoryError
+from services.commands.integrity.audit import own_log_key
 from services.hosting.composition import LOG_ORIGIN, RECORDS
 from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.fsck import layout

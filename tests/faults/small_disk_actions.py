@@ -17,10 +17,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from services.commands.audit import own_log_key
 from services.commands.backup import command as backups
+from services.commands.integrity.audit import own_log_key
+from services.commands.integrity.scrub import open_scrubber
 from services.commands.key_operations import open_vault
-from services.commands.scrub import open_scrubber
 from services.hosting.composition import LOG_ORIGIN, RECORDS, system_clock
 from services.hosting.identity import FORMS_SECRET, LOG_KEY, on_one_machine, signing_key
 from services.storage.domain.records import JobKind

@@ -21,10 +21,10 @@ from typing import Any
 import requests
 from pyotp import random_base32
 
-from services.commands.add_administrator import front_desk
-from services.commands.audit import own_log_key
+from services.commands.accounts.add_administrator import front_desk
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.stories.client import Player, wait_for
+from services.commands.integrity.audit import own_log_key
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from services.storage.fsck.account import account
 from services.storage.fsck.log import LogKey, verify_rows

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.audit import _store_blobs
+from services.commands.integrity.audit import _store_blobs
 from services.notification.domain.backoff import STEPS
 from shared.adapters.blobs.s3 import S3Place
 from shared.runtime import compose

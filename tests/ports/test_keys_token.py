@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 from structlog.testing import capture_logs
 
-from services.commands import doctor
+from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
+from services.commands.doctor.examination import examine
 from shared.domain.errors import Unavailable
 from shared.runtime import compose
 from shared.settings import Settings, load_settings
@@ -94,25 +95,25 @@ def test_a_token_that_has_expired_is_said_to_be_refused(tmp_path):
         with pytest.raises(Unavailable, match=r"keys-token-refused.*LOCKGATE_KEYS_SECRET_FILE"):
             keys.wrap(KEY, PLACE)
         said = token_line(settings)
-    assert said.verdict == doctor.BROKEN
+    assert said.verdict == BROKEN
     assert "keys-token-refused" in said.finding
 
 
-def token_line(settings: Settings) -> doctor.Check:
+def token_line(settings: Settings) -> Check:
     """What the doctor says of the token."""
-    [line] = [one for one in doctor.examine(settings, "storage") if one.name == "key server token"]
+    [line] = [one for one in examine(settings, "storage") if one.name == "key server token"]
     return line
 
 
 @pytest.mark.parametrize(
     ("token", "verdict", "finding"),
     [
-        ({"ttl": 32 * DAY, "periodic": True}, doctor.OK, "32 days left, renewed by Lockgate"),
-        ({}, doctor.OK, "does not expire"),
-        ({"ttl": 32 * DAY}, doctor.ATTENTION, "32 days left; renewal ends at its maximum TTL"),
-        ({"ttl": 7200, "periodic": True, "explicit_max_ttl": DAY}, doctor.ATTENTION, "2 hours left; renewal ends"),
-        ({"ttl": 600, "renewable": False}, doctor.ATTENTION, "10 minutes left; it is not renewable"),
-        ({"ttl": DAY, "default_policy": False}, doctor.ATTENTION, "may not look itself up"),
+        ({"ttl": 32 * DAY, "periodic": True}, OK, "32 days left, renewed by Lockgate"),
+        ({}, OK, "does not expire"),
+        ({"ttl": 32 * DAY}, ATTENTION, "32 days left; renewal ends at its maximum TTL"),
+        ({"ttl": 7200, "periodic": True, "explicit_max_ttl": DAY}, ATTENTION, "2 hours left; renewal ends"),
+        ({"ttl": 600, "renewable": False}, ATTENTION, "10 minutes left; it is not renewable"),
+        ({"ttl": DAY, "default_policy": False}, ATTENTION, "may not look itself up"),
     ],
 )  # fmt: skip
 def test_the_doctor_shows_the_time_left(tmp_path, token, verdict, finding):
@@ -121,4 +122,4 @@ def test_the_doctor_shows_the_time_left(tmp_path, token, verdict, finding):
         said = token_line(settings_for(server, tmp_path))
     assert said.verdict == verdict
     assert finding in said.finding
-    assert bool(said.do) == (verdict != doctor.OK)
+    assert bool(said.do) == (verdict != OK)

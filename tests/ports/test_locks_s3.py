@@ -12,8 +12,8 @@ from minio.error import S3Error
 from minio.objectlockconfig import DAYS, ObjectLockConfig
 from moto.server import ThreadedMotoServer
 
-from services.commands import doctor
 from services.commands.doctor import store as store_checks
+from services.commands.doctor.check import ATTENTION, OK
 from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.blobs.s3 import S3Blobs, S3Place
 from shared.adapters.blobs.s3_locks import Lock, probe_lock
@@ -134,10 +134,10 @@ def test_the_doctor_says_what_was_found(
     monkeypatch.setattr(compose, "open_blobs", lambda _settings: store)
     found = store_checks.lock(load_settings())
     assert found.finding.startswith(lock.value)
-    assert found.verdict == (doctor.OK if lock is Lock.ENFORCED else doctor.ATTENTION)
+    assert found.verdict == (OK if lock is Lock.ENFORCED else ATTENTION)
 
 
 def test_the_doctor_says_that_a_folder_has_none(tmp_path, monkeypatch) -> None:
     """Nothing is claimed for a folder."""
     monkeypatch.setattr(compose, "open_blobs", lambda _settings: FolderBlobs(tmp_path / "b", 0))
-    assert store_checks.lock(load_settings()).verdict == doctor.ATTENTION
+    assert store_checks.lock(load_settings()).verdict == ATTENTION

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.commands import witness as program
-from services.commands.witness import Witness, create_app, open_witness
+from services.commands.integrity import witness as program
+from services.commands.integrity.witness import Witness, create_app, open_witness
 from shared.crypto.merkle import consistency_proof, leaf_hash, stored_nodes, tree_root
 from shared.crypto.notes import Checkpoint, NoteSigner, sign_checkpoint, verify_checkpoint
 from shared.domain.errors import Unavailable

@@ -311,7 +311,7 @@ def _log_holds(status: int, log: dict[str, Any] | None) -> Verdict:
 
 
 def _log_key(settings: Settings) -> str:
-    from services.commands.audit import own_log_key  # noqa: PLC0415 - the command line's own key
+    from services.commands.integrity.audit import own_log_key  # noqa: PLC0415 - the command line's own key
 
     return own_log_key(settings)
 

@@ -5,8 +5,3 @@ Start with ``examination.py``.
 Everything is tried live; no probe is left behind. For a service that runs apart it looks at what
 that service needs, and that it may do no more than that.
 """
-
-from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
-from services.commands.doctor.examination import examine
-
-__all__ = ["ATTENTION", "BROKEN", "OK", "Check", "examine"]

@@ -9,7 +9,6 @@ from contextlib import ExitStack, contextmanager
 from hashlib import sha256
 from pathlib import Path
 
-from services.commands.audit import own_log_key
 from services.commands.backup.command import ORDER
 from services.commands.export.folder import (
     UNFINISHED,
@@ -18,6 +17,7 @@ from services.commands.export.folder import (
     move_into_place,
 )
 from services.commands.export.writer import Writer
+from services.commands.integrity.audit import own_log_key
 from services.commands.key_operations import open_vault
 from services.hosting.composition import open_records
 from services.hosting.restore_marker import check_ready

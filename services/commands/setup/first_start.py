@@ -7,7 +7,11 @@ import sys
 
 import click
 
-from services.commands.add_administrator import front_desk, invite_administrator, reset_link
+from services.commands.accounts.add_administrator import (
+    front_desk,
+    invite_administrator,
+    reset_link,
+)
 from services.intake.people.handlers.colleagues import find_account
 from services.intake.people.records import Person
 from shared.domain.errors import Conflict, LockgateError

@@ -22,9 +22,9 @@ import requests
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.commands import doctor
 from services.commands.doctor import machine, outside, store, time
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check, tried
+from services.commands.doctor.examination import examine
 from services.commands.prepare.certificates import authority, certify
 from services.hosting.identity import issue
 from services.storage.transparency.witnessing import Standing, WitnessState, standings_to_json
@@ -56,7 +56,7 @@ def settings(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Settings:
 
 def verdicts(settings: Settings, service: str = "") -> dict[str, str]:
     """What the doctor says of each thing."""
-    return {check.name: check.verdict for check in doctor.examine(settings, service)}
+    return {check.name: check.verdict for check in examine(settings, service)}
 
 
 def test_a_fresh_machine_has_nothing_broken(settings: Settings) -> None:
@@ -70,7 +70,7 @@ def test_a_fresh_machine_has_nothing_broken(settings: Settings) -> None:
 
 def test_every_finding_that_is_not_fine_says_what_to_do(settings: Settings) -> None:
     """And a page that it names is there."""
-    for check in doctor.examine(settings):
+    for check in examine(settings):
         assert bool(check.do) == (check.verdict != OK), check
     for path in (PROJECT / "services" / "commands" / "doctor").glob("*.py"):
         for page in re.findall(r"docs/[\w/.-]+\.md", path.read_text(encoding="utf-8")):
@@ -91,7 +91,7 @@ def test_an_installation_in_use_is_fine(settings: Settings) -> None:
 def test_a_root_key_that_is_gone_is_not_made_anew(settings: Settings) -> None:
     """Where cases hang on it, its absence is the worst there is."""
     compose.open_keyring(settings).keep("case-1", "key-1", b"wrapped")
-    [found] = [check for check in doctor.examine(settings) if check.name == "root key"]
+    [found] = [check for check in examine(settings) if check.name == "root key"]
     assert found.verdict == BROKEN
     assert "lost-root-key" in found.do
     assert not (settings.data_dir / "keys" / "root.key").exists()

@@ -6,7 +6,8 @@ import ctypes.util
 
 import pytest
 
-from services.commands.doctor import ATTENTION, OK, machine
+from services.commands.doctor import machine
+from services.commands.doctor.check import ATTENTION, OK
 from services.redaction.readers.host.client import read_document
 from shared.adapters.sandbox.process import ProcessSandbox
 from shared.domain.errors import Invalid

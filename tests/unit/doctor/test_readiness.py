@@ -11,7 +11,8 @@ from pathlib import Path
 import pytest
 
 from services.commands.backup import command as backup
-from services.commands.doctor import ATTENTION, BROKEN, OK, examination, machine, recovery
+from services.commands.doctor import examination, machine, recovery
+from services.commands.doctor.check import ATTENTION, BROKEN, OK
 from services.commands.doctor.readiness import check_readiness
 from services.commands.packages import keeping
 from services.hosting.identity import on_one_machine

@@ -11,7 +11,8 @@ import pika
 import pytest
 from sqlalchemy import create_engine, make_url, text
 
-from services.commands import doctor
+from services.commands.doctor.check import BROKEN, OK, Check
+from services.commands.doctor.examination import examine
 from services.commands.prepare import broker, database
 from services.commands.prepare.database import OPERATOR
 from shared.adapters.bus import rabbit_topology as topology
@@ -73,9 +74,9 @@ def _statements(words: dict[str, str], name: str, prefix: str) -> list[str]:
     return [part for part in sql.split(";\n") if part.strip()]
 
 
-def found(settings: Settings, service: str, name: str) -> doctor.Check:
+def found(settings: Settings, service: str, name: str) -> Check:
     """One line of the doctor."""
-    return next(one for one in doctor.examine(settings, service) if one.name == name)
+    return next(one for one in examine(settings, service) if one.name == name)
 
 
 def test_a_role_of_one_schema_is_fine_and_any_other_is_found(
@@ -83,8 +84,8 @@ def test_a_role_of_one_schema_is_fine_and_any_other_is_found(
 ) -> None:
     """As set up each sees its own; a grant too many, or a superuser, is broken."""
     for name in ("intake", "storage"):
-        assert found(roles[name], name, f"database rights of {name}").verdict == doctor.OK
-    assert found(roles["intake"], "intake", "database of intake").verdict == doctor.OK
+        assert found(roles[name], name, f"database rights of {name}").verdict == OK
+    assert found(roles["intake"], "intake", "database of intake").verdict == OK
 
     admin = create_engine(postgres_url, isolation_level="AUTOCOMMIT")
     role = make_url(roles["intake"].database_url).username
@@ -92,7 +93,7 @@ def test_a_role_of_one_schema_is_fine_and_any_other_is_found(
         connection.execute(text(f"GRANT USAGE ON SCHEMA storage TO {role}"))
     admin.dispose()
     said = found(roles["intake"], "intake", "database rights of intake")
-    assert (said.verdict, said.finding) == (doctor.BROKEN, "the role can read storage")
+    assert (said.verdict, said.finding) == (BROKEN, "the role can read storage")
 
     own = roles["storage"]
     url = keep_password(postgres_url, own.data_dir.parent / "all.password")
@@ -100,7 +101,7 @@ def test_a_role_of_one_schema_is_fine_and_any_other_is_found(
         own, database_url=url, database_password_file=own.data_dir.parent / "all.password"
     )
     said = found(all_of_it, "storage", "database rights of storage")
-    assert said.verdict == doctor.BROKEN
+    assert said.verdict == BROKEN
     assert "everything" in said.finding
 
 
@@ -143,15 +144,15 @@ def test_a_user_of_its_own_queues_is_fine_and_any_other_is_found(
     """As set up each sends and hears its own; a user of everything, or of too little, is broken."""
     for name in SERVICES:
         assert compose.bus_rights(users[name], name) == ([], []), name
-    assert found(users["intake"], "intake", "bus rights of intake").verdict == doctor.OK
-    assert found(users["intake"], "intake", "bus").verdict == doctor.OK
+    assert found(users["intake"], "intake", "bus rights of intake").verdict == OK
+    assert found(users["intake"], "intake", "bus").verdict == OK
 
     said = found(users["greedy"], "intake", "bus rights of intake")
-    assert said.verdict == doctor.BROKEN
+    assert said.verdict == BROKEN
     assert "send events of any type" in said.finding
 
     said = found(users["reader"], "storage", "bus rights of storage")
-    assert said.verdict == doctor.BROKEN
+    assert said.verdict == BROKEN
     assert said.finding.startswith("the user may not send")
 
 

@@ -8,7 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.doctor import BROKEN, machine
+from services.commands.doctor import machine
+from services.commands.doctor.check import BROKEN
 from tests.installations import fresh_settings
 
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 import pytest
 from flask import Flask, request
 
-from services.commands.doctor import ATTENTION, BROKEN, OK
+from services.commands.doctor.check import ATTENTION, BROKEN, OK
 from services.commands.doctor.readiness import check_readiness
 from shared.settings import load_settings
 from tests.platform_kit import served

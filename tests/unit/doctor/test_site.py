@@ -8,7 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
-from services.commands.doctor import examine
+from services.commands.doctor.examination import examine
 from tests.installations import fresh_settings
 from tests.servers import program
 from tests.simulators.clamd import FakeClamd

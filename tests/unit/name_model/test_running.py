@@ -10,7 +10,8 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.commands.doctor import ATTENTION, BROKEN, OK, name_model, readiness
+from services.commands.doctor import name_model, readiness
+from services.commands.doctor.check import ATTENTION, BROKEN, OK
 from services.commands.models.fetching import fetch_model
 from services.hosting.name_model import open_name_model
 from services.redaction.engine.detection.detectors import make_detections

@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import click
 import pytest
 
-from services.commands.bring_in import _choose_agencies
+from services.commands.existing_cases.bring_in import _choose_agencies
 from services.intake.domain.documents.accepted import Document, DocumentName, DocumentState
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.documents import checking

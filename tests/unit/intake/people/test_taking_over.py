@@ -6,7 +6,7 @@ import re
 
 import pytest
 
-from services.commands.add_administrator import reset_secret
+from services.commands.accounts.add_administrator import reset_secret
 from services.intake.people.handlers import directory
 from shared.contracts.events import check_body
 from shared.domain.errors import Conflict

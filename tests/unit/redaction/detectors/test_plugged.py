@@ -10,7 +10,7 @@ import pytest
 from click.testing import CliRunner
 
 from services.cli import cli
-from services.commands import doctor
+from services.commands.doctor.examination import examine
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.plugged import KINDS, detecting, kind_of, plug_in
 from services.redaction.domain.spans import Category
@@ -200,5 +200,5 @@ def test_doctor_says_whether_they_can_be_made(monkeypatch: pytest.MonkeyPatch, t
     monkeypatch.setenv("LOCKGATE_DATA_DIR", str(tmp_path))
     for factories, verdict in (("own", "ok"), ("own,broken", "broken")):
         monkeypatch.setenv("LOCKGATE_DETECTORS", ",".join(named(*factories.split(","))))
-        checks = {check.name: check.verdict for check in doctor.examine(load_settings())}
+        checks = {check.name: check.verdict for check in examine(load_settings())}
         assert checks["detectors"] == verdict

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from flask import Flask
 
-from services.commands.audit import verifier
+from services.commands.integrity.audit import verifier
 from services.storage.fsck import public
 from services.storage.transparency.publishing import Publishing
 from shared.crypto.keys import public_key_to_pem

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from services.commands import scrub
+from services.commands.integrity import scrub
 from services.hosting.identity import LOG_KEY, signing_key
 from services.storage.domain.records import (
     Fault,

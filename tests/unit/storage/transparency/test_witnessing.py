@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
-from services.commands import witness as program
+from services.commands.integrity import witness as program
 from services.storage.fsck.public import LogKey, reader, verify_public
 from services.storage.transparency.publishing import Publisher, Publishing
 from services.storage.transparency.witnessing import Witness, WitnessState

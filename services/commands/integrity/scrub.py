@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import click
 
-from services.commands.audit import own_log_key
+from services.commands.integrity.audit import own_log_key
 from services.hosting.composition import storage_at_hand, system_clock
 from services.storage.domain.records import Fault
 from services.storage.maintenance.scrubbing import Scrubber

@@ -1,0 +1,4 @@
+"""The commands with which an operator adds an administrator or resets an account.
+
+Start with ``add_administrator.py``.
+"""
