@@ -79,6 +79,9 @@ NAMES = {
     "services.intake.review.handlers.overview.case_page": {
         "documents_of": "services.intake.handlers.documents.listing:documents_of",
     },
+    "services.notification.domain.templates": {
+        "reason_of": "services.notification.domain.failure_reasons:reason_of",
+    },
     "services.notification.pack.pack_content": {
         "signature_ids": "services.notification.pack.pack_parts:signature_ids",
     },

@@ -1,4 +1,4 @@
 """Pure rules of notification: what is told to whom in which words, and when to try again.
 
-Start with ``templates.py``, which has the words of every email.
+Start with ``templates.py``, which makes each email from the words in ``emails``.
 """

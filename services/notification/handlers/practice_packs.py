@@ -9,9 +9,9 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
+from services.notification.domain.failure_reasons import reason_of
 from services.notification.domain.packs import unsealed
 from services.notification.domain.records import Pack, PackState
-from services.notification.domain.templates import reason_of
 from services.notification.handlers.holding import obstacle_of
 from shared.domain.errors import Conflict
 from shared.domain.ids import new_id

@@ -6,8 +6,9 @@ from dataclasses import dataclass, replace
 
 from flask import Blueprint, render_template, request
 
+from services.notification.domain.failure_reasons import reason_of
 from services.notification.domain.records import CaseFact
-from services.notification.domain.templates import reason_of, subject_of
+from services.notification.domain.templates import subject_of
 from services.notification.web.desk import Desk
 from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Unavailable

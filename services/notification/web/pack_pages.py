@@ -5,8 +5,8 @@ from __future__ import annotations
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 
+from services.notification.domain.failure_reasons import reason_of
 from services.notification.domain.packs import media_type
-from services.notification.domain.templates import reason_of
 from services.notification.web.case_pack import File, PackDesk
 from shared.domain.access.one_time_codes import spaced
 from shared.domain.access.policy import Action, Target

@@ -7,8 +7,9 @@ from sqlalchemy import event
 
 from services.intake.domain.deadlines.clocks import ClockCode
 from services.notification.domain.backoff import PARK_AFTER, STEPS, next_attempt
+from services.notification.domain.failure_reasons import reason_of
 from services.notification.domain.records import UNLOGGED, DeliveryKind, DeliveryState
-from services.notification.domain.templates import names, reason_of, render, subject_of
+from services.notification.domain.templates import names, render, subject_of
 from services.notification.handlers import sending
 from services.notification.handlers.telling import TELLINGS
 from shared.adapters.database.unit_of_work import SqlUnitOfWork

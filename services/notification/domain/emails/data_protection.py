@@ -1,0 +1,55 @@
+"""Emails about a wrong child's file, deletion, exports, information requests and the keyring."""
+
+from services.notification.domain.emails.words import Words
+
+EMAILS = {
+    "export-agreed": Words(
+        "Two people agreed to an export",
+        "Two people agreed to export the records of one case, or of all cases, from Lockgate. The "
+        "log says who. If you did not expect this, tell your data protection officer now.",
+        "/cases",
+    ),
+    "keyring-away": Words(
+        "Urgent: a copy of the keyring does not answer",
+        "A copy of Lockgate's keyring has not answered for several minutes. No new case can be "
+        "opened and no referral can be received until it does, but statutory deadlines still run. "
+        "The Keys page shows which copy it is, and where to find the steps that bring it back. "
+        "You will not get another email about this outage.",
+        "/library/keys",
+    ),
+    "deletion-proposed": Words(
+        "Deleting a file needs a second person",
+        "Somebody has asked to delete a file that was sent in error. Another manager or partner "
+        "must agree. Open the case and choose Data breaches.",
+        "/cases",
+    ),
+    "deletion-stopped": Words(
+        "A file was not deleted",
+        "The case has a legal hold or an open information request. The file stays closed. When "
+        "the hold has ended, two people can agree again under Data breaches.",
+        "/cases",
+    ),
+    "wrong-child-withdrawn": Words(
+        "A file from your agency was about the wrong child",
+        "A file that your agency sent was withdrawn, and nobody can open it now. This may be a "
+        "data breach: tell your data protection officer today. Then send the right file.",
+        "/requests",
+    ),
+    "twin-held": Words(
+        "A file is held until you close or release it",
+        "A file is identical to a file that was withdrawn because it was about the wrong child, or "
+        "to a file inside that one. Nobody can open it until you decide. Decide under Data "
+        "breaches on the case.",
+        "/cases",
+    ),
+    "twin-closed": Words(
+        "A file inside an email or ZIP was about the wrong child",
+        "That file is closed, and nobody can open it now. The rest of the document stays in use. "
+        "This may be a data breach: tell your data protection officer today.",
+    ),
+    "information-requested": Words(
+        "Somebody has asked for information",
+        "A request for information was recorded or changed on one of your cases, which may be "
+        "closed. The Today page shows any documents to prepare, and by when.",
+    ),
+}
