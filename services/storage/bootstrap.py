@@ -46,7 +46,7 @@ from services.storage.web.audit import public_log, seen_pages
 from services.storage.web.audit.seen_desk import SeenDesk
 from services.storage.web.desk import Desk
 from services.storage.web.downloads.packaging import Packaging
-from services.storage.web.maintenance import key_pages, scrub_pages
+from services.storage.web.maintenance import key_api, key_pages, scrub_pages
 from services.storage.web.maintenance.key_desk import KeyDesk
 from services.storage.web.reader import contact
 from services.storage.web.releases import access, package_api, package_pages
@@ -149,7 +149,7 @@ def build(
         package_api.blueprint(desk),
         seen_pages.blueprint(seen, called, find_sender),
         key_pages.blueprint(key_desk),
-        api.keys_blueprint(key_desk),
+        key_api.keys_blueprint(key_desk),
         scrub_pages.blueprint(scrubber),
         retention_pages.blueprint(retention_desk),
         export_pages.blueprint(retention_desk),

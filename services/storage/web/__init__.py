@@ -1,5 +1,5 @@
-"""Storage's pages and API.
+"""Storage's pages and API, by subject.
 
-The files here have the main routes of releases and the log, the export page, and the vault as other
-services reach it. Start with ``pages.py``.
+``pages.py`` and ``api.py`` gather the subjects' routes. The export page, and the vault as other
+services reach it, lie loose here. Start with ``pages.py``.
 """

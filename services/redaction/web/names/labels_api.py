@@ -9,8 +9,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.redaction.handlers.deciding.names import relabelling
-from services.redaction.web.api import RegisterSchema
 from services.redaction.web.desk import Desk
+from services.redaction.web.register.api import RegisterSchema
 from shared.domain.access.policy import Action
 from shared.web.access.guard import get_case_target, guarded, identity
 

@@ -1,1 +1,4 @@
-"""The pages on which a case's register is listed, typed and imported. Start with ``page.py``."""
+"""The pages on which a case's register is listed, typed and imported, and its API.
+
+Start with ``page.py``.
+"""

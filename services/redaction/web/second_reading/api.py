@@ -8,8 +8,8 @@ from flask_smorest import Blueprint
 from marshmallow import Schema, fields, validate
 
 from services.redaction.handlers.approving.questions.clearance import Answered
-from services.redaction.web.api import AnswerSchema
 from services.redaction.web.desk import Desk
+from services.redaction.web.second_reading.approval_api import AnswerSchema
 from shared.domain.access.policy import Action
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid

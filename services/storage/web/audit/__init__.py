@@ -1,1 +1,4 @@
-"""The page of who opened a document, and the log's public files. Start with ``seen_pages.py``."""
+"""The pages and API of the log and of who opened a document, and the log's public files.
+
+Start with ``log_pages.py``.
+"""

@@ -1,4 +1,4 @@
-"""The administrator's pages of key rotation, resealing and scrubbing.
+"""The administrator's pages and API of key rotation, resealing and scrubbing.
 
 Start with ``key_pages.py``.
 """

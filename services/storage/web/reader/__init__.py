@@ -1,4 +1,4 @@
-"""Reading a release in the browser: contents, search, private notes and marked passages.
+"""A recipient's releases: their list, downloads, contents, search, notes and marked passages.
 
 Start with ``reading.py``.
 """

@@ -1,4 +1,4 @@
 """Who has access to a case's copies and until when, and encrypting a release to its recipient.
 
-Start with ``access.py``.
+Start with ``pages.py``.
 """
