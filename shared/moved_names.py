@@ -115,11 +115,19 @@ NAMES = {
     "services.redaction.detectors.structured.dates.date_parser": {
         "SPELLED": "shared.text.numbers:ORDINAL",
     },
+    "services.redaction.detectors.structured.identifiers.illegible": {
+        "Kind": "AnnouncedKind",
+    },
     "services.redaction.detectors.structured.identifiers.labelled_values": {
         "C": "Category",
     },
+    "services.redaction.detectors.structured.identifiers.same_numbers": {
+        "Place": "PossibleNumber",
+    },
     "services.redaction.detectors.structured.identifiers.shapes": {
         "C": "Category",
+        "Place": "ShapeMatch",
+        "Row": "ShapeRow",
         "in_postcode_area": "shared.text.identifiers:in_postcode_area",
     },
     "services.redaction.detectors.text.folding": {
@@ -498,6 +506,9 @@ NAMES = {
     "services.redaction.proof.typeset.word_counts": {
         "lacks_words": "services.redaction.earlier_programs.proof:lacks_words",
     },
+    "services.redaction.readers.base.flowing": {
+        "Line": "Paragraph",
+    },
     "services.redaction.readers.office.cell_formats.cell_values": {
         "plain_number": "services.redaction.earlier_programs.spreadsheets:plain_number",
     },
@@ -506,6 +517,7 @@ NAMES = {
     },
     "services.redaction.readers.office.word.body": {
         "DRAWING": "shared.office.word_text:DRAWING",
+        "Line": "Paragraph",
     },
     "services.redaction.readers.office.word.document": {
         "chart_texts": "services.redaction.readers.office.charts:chart_texts",

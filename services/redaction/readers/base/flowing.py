@@ -32,7 +32,7 @@ BULLETS = ("\u2022", "\u2013")
 _FREE = CellStyle(0, span=0)
 
 
-class Line(NamedTuple):
+class Paragraph(NamedTuple):
     """A paragraph, and how many pages began ``before`` its first word and ``within`` it."""
 
     text: str
@@ -50,7 +50,7 @@ class Row(NamedTuple):
     the row.
     """
 
-    cells: Sequence[tuple[int, Sequence[Line | Table]]]
+    cells: Sequence[tuple[int, Sequence[Paragraph | Table]]]
     header: bool = False
     merged: Sequence[int] = ()
     fills: Mapping[int, Colour] = MappingProxyType({})
@@ -64,7 +64,7 @@ class Table(NamedTuple):
     widths: Sequence[float] = ()
 
 
-def add_line(assembly: Assembly, kind: BlockKind, line: Line, level: int = 0) -> None:
+def add_line(assembly: Assembly, kind: BlockKind, line: Paragraph, level: int = 0) -> None:
     """Append a paragraph as a block."""
     if span := assembly.add(kind, _sign_bold(line), level, line.style):
         assembly.page_starts += [span[0]] * line.before + [span[1]] * line.within
@@ -83,10 +83,10 @@ def add_table(assembly: Assembly, table: Table) -> None:
         write = partial(
             add_row, assembly, table=number, header=row.header, merged=merged, styles=styles
         )
-        waiting: list[list[Line]] = [[] for _ in cells]
+        waiting: list[list[Paragraph]] = [[] for _ in cells]
         for column, cell in enumerate(cells):
             for part in cell:
-                if isinstance(part, Line):
+                if isinstance(part, Paragraph):
                     waiting[column].append(part)
                 elif all(len(inner.cells) <= 1 for inner in part.rows):  # a frame around lines
                     waiting[column] += lines_of([part])
@@ -99,7 +99,7 @@ def add_table(assembly: Assembly, table: Table) -> None:
 
 def add_row(
     assembly: Assembly,
-    cells: Sequence[Sequence[Line]],
+    cells: Sequence[Sequence[Paragraph]],
     table: int,
     *,
     header: bool = False,
@@ -126,11 +126,11 @@ def add_row(
     assembly.page_starts += [span[0]] * before + [span[1]] * (turns - before)
 
 
-def lines_of(parts: Iterable[Line | Table]) -> list[Line]:
+def lines_of(parts: Iterable[Paragraph | Table]) -> list[Paragraph]:
     """Paragraphs and tables as lines alone, a row on one."""
     lines = []
     for part in parts:
-        if isinstance(part, Line):
+        if isinstance(part, Paragraph):
             lines.append(part)
             continue
         for row in part.rows:
@@ -138,11 +138,11 @@ def lines_of(parts: Iterable[Line | Table]) -> list[Line]:
             if len(cells) == 1:
                 lines += cells[0]
             else:
-                lines.append(Line("\t".join(map(text_of, cells))))
+                lines.append(Paragraph("\t".join(map(text_of, cells))))
     return lines
 
 
-def text_of(lines: Iterable[Line]) -> str:
+def text_of(lines: Iterable[Paragraph]) -> str:
     """Lines as one text, without the empty ones."""
     return "\n".join(line.text for line in lines if line.text.strip())
 
@@ -155,10 +155,10 @@ def note_fills(rows: Sequence[Row]) -> Sequence[Row]:
     table = [([text_of(lines_of(parts)) for _, parts in row.cells], row.fills) for row in rows]
     for at, column, note in name_fills(table):
         parts = cells[at][column][1]
-        if parts and isinstance(last := parts[-1], Line):
+        if parts and isinstance(last := parts[-1], Paragraph):
             parts[-1] = last._replace(text=f"{last.text} {note}")
         else:
-            parts.append(Line(note))
+            parts.append(Paragraph(note))
     return [row._replace(cells=noted) for row, noted in zip(rows, cells, strict=True)]
 
 
@@ -173,12 +173,12 @@ def note_empty_answers(rows: Sequence[Row]) -> list[Row]:
         if texts[at] or row.merged or row.fills or not any(one.borders for one in row.styles):
             continue
         if (is_blank and (above or not at)) or strip_signs(above).rstrip().endswith(("?", ":")):
-            empty = [Line(write_note("[left empty]"))]
+            empty = [Paragraph(write_note("[left empty]"))]
             noted[at] = row._replace(cells=[(place, empty) for place, _ in row.cells])
     return noted
 
 
-def _style_cell(style: CellStyle, lines: Sequence[Line]) -> CellStyle:
+def _style_cell(style: CellStyle, lines: Sequence[Paragraph]) -> CellStyle:
     """A cell's style with the alignment and the shading that all its paragraphs share."""
     aligns, fills = {one.style.align for one in lines}, {one.style.fill for one in lines}
     return style._replace(
@@ -187,7 +187,7 @@ def _style_cell(style: CellStyle, lines: Sequence[Line]) -> CellStyle:
     )
 
 
-def _count_blanks(cell: Sequence[Line]) -> tuple[int, ...]:
+def _count_blanks(cell: Sequence[Paragraph]) -> tuple[int, ...]:
     """How many empty paragraphs stand before each of a cell's first lines."""
     counts, blanks = [], 0
     for line in cell:
@@ -197,11 +197,11 @@ def _count_blanks(cell: Sequence[Line]) -> tuple[int, ...]:
     return tuple(counts[:MOST_BLANKS])
 
 
-def _sign_bold(line: Line) -> str:
+def _sign_bold(line: Paragraph) -> str:
     return add_sign(clean(line.text), BOLD) if line.bold else line.text
 
 
-def _tidy(line: Line) -> Line:
+def _tidy(line: Paragraph) -> Paragraph:
     return line._replace(text=clean(line.text).replace("\t", " ").strip())
 
 

@@ -16,7 +16,7 @@ from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.completeness import shown_in_html
 from services.redaction.readers.base.flowing import (
     BULLETS,
-    Line,
+    Paragraph,
     Row,
     add_line,
     add_row,
@@ -225,7 +225,7 @@ class _Page(HTMLParser):
         self._open: list[tuple[str, bool, bool]] = []
         self._text: list[str] = []
         self._plain = False  # whether any of it is not bold
-        self._lines: list[Line] = []
+        self._lines: list[Paragraph] = []
         self._hidden: list[str] = []
         self._skipping = 0
         self._hiding = 0
@@ -241,7 +241,7 @@ class _Page(HTMLParser):
         self._grids: list[Grid] = []
         self._voice = Voice()
         self._paragraph: ParagraphStyle | None = None  # of the first words of the text so far
-        self._cells: list[list[list[Line]]] = []
+        self._cells: list[list[list[Paragraph]]] = []
         self._taken_below: list[dict[int, int]] = []
         self._kind = (BlockKind.PARAGRAPH, 0)
         self._lists: list[_List] = []
@@ -460,13 +460,13 @@ class _Page(HTMLParser):
             self._assembly.warn("crossed-out-text")
         # In preformatted text, the spaces before a line's first word say which column it is in.
         trim = str.rstrip if self._has_pre and not self._cells else str.strip
-        if taken := text_of(Line(trim(line)) for line in note_struck(text).split("\n")):
+        if taken := text_of(Paragraph(trim(line)) for line in note_struck(text).split("\n")):
             style = style._replace(lead=find_lead(taken))
-            self._lines.append(Line(taken, bold=not self._plain, style=style))
+            self._lines.append(Paragraph(taken, bold=not self._plain, style=style))
             self.seen.append(taken)
         self._plain = self._has_pre = False
 
-    def _taken(self) -> list[Line]:
+    def _taken(self) -> list[Paragraph]:
         self._end_line()
         lines, self._lines = self._lines, []
         return lines
@@ -486,10 +486,12 @@ class _Page(HTMLParser):
             level = self._quotes
         if self._assembly is not None and lines:
             self._write_rows()
-            whole = Line(text_of(lines), all(line.bold for line in lines), style=lines[0].style)
+            whole = Paragraph(
+                text_of(lines), all(line.bold for line in lines), style=lines[0].style
+            )
             add_line(self._assembly, kind, whole, level)
 
-    def _row(self, cells: list[list[Line]]) -> None:
+    def _row(self, cells: list[list[Paragraph]]) -> None:
         left = self._taken()
         self._kind = (BlockKind.PARAGRAPH, 0)
         fills, self._fills = self._fills, {}

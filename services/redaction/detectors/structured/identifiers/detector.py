@@ -22,7 +22,7 @@ from services.redaction.detectors.structured.identifiers.access_codes import fin
 from services.redaction.detectors.structured.identifiers.contact_details import contacts
 from services.redaction.detectors.structured.identifiers.decimals import is_computed
 from services.redaction.detectors.structured.identifiers.local_numbers import find_local_numbers
-from services.redaction.detectors.structured.identifiers.shapes import Row, rows_in, shape
+from services.redaction.detectors.structured.identifiers.shapes import ShapeRow, rows_in, shape
 from services.redaction.detectors.structured.identifiers.telephones import (
     count_figures,
     find_telephones,
@@ -97,7 +97,7 @@ class Reading(NamedTuple):
 
     start: int
     end: int
-    kind: Row | labelled_values.Rule | Kind
+    kind: ShapeRow | labelled_values.Rule | Kind
     sure: float = 0.6
 
     def span(self) -> Span:
@@ -153,7 +153,7 @@ def _name(text: str, reading: Reading) -> Span:
     if isinstance(kind, labelled_values.Rule):
         return reading.span()
     value = text[start:end]
-    check = kind.check if isinstance(kind, Row) else None
+    check = kind.check if isinstance(kind, ShapeRow) else None
     has_check_digit = check is not None and check(value)
     if kind.unmistakable and (check is None or has_check_digit):
         return reading.span()

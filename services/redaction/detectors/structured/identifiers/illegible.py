@@ -28,14 +28,14 @@ from shared.text.identifiers import KINDS
 NAME = "unread"
 
 
-class Kind(NamedTuple):
+class AnnouncedKind(NamedTuple):
     """What a label announces."""
 
     category: Category
     label: str
 
 
-_BIRTH = Kind(Category.DATE_OF_BIRTH, "date of birth")
+_BIRTH = AnnouncedKind(Category.DATE_OF_BIRTH, "date of birth")
 _BIRTHS = ("dob", "d.o.b", "d o b", "d of b", "date of birth", "day of birth", "date of binh", "date of bith", "date of blrth", "dale of birth", "birth date")  # fmt: skip
 # These say what follows by themselves, the other labels of numbers with "no." or "ref".
 _CLEAR = [name for kind in KINDS for cue in kind.cues for name in cue.clear_words]
@@ -68,8 +68,10 @@ def _misread(label: str) -> set[str]:
     }
 
 
-def _labels() -> dict[str, Kind]:
-    kinds = {name: Kind(rules[0].category, rules[0].label) for name, rules in RULES.items()}
+def _labels() -> dict[str, AnnouncedKind]:
+    kinds = {
+        name: AnnouncedKind(rules[0].category, rules[0].label) for name, rules in RULES.items()
+    }
     clear = dict.fromkeys(_BIRTHS, _BIRTH) | {name: kinds[name] for name in _CLEAR}
     numbered = {f"{name} {no}": kind for name, kind in kinds.items() for no in _NUMBERED}
     once = {read: kind for name, kind in clear.items() for read in _misread(name)}
@@ -112,7 +114,7 @@ class UnreadDetector:
                 yield Span(pieces[0].start(), pieces[-1].end(), *what, NAME, 0.6)
 
 
-def _value(text: str, at: int, kind: Kind) -> list[re.Match[str]]:
+def _value(text: str, at: int, kind: AnnouncedKind) -> list[re.Match[str]]:
     """The pieces of the value that begins here, up to a word or the next label."""
     pieces: list[re.Match[str]] = []
     field = _FIELD.match(text, at)
@@ -149,7 +151,7 @@ def _is_word(letters: str) -> bool:
     return _REGULAR.fullmatch(letters) is not None and figures * 3 <= len(letters) * 2
 
 
-def _is_garbled(written: str, kind: Kind) -> bool:
+def _is_garbled(written: str, kind: AnnouncedKind) -> bool:
     """Whether a piece of a value is none that was typed; of figures alone no date is made."""
     if _ODD.search(written):
         return True

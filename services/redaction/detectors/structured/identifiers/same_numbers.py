@@ -49,7 +49,7 @@ _UNIT = re.compile(
 _YEAR_OR_TIME = re.compile(r"(?:19|20)\d\d|(?:[01]\d|2[0-3])[0-5]\d")
 
 
-class Place(NamedTuple):
+class PossibleNumber(NamedTuple):
     """A range that may be a number, and the bare form by which that is known."""
 
     start: int
@@ -87,7 +87,7 @@ def list_forms(text: str, span: Span) -> list[str]:
     return list(dict.fromkeys([whole, *runs, *parts]))
 
 
-def list_open_places(text: str, spans: Iterable[Span]) -> Iterator[Place]:
+def list_open_places(text: str, spans: Iterable[Span]) -> Iterator[PossibleNumber]:
     """Yield each range that may be a number, unless these spans hide all of it from everybody."""
     hidden = find_hidden(spans)
     for place in _list_places(text):
@@ -161,7 +161,7 @@ def _may_be_number(bare: str) -> bool:
     return len(bare) >= _SHORTEST and _TWO_FIGURES.search(bare) is not None
 
 
-def _list_places(text: str) -> Iterator[Place]:
+def _list_places(text: str) -> Iterator[PossibleNumber]:
     """Yield each group of figures, the long runs within it, and groups that spaces join."""
     row: list[re.Match[str]] = []
     for group in _GROUP.finditer(text):
@@ -170,15 +170,15 @@ def _list_places(text: str) -> Iterator[Place]:
             row = []
         if not group[0].isdigit():
             for run in _FIGURES.finditer(text, *group.span()):
-                yield Place(*run.span(), fold_number(run[0]))
+                yield PossibleNumber(*run.span(), fold_number(run[0]))
         if _DAY_OR_FRACTION.fullmatch(group[0]):
             continue  # the gap that it leaves ends the row
-        yield Place(*group.span(), fold_number(group[0]))
+        yield PossibleNumber(*group.span(), fold_number(group[0]))
         row.append(group)
     yield from _join_groups(row)
 
 
-def _join_groups(row: Sequence[re.Match[str]]) -> Iterator[Place]:
+def _join_groups(row: Sequence[re.Match[str]]) -> Iterator[PossibleNumber]:
     """Yield the groups of a row as one number, and each long stretch of them."""
     for first in range(len(row) - 1):
         written = row[first][0]
@@ -186,4 +186,4 @@ def _join_groups(row: Sequence[re.Match[str]]) -> Iterator[Place]:
             written += row[last][0]
             is_whole_row = first == 0 and last == len(row) - 1
             if len(written) >= (_LONG if is_whole_row else _VERY_LONG):
-                yield Place(row[first].start(), row[last].end(), fold_number(written))
+                yield PossibleNumber(row[first].start(), row[last].end(), fold_number(written))

@@ -27,7 +27,7 @@ _B, _E = r"(?<![Aa9])", r"(?![Aa9])"
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class ShapeRow:
     """One kind of identifier that its shape gives away."""
 
     label: str
@@ -60,7 +60,7 @@ def choose_reason(category: Category) -> Reason:
     return Reason.STAFF if category is Category.STAFF_NUMBER else Reason.DIRECT_ID
 
 
-def _make_row(kind: Kind, declared: Shape) -> Row:
+def _make_row(kind: Kind, declared: Shape) -> ShapeRow:
     def fits(value: str) -> bool:
         if declared.fits and not declared.fits(value):
             return False
@@ -68,7 +68,7 @@ def _make_row(kind: Kind, declared: Shape) -> Row:
         return word is None or not ordinary(word)
 
     category = Category(kind.category)
-    return Row(
+    return ShapeRow(
         label=kind.label,
         category=category,
         shape=re.compile(f"{_B}(?:{declared.pattern}){_E}"),
@@ -85,19 +85,21 @@ def _make_row(kind: Kind, declared: Shape) -> Row:
 ROWS = tuple(_make_row(kind, declared) for kind in KINDS for declared in kind.shapes)
 
 
-class Place(NamedTuple):
+class ShapeMatch(NamedTuple):
     """Where in a shape a row may be, and the most confidence it can have there."""
 
-    row: Row
+    row: ShapeRow
     start: int
     end: int
     surest: float
 
 
 @lru_cache(maxsize=8192)
-def rows_in(written: str) -> tuple[Place, ...]:
+def rows_in(written: str) -> tuple[ShapeMatch, ...]:
     """Every row that some part of this shape looks like; the surest first."""
     found = [
-        Place(row, *m.span(), row.surest()) for row in ROWS for m in row.shape.finditer(written)
+        ShapeMatch(row, *m.span(), row.surest())
+        for row in ROWS
+        for m in row.shape.finditer(written)
     ]
     return tuple(sorted(found, key=lambda place: -place.surest))

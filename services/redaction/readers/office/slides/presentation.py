@@ -16,7 +16,7 @@ from xml.etree.ElementTree import Element
 from services.redaction.domain.reading.formatting import CellStyle
 from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly, clean
-from services.redaction.readers.base.flowing import Line, Row, Table, add_table
+from services.redaction.readers.base.flowing import Paragraph, Row, Table, add_table
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.base.pictures_inside import hand_out_parts
 from services.redaction.readers.office.charts import add_chart, add_diagram
@@ -145,7 +145,9 @@ class _Deck:
             if shape not in grids:
                 self._shape(shape, bullets=_placeholder(shape) in _LISTS)
             elif grid := grids[shape]:
-                rows = ([[Line(self._cell(one)) for one in cell] for cell in row] for row in grid)
+                rows = (
+                    [[Paragraph(self._cell(one)) for one in cell] for cell in row] for row in grid
+                )
                 add_table(self._assembly, Table([Row(list(enumerate(row))) for row in rows]))
                 grid.clear()
             yield shape
@@ -161,7 +163,7 @@ class _Deck:
                     look = self._formats.get(paragraph, _UNKNOWN)
                     ink = look.ink if rows else None  # the table's style colours its headings
                     self._formats[paragraph] = look._replace(ink=ink, ground=fill)
-                cells.append((at, [Line(text := self._cell(cell))]))
+                cells.append((at, [Paragraph(text := self._cell(cell))]))
                 style = CellStyle(at, fill=write_fill(fill), merged=cell.get("vMerge") in _ON)
                 if styles and not text and cell.get("hMerge") in _ON:
                     first = max(place for place, one in enumerate(styles) if one.span)

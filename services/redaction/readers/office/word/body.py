@@ -21,7 +21,7 @@ from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.flowing import (
     BULLETS,
-    Line,
+    Paragraph,
     Row,
     Table,
     add_line,
@@ -302,7 +302,7 @@ class BodyReader(TextReader):
 
     def _cells(
         self, row: Element, place: int, looks: list[Format]
-    ) -> Iterator[tuple[int, list[Line | Table]]]:
+    ) -> Iterator[tuple[int, list[Paragraph | Table]]]:
         """Each cell with its place in the table's grid, of which merged cells take several."""
         outer = self._around
         for cell, look in zip(find_below(row, f"{WORD}tc"), looks, strict=True):
@@ -311,9 +311,9 @@ class BodyReader(TextReader):
             self._around = outer
             place += count_places(cell.find(f"{WORD}tcPr"), "gridSpan", 1)
 
-    def _cell(self, cell: Element) -> list[Line | Table]:
+    def _cell(self, cell: Element) -> list[Paragraph | Table]:
         """All paragraphs and tables of a cell or note."""
-        parts: list[Line | Table] = []
+        parts: list[Paragraph | Table] = []
         for child in list_children(cell):
             if child.tag == f"{WORD}p":
                 parts.append(self._in_cell(child))
@@ -329,7 +329,7 @@ class BodyReader(TextReader):
                 parts += self._cell(child)
         return parts
 
-    def _in_cell(self, paragraph: Element) -> Line:
+    def _in_cell(self, paragraph: Element) -> Paragraph:
         """A paragraph that is no block of its own: a heading is bold, a bullet is written."""
         line, listed = self._line(paragraph)
         properties = paragraph.find(f"{WORD}pPr")
@@ -339,7 +339,7 @@ class BodyReader(TextReader):
             return line._replace(text=f"{BULLETS[self._list_depth(properties) > 1]} {line.text}")
         return line
 
-    def _line(self, paragraph: Element) -> tuple[Line, bool]:
+    def _line(self, paragraph: Element) -> tuple[Paragraph, bool]:
         """A paragraph after the number that Word gives it, and whether it has a bullet instead."""
         properties = paragraph.find(f"{WORD}pPr")
         self._seen = []
@@ -357,14 +357,14 @@ class BodyReader(TextReader):
         bullet = not number and (name not in {"", "0"} or "bullet" in style.casefold())
         if not text.strip():
             self._turns.forced += sum(count for _, count in self._seen)
-            return Line(""), False
+            return Paragraph(""), False
         bold = bool(self._seen) and all(bold for bold, _ in self._seen)
         turns = [count if self._part == "Main text" else 0 for _, count in self._seen] or [0]
         layout = self._layout.read_paragraph(paragraph, has_gaps=bool(GAP.search(text)))
         if self._in_box and not self._in_margin:
             layout = layout._replace(borders=ALL_SIDES)
         text = f"{number} {text}" if number else text
-        return Line(text, bold, turns[0], sum(turns[1:]), layout), bullet
+        return Paragraph(text, bold, turns[0], sum(turns[1:]), layout), bullet
 
     def _read_text(self, paragraph: Element) -> str:
         outer, self._marks = self._marks, []

@@ -13,7 +13,7 @@ from services.redaction.domain.reading.formatting import ParagraphStyle
 from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.completeness import shown_in_html
-from services.redaction.readers.base.flowing import Line, Row, Table
+from services.redaction.readers.base.flowing import Paragraph, Row, Table
 from services.redaction.readers.base.formatting_record import UNSTYLED
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.text.web_page import add_html, decode_html
@@ -51,7 +51,7 @@ class Embedded:
             assembly.embedded[name] = write_note(f"[embedded file, part {assembly.attachments}]")
         return assembly.embedded[name]
 
-    def read_chunk(self, chunk: Element) -> list[Line | Table]:
+    def read_chunk(self, chunk: Element) -> list[Paragraph | Table]:
         """The content of an ``altChunk``. One with pictures or hidden text becomes a part."""
         name, read = self._names.get(chunk.get(LINK)), _Collector()
         if name and (html := self._read_html(name)):
@@ -62,7 +62,7 @@ class Embedded:
                 self._assembly.completeness.expect(shown_in_html(html))
                 self._assembly.embedded.setdefault(name, "")
                 return read.content
-        return [Line(self.place_file(chunk))]
+        return [Paragraph(self.place_file(chunk))]
 
     def _read_html(self, name: str) -> str:
         data = self._package.read(name) if self._package.size(name) <= _LARGEST else b""
@@ -77,7 +77,7 @@ class _Collector(Assembly):
 
     def __init__(self) -> None:
         super().__init__(lambda _: None, "html")
-        self.content: list[Line | Table] = []
+        self.content: list[Paragraph | Table] = []
         self.has_parts = False
         self._open: tuple[int, list[Row]] = -1, []
 
@@ -92,7 +92,7 @@ class _Collector(Assembly):
         style: ParagraphStyle = UNSTYLED,
     ) -> None:
         if text.strip():
-            self.content.append(Line(text, kind is BlockKind.HEADING, style=style))
+            self.content.append(Paragraph(text, kind is BlockKind.HEADING, style=style))
             self._open = -1, []
 
     def row(
@@ -101,5 +101,5 @@ class _Collector(Assembly):
         if self._open[0] != table:
             self._open = table, []
             self.content.append(Table(self._open[1]))
-        placed = [(at, [Line(cell)]) for at, cell in enumerate(cells)]
+        placed = [(at, [Paragraph(cell)]) for at, cell in enumerate(cells)]
         self._open[1].append(Row(placed, header, list(merged)))
