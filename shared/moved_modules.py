@@ -259,6 +259,9 @@ MODULES = {
         "labelled>labelled_values links shapes"
     ),
     ("services.redaction.detectors.structured", "shared.text"): ("checksums>identifiers"),
+    ("services.redaction.detectors.tables", "services.redaction.detectors.word_lists"): (
+        "more_given_names>given_names"
+    ),
     ("services.redaction.detectors.text", "services.redaction.detectors.text"): ("_gaps>gaps"),
     ("services.redaction.domain", "services.redaction.domain"): ("_closed_items>closed_items"),
     ("services.redaction.domain", "services.redaction.domain.case_table"): ("hidden_words terms"),
@@ -267,7 +270,7 @@ MODULES = {
         "comparison file_titles guesses page_changes taken_out"
     ),
     ("services.redaction.domain", "services.redaction.domain.dates"): (
-        "_mirrored_births>mirrored_births age_labels birth_dates date_labels"
+        "_mirrored_births>birth_dates age_labels birth_dates date_labels"
     ),
     ("services.redaction.domain", "services.redaction.domain.detection"): (
         "found_names overlap page_remarks sender_marks"
@@ -595,7 +598,7 @@ MODULES = {
         "sheet_layout workbook"
     ),
     ("services.redaction.proof", "services.redaction.proof.typeset"): (
-        "pictures word_counts wording"
+        "pictures word_counts>wording wording"
     ),
     ("services.redaction.proof", "services.redaction.proof.views"): (
         "bytes_views looking other_views pdf_pages pdf_views syntax"

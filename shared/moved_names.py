@@ -503,7 +503,7 @@ NAMES = {
     "services.redaction.proof.recognition.rotated_and_faint": {
         "cuts_astray": "services.redaction.earlier_programs.proof:cuts_astray",
     },
-    "services.redaction.proof.typeset.word_counts": {
+    "services.redaction.proof.typeset.wording": {
         "lacks_words": "services.redaction.earlier_programs.proof:lacks_words",
     },
     "services.redaction.readers.base.flowing": {

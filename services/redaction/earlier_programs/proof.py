@@ -13,7 +13,7 @@ from services.redaction.domain.spans import Replacement
 from services.redaction.editions.papers.outline import Role
 from services.redaction.engine.proving.paper_wording import RIGHT_TO_LEFT, _cut_blocks, _list_blocks
 from services.redaction.proof.recognition.rotated_and_faint import find_astray
-from services.redaction.proof.typeset.word_counts import _list_lost_words
+from services.redaction.proof.typeset.wording import _list_lost_words
 
 
 def cuts_astray(page: Image.Image) -> Iterator[Image.Image]:

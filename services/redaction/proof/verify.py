@@ -36,8 +36,7 @@ from services.redaction.proof.registered.search import View, made_ready, search
 from services.redaction.proof.report import FileReport, Finding, Report, ranges
 from services.redaction.proof.spreadsheets.workbook import table_faults, workbook_faults
 from services.redaction.proof.typeset.pictures import NOT_PROVED, prove_pictures
-from services.redaction.proof.typeset.word_counts import _list_lost_words
-from services.redaction.proof.typeset.wording import list_missing
+from services.redaction.proof.typeset.wording import _list_lost_words, list_missing
 from services.redaction.proof.views.looking import look, open_part
 from services.redaction.proof.views.parts import Found, Part, Unreadable, sniff
 from services.redaction.proof.withholding.case_secrets import SecretRuns

@@ -7,6 +7,7 @@ remark in brackets is written without the remark and, unless it is confirmed, wi
 from __future__ import annotations
 
 import re
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
 
@@ -37,6 +38,8 @@ QUESTIONS = frozenset({*CONFIRMED, *CONFIRMED.values()})
 
 _CENTURY = 100
 _PREGNANCY = timedelta(days=366)
+_FIGURES = re.compile(r"(?<!\d)(?=(\d{1,4})\W+(\d{1,2})\W+(\d{1,4})(?!\d))")
+_WHOLE_YEAR = 4  # digits
 # Marks that earlier releases stored have the label of a birth for these days too.
 _OTHER_DAY_BEFORE = re.compile(r"(?i)(?:birthday|\bedd\b|expected|estimated)\D*\Z")
 _OTHER_DAY_AFTER = re.compile(r"(?i)[^\n.]{0,14}birthday")
@@ -134,3 +137,20 @@ def _write_registered(written: WrittenDate, born: date) -> str:
 def _add_month(name: str, read: PartialDate) -> str:
     shown = month_and_year(read)
     return f"{name}: {shown}" if shown else name
+
+
+def mirrors_birth(written: str, births: Collection[date]) -> bool:
+    """Return whether the figures in a written date can be read as one of the births.
+
+    "05/04/2019" is read as 5 April, but an American system means 4 May by it. The verifier stops a
+    copy that shows either reading of a birth.
+    """
+    for first, middle, last in _FIGURES.findall(written) if births else ():
+        if len(first) == _WHOLE_YEAR:
+            year, day_and_month = int(first), {int(middle), int(last)}
+        else:
+            year, day_and_month = int(last), {int(first), int(middle)}
+        for birth in births:
+            if year in {birth.year, birth.year % 100} and day_and_month == {birth.day, birth.month}:
+                return True
+    return False

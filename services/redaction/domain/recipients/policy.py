@@ -27,9 +27,8 @@ from datetime import date
 from enum import StrEnum
 
 from services.redaction.domain.dates.age_labels import write_age
-from services.redaction.domain.dates.birth_dates import name_birth, write_birth
+from services.redaction.domain.dates.birth_dates import mirrors_birth, name_birth, write_birth
 from services.redaction.domain.dates.date_labels import DateLabels
-from services.redaction.domain.dates.mirrored_births import mirrors_birth
 from services.redaction.domain.detection.overlap import PEOPLE, resolve
 from services.redaction.domain.names.labels import Labeller, without_number
 from services.redaction.domain.names.person_labels import (

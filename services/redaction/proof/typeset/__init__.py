@@ -1,4 +1,4 @@
 """Checks that a typeset copy has lost no words, and shows only pictures that were proved.
 
-Start with ``word_counts.py``.
+Start with ``wording.py``.
 """

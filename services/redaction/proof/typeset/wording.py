@@ -1,4 +1,7 @@
-"""Whether a file has each of some stretches of words somewhere, for ``Withheld.wording``.
+"""Whether a typeset copy has lost any of its source's words.
+
+One check looks for each stretch of ``Withheld.wording`` somewhere in the file. The other asks
+whether the copy has each word as often as its source, in whatever order.
 
 Latin letters and figures are compared; spaces, signs and other scripts are not.
 """
@@ -8,8 +11,11 @@ from __future__ import annotations
 import re
 import unicodedata
 from bisect import bisect_left
-from collections.abc import Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
+_WORD = re.compile("[a-z]+|[0-9]+")
+_LONGEST_PIECE = 2000  # letters: more than a line holds
 _NOT_COMPARED = re.compile("[^a-z0-9]+")
 _LEAST_ON_A_PAGE = 50  # letters of a stretch that runs right through it
 
@@ -44,3 +50,25 @@ def _runs_on(letters: str, pages: Sequence[str]) -> bool:
 def _count_found(letters: str, page: str) -> int:
     """How many of the first letters stand together on a page."""
     return bisect_left(range(len(letters)), 1, key=lambda at: letters[: at + 1] not in page)
+
+
+def _list_lost_words(expected: Mapping[str, int], said: Mapping[int, Sequence[str]]) -> list[str]:
+    found = Counter[str]()
+    for texts in said.values():
+        page = Counter[str]()
+        for text in set(texts):
+            page |= Counter(_WORD.findall(text.lower()))
+        found.update(page)
+    missing, spare = Counter(expected) - found, found - Counter(expected)
+    lost = [word for word in missing if not _is_made_of(word, spare)]
+    joined = " ".join(word for word in spare if _is_made_of(word, missing)) if lost else ""
+    return [word for word in lost if word not in joined]
+
+
+def _is_made_of(word: str, pieces: Collection[str]) -> bool:
+    reached = {0}
+    for start in range(len(word)):
+        if start in reached:
+            ends = range(start + 1, min(len(word), start + _LONGEST_PIECE) + 1)
+            reached.update(end for end in ends if word[start:end] in pieces)
+    return len(word) in reached
