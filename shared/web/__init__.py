@@ -1,8 +1,9 @@
-"""The front door every service shares: app factory, guard, sign-in verification, layout.
+"""The code from which every service makes its web application.
 
-Security headers and error pages are here too. Start with ``app.py``.
+It checks who is asking and what they may do, and gives every page its layout, security headers and
+error messages. Start with ``app.py``.
 
-How a service adds an API route (``services/<name>/api.py``)::
+How a service adds an API route::
 
     blueprint = flask_smorest.Blueprint("cases_api", __name__, url_prefix="/api/v1")
 
@@ -11,7 +12,7 @@ How a service adds an API route (``services/<name>/api.py``)::
     @blueprint.response(200, CaseSchema)
     def see_case(case: str) -> Case: ...
 
-How a service adds a page (``services/<name>/pages.py``)::
+How a service adds a page::
 
     blueprint = flask.Blueprint("cases", __name__, template_folder="templates")
 
@@ -20,10 +21,10 @@ How a service adds a page (``services/<name>/pages.py``)::
     def case_page(case: str) -> str:
         return render_template("cases/case.html", ...)
 
-The template extends ``lockgate/page.html`` (blocks ``title``, ``before``, ``content``; variables
-``errors``, ``back``, ``family``). A form holds ``{{ form_token() }}`` and ``novalidate``; its view
-reads it with ``read_form(Schema())`` and, when something is wrong, renders the same template again
-with ``errors`` and ``values`` and status 422.
+The template extends ``lockgate/page.html``, which lists its blocks and variables. A form holds
+``{{ form_token() }}`` and ``novalidate``. Its view reads it with ``read_form(Schema())``. When
+something is wrong, the view renders the same template again with ``errors``, ``values`` and status
+422.
 
 The bootstrap makes the application::
 
@@ -35,9 +36,7 @@ The bootstrap makes the application::
 and adds ``shared.web.access.projection.RECORDS`` to its records and ``consumers()`` to its
 consumers.
 
-Rules: every endpoint and method carries ``@guarded``, or the application does not start. A view
-that takes a large body says so: ``@guarded(..., max_body=2 << 30, streamed=True)``; a streamed
-form carries its token in the query (``form_query()``), so that the body is left for the view to
-read. Raise the five error families and nothing else; the border renders them. The person asking is
-``identity()``; a finer check inside a view is ``require(action, target)``.
+A view raises only the five error families, which ``problems.py`` renders. The person asking is
+``identity()``, and a finer check inside a view is ``require(action, target)``. ``guarded`` explains
+how to take a large body.
 """
