@@ -24,6 +24,7 @@ from typing import Any, Protocol, TypeGuard
 
 from services.redaction.detectors.cells.across_seams import add_across_seams
 from services.redaction.detectors.cells.tabled import tabled
+from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.entities.names.linked import later
 from services.redaction.detectors.entities.places.named_homes import find_named_homes
 from services.redaction.detectors.entities.proper import ProperNameDetector
@@ -135,7 +136,9 @@ def detect(
     """
     scores = model(text, register.case) if model and _asks_model.get() else None
     with _one_text():
-        found = list(split_names(text, stop_at_labels(text, _proposals(text, register, detectors))))
+        tables = read_tables(text)
+        found = _proposals(text, register, detectors, tables)
+        found = list(split_names(text, stop_at_labels(text, found)))
         found = add_spelt_out(
             text, found, partial(_in_lines, register=register, detectors=detectors)
         )
@@ -143,11 +146,12 @@ def detect(
         spans = [*resolve(found, text), *(one for one in found if one.confidence == LISTED)]
         spans = rank_spans(text, spans, scores)
         if scores is not None:
-            spans += split_names(text, end_at_gaps(text, find_names(text, spans, scores)))
+            guesses = find_names(text, spans, scores)
+            spans += split_names(text, end_at_gaps(text, guesses, tables=tables))
         spans += rank_spans(text, _list_outranked(found, spans), scores)
         spans = label_guesses(text, spare_abbreviations(text, spans), found, scores)
         spans = lower_weak_guesses(text, list(drop_name_labels(text, spans)), scores)
-        spans = spare_codes(text, spans, found, scores)
+        spans = spare_codes(text, spans, found, scores, tables)
         spans += list(complete_joined_names(text, spans))
         spans = spare_marks(text, spans, register)  # the model's, before they are sought elsewhere
         names = list_names(text, spans, scores)
@@ -157,7 +161,7 @@ def detect(
         proposed = add_attendees_initials(text, settle_posts(text, resolve(spans, text)), register)
         proposed = mark_births_after_names(text, proposed, register)
         if scores and _asks_judge.get():
-            proposed = set_aside_rejected(text, proposed, found, scores)
+            proposed = set_aside_rejected(text, proposed, found, scores, tables)
             names -= list_set_aside(text, proposed)
     taken = Covered(one[:2] for one in proposed)
     listed = (one for one in spans if one.confidence == LISTED and not taken.touches(*one[:2]))
@@ -209,12 +213,16 @@ def _list_outranked(found: Sequence[Span], spans: Sequence[Span]) -> list[Span]:
 def unresolved(text: str, register: Register) -> list[Span]:
     """What ``detect`` chooses from: every rule's spans, overlapping and however doubtful."""
     with _one_text():
-        return _proposals(text, register, DEFAULT)
+        return _proposals(text, register, DEFAULT, read_tables(text))
 
 
-def _proposals(text: str, register: Register, detectors: Sequence[Detector]) -> list[Span]:
+def _proposals(
+    text: str, register: Register, detectors: Sequence[Detector], tables: Tables
+) -> list[Span]:
     read = partial(_in_lines, register=register, detectors=detectors)
-    found = tabled(text, register, read, partial(end_at_gaps, text, read=read))
+    found = tabled(
+        text, register, read, partial(end_at_gaps, text, read=read, tables=tables), tables
+    )
     found += find_surnames_after_titles(text)
     return stamped("seams", add_across_seams(text, register, found, read))
 

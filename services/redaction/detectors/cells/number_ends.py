@@ -10,13 +10,11 @@ from __future__ import annotations
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
-from functools import cached_property
 from itertools import accumulate
 
-from services.redaction.detectors.cells.columns import Columns, Row
+from services.redaction.detectors.cells.columns import Row
 from services.redaction.detectors.cells.headings import heading, of_people
 from services.redaction.detectors.cells.kinds import names_a_measure
-from services.redaction.detectors.cells.rows import rows_of
 from services.redaction.detectors.registered.naming import NAME as REGISTER
 from services.redaction.detectors.structured.identifiers import labelled_values
 from services.redaction.detectors.structured.identifiers.detector import NAME as RULES
@@ -44,9 +42,11 @@ _OVER_ANSWERS = words("answer answers detail details entry information response 
 """Headings over the answers of a form, whose fields are named down its side."""
 
 
-def end_numbers(text: str, spans: Sequence[Span], gaps: Gaps) -> Iterator[Span]:
+def end_numbers(
+    text: str, spans: Sequence[Span], gaps: Gaps, rows: Sequence[Row]
+) -> Iterator[Span]:
     """Yield the spans, without the guessed numbers that are only ordinary figures."""
-    layout = _Layout(text, gaps)
+    layout = _Layout(text, gaps, rows)
     for span in spans:
         is_guess = span.category in IDENTIFIERS and span.detector != REGISTER
         if not is_guess or span.label == ACCESS_CODE.label or not layout.is_ordinary(span):
@@ -56,9 +56,10 @@ def end_numbers(text: str, spans: Sequence[Span], gaps: Gaps) -> Iterator[Span]:
 class _Layout:
     """What the cells and gaps of one text say about its figures."""
 
-    def __init__(self, text: str, gaps: Gaps) -> None:
+    def __init__(self, text: str, gaps: Gaps, rows: Sequence[Row]) -> None:
         self._text = text
         self._gaps = gaps
+        self._rows = rows
 
     def is_ordinary(self, span: Span) -> bool:
         """Return whether a span is only dates, times, amounts or counts."""
@@ -133,10 +134,6 @@ class _Layout:
                 if first <= start < end:
                     return row.over[position], position in row.titles, position
         return "", False, 0
-
-    @cached_property
-    def _rows(self) -> list[Row]:
-        return list(Columns(self._text).read(rows_of(self._text)))
 
 
 def _can_be_dialled(values: Sequence[str]) -> bool:

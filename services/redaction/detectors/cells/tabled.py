@@ -20,13 +20,10 @@ from services.redaction.detectors.cells import headings
 from services.redaction.detectors.cells.boxes import Boxed, _is_reference, boxed
 from services.redaction.detectors.cells.columns import Columns, Row
 from services.redaction.detectors.cells.headings import Heading, Holds
-from services.redaction.detectors.cells.kinds import (
-    Column,
-    Kind,
-    list_columns,
-)
+from services.redaction.detectors.cells.kinds import Column, Kind
 from services.redaction.detectors.cells.pivots import PIVOT_CAPTIONS
-from services.redaction.detectors.cells.rows import TYPED, Range, rows_of, sheet_names
+from services.redaction.detectors.cells.rows import TYPED, Range, sheet_names
+from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.cells.values import is_first_name, is_only_a_name
 from services.redaction.detectors.scoring.allow_list import is_whole_name
 from services.redaction.detectors.structured.identifiers.access_codes import (
@@ -92,15 +89,17 @@ def tabled(
     register: Register,
     read: Read,
     end_guesses: Callable[[list[Span]], list[Span]] = list,
+    tables: Tables | None = None,
 ) -> list[Span]:
     """What ``read`` finds, mended by what the text's tables say; the spans may overlap.
 
     ``end_guesses`` is given what was found while it still runs across cells.
     """
-    blocks, sheets = rows_of(text), list(sheet_names(text))
+    tables = tables or read_tables(text)
+    blocks, sheets = tables.blocks, list(sheet_names(text))
     if not blocks and not sheets:
         return end_guesses(read(text))
-    columns = Columns(text)
+    columns = tables.reader
     ends = sorted([*_row_ends(blocks, columns), *(end for _, end in sheets)])
     found = end_guesses(_closed(text, ends, read))
     table = _Table(text, register, columns, found)
@@ -110,10 +109,9 @@ def tabled(
         elif columns.is_plain(text[start:end]) and not headings.may_be_a_name(text[start:end]):
             table.excused[start, end] = PEOPLE
     table.excused |= dict.fromkeys(columns.side_headings(blocks), PEOPLE)
-    rows = list(columns.read(blocks))
-    for row in rows:
+    for row in tables.rows:
         table.look(row)
-    for column in list_columns(text, rows):
+    for column in tables.columns:
         table.look_down(column)
     return table.mended(_cut(text, found, blocks), read)
 

@@ -12,9 +12,10 @@ import re
 from collections.abc import Iterator, Sequence
 
 from services.redaction.detectors.cells import headings, values
-from services.redaction.detectors.cells.columns import Columns, Row
-from services.redaction.detectors.cells.kinds import list_columns, names_a_class
-from services.redaction.detectors.cells.rows import Range, rows_of
+from services.redaction.detectors.cells.columns import Row
+from services.redaction.detectors.cells.kinds import names_a_class
+from services.redaction.detectors.cells.rows import Range
+from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.ner.judging import as_possible_name
 from services.redaction.detectors.ner.scores import DOUBTED, Scores
 from services.redaction.detectors.ner.words import is_everyday
@@ -35,7 +36,11 @@ _LONGEST_LABEL = 40  # characters
 
 
 def spare_codes(
-    text: str, spans: Sequence[Span], found: Sequence[Span], scores: Scores | None
+    text: str,
+    spans: Sequence[Span],
+    found: Sequence[Span],
+    scores: Scores | None,
+    tables: Tables | None = None,
 ) -> list[Span]:
     """Return the same spans, with each guess that lies in a code only listed.
 
@@ -43,7 +48,10 @@ def spare_codes(
     """
     if not any(map(_is_guess, spans)):
         return list(spans)
-    codes = Covered(place for place in _find_codes(text) if _is_no_name(text, place, scores))
+    tables = tables or read_tables(text)
+    codes = Covered(
+        place for place in _find_codes(text, tables) if _is_no_name(text, place, scores)
+    )
     # A guess may have outranked somebody's initials or a postcode, which must not go with it.
     shown = Covered(
         (span.start, span.end)
@@ -84,12 +92,11 @@ def _is_guess(span: Span) -> bool:
     return span.rule in _BY_LOOK and span.category in _GUESSED and not span.entry
 
 
-def _find_codes(text: str) -> Iterator[Range]:
+def _find_codes(text: str, tables: Tables) -> Iterator[Range]:
     """Yield the codes in columns, and those that answer a label which asks for a class."""
-    rows = list(Columns(text).read(rows_of(text)))
-    for row in rows:
+    for row in tables.rows:
         yield from _find_field_names(text, row)
-    for column in list_columns(text, rows):
+    for column in tables.columns:
         places = column.list_codes(column.judge())
         codes = {column.cells[place] for place in places}
         unknown = [code for code in codes if _is_unknown(code)]

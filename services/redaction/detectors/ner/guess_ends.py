@@ -16,7 +16,8 @@ from typing import NamedTuple
 
 from services.redaction.detectors.cells.headings import of_people
 from services.redaction.detectors.cells.number_ends import end_numbers
-from services.redaction.detectors.cells.rows import Range, get_pages, rows_of
+from services.redaction.detectors.cells.rows import Range, get_pages
+from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.entities.posts import find_role
 from services.redaction.detectors.entities.runs import NAME as RULES
 from services.redaction.detectors.entities.runs import head
@@ -83,16 +84,21 @@ class _Piece(NamedTuple):
     role: str
 
 
-def end_at_gaps(text: str, spans: Sequence[Span], read: _Read | None = None) -> list[Span]:
+def end_at_gaps(
+    text: str, spans: Sequence[Span], read: _Read | None = None, tables: Tables | None = None
+) -> list[Span]:
     """Return the spans, with each guess ended at the gaps that it crosses.
 
     ``read`` gives every rule's spans for a text. With it, each piece is also read by itself.
     """
-    gaps = Gaps(text, get_pages(text), rows_of(text))
+    tables = tables or read_tables(text)
+    gaps = Gaps(text, get_pages(text), tables.blocks)
     ended: list[Span] = []
     crossing: list[tuple[Span, list[Gap]]] = []
     overrun = _select_overrun(text, spans, gaps)
-    for span in end_numbers(text, [span for span in spans if span not in overrun], gaps):
+    for span in end_numbers(
+        text, [span for span in spans if span not in overrun], gaps, tables.rows
+    ):
         is_name = span.category in (PEOPLE if span.detector == REGISTER else _NAMES)
         crossed = gaps.find(span.start, span.end) if is_name else []
         ranges = _cut(span.start, span.end, crossed)

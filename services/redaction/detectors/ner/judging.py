@@ -11,9 +11,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
 
-from services.redaction.detectors.cells.columns import Columns
-from services.redaction.detectors.cells.kinds import list_columns, names_a_thing
-from services.redaction.detectors.cells.rows import rows_of
+from services.redaction.detectors.cells.kinds import names_a_thing
+from services.redaction.detectors.cells.tables import Tables, read_tables
 from services.redaction.detectors.model import detector as learned
 from services.redaction.detectors.ner import finding, spreading
 from services.redaction.detectors.ner.scores import BELIEVED, Scores
@@ -74,7 +73,11 @@ _AFTER_A_PERSON = re.compile(r"[ -]|,? (?:and|or|&) ")  # a comma alone more oft
 
 
 def set_aside_rejected(
-    text: str, spans: Sequence[Span], found: Iterable[Span], scores: Scores
+    text: str,
+    spans: Sequence[Span],
+    found: Iterable[Span],
+    scores: Scores,
+    tables: Tables | None = None,
 ) -> list[Span]:
     """Return the resolved ``spans``, each guess that the judge rejects as a possible name.
 
@@ -83,7 +86,8 @@ def set_aside_rejected(
     """
     if learned.of_a_court(text):
         return list(spans)  # The judge learned from notes, and rejects a judgment's places.
-    things = Covered(_find_cells_of_things(text))
+    tables = tables or read_tables(text)
+    things = Covered(_find_cells_of_things(tables))
     # Filling a cell speaks for a name, but not under a heading that asks for something else.
     evidence = [span for span in found if span.rule != _BY_POSITION or not things.holds(*span[:2])]
     shown = Covered(span[:2] for span in evidence if _rests_on_more_than_looks(span))
@@ -137,8 +141,8 @@ def _find_best_scores(text: str, guesses: Iterable[Span], scores: Scores) -> dic
     return {word: max(mentions, default=1) for word, mentions in read.items()}
 
 
-def _find_cells_of_things(text: str) -> Iterator[tuple[int, int]]:
-    for column in list_columns(text, Columns(text).read(rows_of(text))):
+def _find_cells_of_things(tables: Tables) -> Iterator[tuple[int, int]]:
+    for column in tables.columns:
         if names_a_thing(column.title):
             yield from column.cells
 
