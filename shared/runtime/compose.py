@@ -26,7 +26,12 @@ from shared.adapters.bus.rabbit_rights import excess_and_lack
 from shared.adapters.bus.sql import ROOM, SqlBus
 from shared.adapters.database.engines import open_engine
 from shared.adapters.keyring.blobs import BlobKeyring
-from shared.adapters.keyring.stores import ErasableBlobs, ErasableFolder, ErasableS3
+from shared.adapters.keyring.stores import (
+    ErasableBlobs,
+    ErasableFolder,
+    ErasableS3,
+    has_trace_of_a_case,
+)
 from shared.adapters.keys.file import FileKeys, RootFiles, read_passphrase
 from shared.adapters.keys.pkcs11 import ModuleKeys, ModulePlace
 from shared.adapters.keys.transit import TransitKeys, TransitPlace
@@ -223,6 +228,13 @@ def keyring_stores(settings: Settings) -> list[ErasableBlobs]:
     return [primary, *mirrors]
 
 
+def list_keyring_folders(settings: Settings) -> list[Path]:
+    """Return the folder of each copy of the keyring that is in one. It need not be there."""
+    urls = (settings.keyring_url, *settings.keyring_mirrors)
+    default = settings.under_data("keyring")
+    return [_path(url, default) for url in urls if urlsplit(url).scheme in ("", "file")]
+
+
 def _keyring_store(url: str, settings: Settings, setting: str) -> ErasableBlobs:
     scheme = urlsplit(url).scheme
     if scheme in ("", "file"):
@@ -252,7 +264,7 @@ def _share(one: str, other: str) -> bool:
 def open_keys(settings: Settings) -> Keys:
     """The root of the key hierarchy, made at the first start.
 
-    Raises Conflict ``root-key-lost`` where there is none but the keyring holds keys.
+    Raises Conflict ``root-key-lost`` if ``is_root_key_lost`` says so.
     """
     scheme = urlsplit(settings.keys_url).scheme
     if scheme in ("", "file"):
@@ -277,18 +289,45 @@ def open_keys(settings: Settings) -> Keys:
     raise _unknown("keys_url")
 
 
+def is_root_key_lost(
+    settings: Settings,
+    has_root: Callable[[], bool],
+    *,
+    backups: Path | None = None,
+    opens_stores: bool = True,
+) -> bool:
+    """Return whether there is no root key, although a key, tombstone or backup shows there was one.
+
+    A new root key would open nothing old, and put its own keys and backups among the old.
+    ``backups`` is their folder, for a caller that knows it. Without ``opens_stores`` nothing is
+    written, and no bucket is asked.
+
+    Raises Unavailable if no copy of the keyring answers, and as ``open_keyring`` does.
+    """
+    if has_root():
+        return False
+    has_backups = backups is not None and any(backups.glob("backups/*"))
+    was_used = has_backups or _has_keyring_been_used(settings, opens_stores=opens_stores)
+    # Asked again, because another process may have made the first keys meanwhile.
+    return was_used and not has_root()
+
+
+def _has_keyring_been_used(settings: Settings, *, opens_stores: bool) -> bool:
+    if opens_stores:
+        keyring = open_keyring(settings)
+        if keyring.cases() or keyring.graves():
+            return True
+    # A folder that has lost the mark of a store does not answer, but may still hold keys.
+    return any(map(has_trace_of_a_case, list_keyring_folders(settings)))
+
+
 def _refuse_lost_root_file(settings: Settings) -> None:
     if file := root_file(settings):
         _refuse_lost_root(settings, file.exists)
 
 
 def _refuse_lost_root(settings: Settings, has_root: Callable[[], bool]) -> None:
-    """A new root key would open nothing old, and put its own keys and backups among the old."""
-    if has_root():
-        return
-    keyring = open_keyring(settings)
-    # Asked again, because another process may have made the first keys meanwhile.
-    if (keyring.cases() or keyring.graves()) and not has_root():
+    if is_root_key_lost(settings, has_root):
         raise Conflict(
             "root-key-lost",
             "There is no root key, but the keyring or its mirror holds the keys of a site. Mount "

@@ -95,9 +95,9 @@ def root_key(settings: Settings) -> Check:
     path = compose.root_file(settings)
     if path is None or path.exists():
         return Check("root key", OK, str(compose.open_keys(settings).root_id))
-    if compose.open_keyring(settings).cases():
+    if compose.is_root_key_lost(settings, path.exists):
         do = "docs/runbooks/lost-root-key.md, before anything is started"
-        return Check("root key", BROKEN, "the file is gone, and cases hang on it", do)
+        return Check("root key", BROKEN, "the file is gone, and the site has had cases", do)
     return Check("root key", ATTENTION, "there is none yet", "it is made at the first start")
 
 

@@ -53,8 +53,7 @@ def check_root_key(site: str, settings: Settings) -> None:
     if key_file is None:
         return
     if not key_file.exists():
-        has_backups = any(name_backups(site).glob("backups/*"))
-        if has_backups or any(map(_list_key_sets, _list_mirrors(settings))):
+        if _is_missing_key_lost(site, settings):
             raise Conflict(
                 "root-key-lost",
                 f"There is no root key at {key_file}, but there are keys or backups of an earlier "
@@ -68,6 +67,23 @@ def check_root_key(site: str, settings: Settings) -> None:
     if has_user():
         with acting_as_site():
             compose.root_files(settings).load()
+
+
+def _is_missing_key_lost(site: str, settings: Settings) -> bool:
+    """Ask as the start will, but open no store: root would own the folders that were made."""
+
+    def ask() -> bool:
+        # Root has seen that there is no key. The site's user may not be let in to look yet.
+        return compose.is_root_key_lost(
+            settings, has_root=lambda: False, backups=name_backups(site), opens_stores=False
+        )
+
+    if ask():
+        return True
+    if has_user() and any(map(find_share_server, compose.list_keyring_folders(settings))):
+        with acting_as_site():  # a share may show root nothing
+            return ask()
+    return False
 
 
 def has_mirrored_keys(settings: Settings) -> bool:

@@ -21,6 +21,7 @@ from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.blobs.keys import check_key
 from shared.adapters.blobs.s3 import S3Blobs
 from shared.adapters.blobs.s3_client import store_errors
+from shared.adapters.keyring.record import CASES, TOMBSTONE
 from shared.domain.errors import Invalid, Unavailable
 from shared.files.durable import advice
 from shared.files.mounts import is_share_missing
@@ -119,6 +120,18 @@ class ErasableFolder(FolderBlobs):
             return None
         except OSError as error:
             raise _unavailable(error) from error
+
+
+def has_trace_of_a_case(folder: Path) -> bool:
+    """Return whether a keyring's folder has a key or a tombstone, without opening it as a store.
+
+    Raises Unavailable ``blob-unavailable``.
+    """
+    patterns = (f"{CASES}*/keys/*", f"{CASES}*/{TOMBSTONE}{_SUFFIX}")
+    try:
+        return any(any(folder.glob(pattern)) for pattern in patterns)
+    except OSError as error:
+        raise _unavailable(error) from error
 
 
 class ErasableS3(S3Blobs):
