@@ -27,9 +27,11 @@ def test_each_package_names_a_file_to_open_and_the_file_is_there() -> None:
         named = re.findall(r"``([\w/]+\.py)``", docstring)
         if not named:
             faults.append(f"{folder.relative_to(PROJECT)} names no file")
-        for name in named:
-            if not (folder / name).exists() and not (PROJECT / name).exists():
-                faults.append(f"{folder.relative_to(PROJECT)} has no {name}")
+        faults += [
+            f"{folder.relative_to(PROJECT)} has no {name}"
+            for name in named
+            if not (folder / name).exists() and not (PROJECT / name).exists()
+        ]
     assert not faults, "\n".join(faults)
 
 

@@ -59,8 +59,8 @@ def draw() -> str:
         left += _NAME_WIDTH + len(layers.split()) * _STEP + _MARGIN
     height = _TOP + max(len(find_subjects(service)) for service in LAYERS) * _STEP + _MARGIN
     lines = [
-        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {left} {height}" role="img" '
-        'font-family="Arial, Helvetica, sans-serif" font-size="14" fill="#0b0c0c">',
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {left} {height}" role="img"',
+        '  font-family="Arial, Helvetica, sans-serif" font-size="14" fill="#0b0c0c">',
         "<title>Which subject has a folder in which layer</title>",
         f'<rect width="{left}" height="{height}" fill="#fff"/>',
         *shapes,
