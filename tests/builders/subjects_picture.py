@@ -62,6 +62,8 @@ def draw() -> str:
         f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 {left} {height}" role="img"',
         '  font-family="Arial, Helvetica, sans-serif" font-size="14" fill="#0b0c0c">',
         "<title>Which subject has a folder in which layer</title>",
+        "<desc>A grid for each of redaction, intake and storage, with a row for each subject and a",
+        "  column for each layer. A dot shows that the layer has a folder of that name.</desc>",
         f'<rect width="{left}" height="{height}" fill="#fff"/>',
         *shapes,
         "</svg>",
