@@ -259,9 +259,6 @@ MODULES = {
         "labelled>labelled_values links shapes"
     ),
     ("services.redaction.detectors.structured", "shared.text"): ("checksums>identifiers"),
-    ("services.redaction.detectors.tables", "services.redaction.detectors.word_lists"): (
-        "more_given_names>given_names"
-    ),
     ("services.redaction.detectors.text", "services.redaction.detectors.text"): ("_gaps>gaps"),
     ("services.redaction.domain", "services.redaction.domain"): ("_closed_items>closed_items"),
     ("services.redaction.domain", "services.redaction.domain.case_table"): ("hidden_words terms"),
