@@ -110,6 +110,8 @@ READERS = {
     "facts.*, notification.*": _STAFF,
     # A confirmed role is in the keys of those who work on the review, and of no relative.
     "redaction/table/changes.role": f"{_REDACTORS} reviewer ?partner ?panel ?national-manager",
+    # The copies to whose closing somebody agrees are compared, and never stored or shown.
+    "redaction/table/*.shown_copies": "",
     "redaction/table/changes.*": _REDACTORS,
     "redaction/documents/passages/check.note": "officer",
     "redaction/documents/risks.*": "approver ?officer",
