@@ -57,12 +57,9 @@ def _list_cases_being_searched(books: Books) -> set[str]:
     handled = {row["id"] for inbox in layout.INBOXES for row in books.tables[inbox]}
     given_up = {row["id"] for row in books.tables[layout.QUEUED] if row["died_at"]}
     ended = handled | given_up
-    return {
-        row["case_id"]
-        for outbox in layout.OUTBOXES
-        for row in books.tables[outbox]
-        if row["type"] == "register.changed" and row["id"] not in ended
-    }
+    events = [row for outbox in layout.OUTBOXES for row in books.tables[outbox]]
+    register_changes = [row for row in events if row["type"] == "register.changed"]
+    return {row["case_id"] for row in register_changes if row["id"] not in ended}
 
 
 def _find_unsearched(books: Books, proved: Sequence[Row]) -> Iterator[Row]:
