@@ -11,6 +11,7 @@ the packages called ``earlier_programs``.
 from __future__ import annotations
 
 import importlib
+import importlib.util
 import sys
 from collections.abc import Mapping, Sequence
 from importlib.machinery import ModuleSpec, PathFinder
@@ -107,8 +108,8 @@ class _Finder:
         self, name: str, path: Sequence[str] | None, _target: ModuleType | None = None, /
     ) -> ModuleSpec | None:
         if (now := present_name(name)) != name:
-            package = sys.modules.get(now.rpartition(".")[0])
-            if name in MODULES or (package and PathFinder.find_spec(now, package.__path__)):
+            # The module may have moved again, into a package that is not loaded. This loads it.
+            if name in MODULES or importlib.util.find_spec(now):
                 return ModuleSpec(name, _Alias())  # type: ignore[arg-type]
         elif name in _FORWARDING and (spec := PathFinder.find_spec(name, path)):
             spec.loader = _Forwarding(spec.loader)  # type: ignore[assignment]

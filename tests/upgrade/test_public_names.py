@@ -25,6 +25,16 @@ import json, sys
 from tests.upgrade.public_names import list_broken
 sys.exit("\\n".join(list_broken(json.load(sys.stdin))) or 0)
 """
+FIND_EACH_ALONE = """
+import importlib.util, os, sys
+import services, shared
+for module in sys.argv[1:]:
+    if os.fork() == 0:  # so that no search leaves anything loaded for the next
+        if importlib.util.find_spec(module):
+            print(module, flush=True)
+        os._exit(0)
+    os.wait()
+"""
 
 
 @pytest.mark.slow
@@ -140,6 +150,19 @@ def test_every_row_of_the_table_of_names_leads_somewhere():
 def test_an_old_name_is_the_first_thing_that_a_program_imports(program):
     """The table holds without another import before it."""
     subprocess.run([sys.executable, "-c", program], check=True)
+
+
+@pytest.mark.slow
+def test_a_module_that_moved_with_its_package_is_found_before_anything_else_is_loaded():
+    """If it has moved again, it may lie in a package that nothing has imported yet."""
+    released = {module for modules in RELEASED.values() for module in modules}
+    without_a_row = sorted(released - set(moved.MODULES))
+    old_names = [module for module in without_a_row if moved.present_name(module) != module]
+    found = subprocess.run(
+        [sys.executable, "-c", FIND_EACH_ALONE, *old_names],
+        capture_output=True, text=True, check=True,
+    )  # fmt: skip
+    assert found.stdout.split() == old_names
 
 
 def test_a_module_that_never_was_is_not_found_under_its_own_name():
