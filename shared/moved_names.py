@@ -296,6 +296,7 @@ NAMES = {
         "case_labels": "services.redaction.earlier_programs.names:case_labels",
         "current_items": "services.redaction.handlers.documents.reviews:current_items",
         "preview_file": "services.redaction.earlier_programs.copies:preview_file",
+        "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
     },
     "services.redaction.handlers.deciding.copies.file_titles": {
         "choose_title": "services.redaction.earlier_programs.copies:choose_title",
@@ -331,6 +332,7 @@ NAMES = {
         "carried_passages": (
             "services.redaction.handlers.reading.versions.carried_passages:carried_passages"
         ),
+        "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
         "withdraw_edition": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_edition"
         ),
@@ -393,6 +395,7 @@ NAMES = {
         "Proposal": "services.redaction.domain.records:Proposal",
         "ProposalState": "services.redaction.domain.records:ProposalState",
         "concerns": "services.redaction.domain.withholding.withheld:concerns",
+        "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
         "shows_unexplained_value": (
             "services.redaction.handlers.documents.second_reading.kept_values:shows_unexplained_value"
         ),
@@ -419,6 +422,7 @@ NAMES = {
             "services.redaction.earlier_programs.outdated_copies:labelled_otherwise"
         ),
         "linked_part": "services.redaction.handlers.documents.register.stored_register:linked_part",
+        "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
         "shared_files": "services.redaction.earlier_programs.outdated_copies:shared_files",
         "withdraw_for_approval": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_for_approval"
@@ -448,6 +452,12 @@ NAMES = {
         "on_names_changed": "services.redaction.earlier_programs.case_rules:on_names_changed",
         "spread_and_follow": "services.redaction.earlier_programs.case_rules:spread_and_follow",
         "spread_names": "services.redaction.earlier_programs.case_rules:spread_names",
+    },
+    "services.redaction.handlers.rules.reconciling": {
+        "catch_up": "services.redaction.handlers.rules.catching_up:catch_up",
+        "catch_up_passages": "services.redaction.handlers.rules.catching_up:catch_up_passages",
+        "open_rules": "services.redaction.handlers.rules.catching_up:open_rules",
+        "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
     },
     "services.redaction.handlers.rules.role_changes": {
         "note_roles": "services.redaction.earlier_programs.case_rules:note_roles",

@@ -53,8 +53,8 @@ from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.register.registers import _copy_older_incidents
 from services.redaction.handlers.reading.twins import on_document_withdrawn, on_wrong_file_decided
 from services.redaction.handlers.reading.versions import ended_versions
+from services.redaction.handlers.rules.catching_up import catch_up, catch_up_passages
 from services.redaction.handlers.rules.name_changes import follow_names
-from services.redaction.handlers.rules.reconciling import catch_up, catch_up_passages
 from services.redaction.handlers.rules.withholding import likenesses, secret_origins
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import read_document

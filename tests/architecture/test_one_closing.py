@@ -1,4 +1,4 @@
-"""Only ``reconcile_case`` withdraws a copy because the rules have changed."""
+"""Only ``reconciling.py`` withdraws a copy because the rules have changed."""
 
 from __future__ import annotations
 

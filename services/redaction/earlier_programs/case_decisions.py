@@ -21,7 +21,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
 from services.redaction.handlers.rules.older_decisions import WORDS
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -57,7 +57,7 @@ def selected_words(
     case: str, texts: Sequence[tuple[Item, str]], salt: bytes, *, uow: UnitOfWork, vault: Vault
 ) -> Iterator[Proposal]:
     """Proposals for the words that people selected everywhere, decided as they decided them."""
-    reconcile_case(case, (), uow, vault, uow.get(CaseRegister, case).changed_at)
+    reconcile_change(case, (), uow, vault, uow.get(CaseRegister, case).changed_at)
     for one in (one for one in load_word_rules(case, uow, vault).binding if one.like.entry):
         for item, text in texts:
             places = whole_words(text, one.words)

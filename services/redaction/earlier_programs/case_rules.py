@@ -19,14 +19,15 @@ from services.redaction.domain.withholding.secret_records import (
     SecretPlace,
 )
 from services.redaction.engine.case_table.taken_words import TakenWords
-from services.redaction.handlers.documents.case_files import open_text
+from services.redaction.handlers.documents.case_files import list_documents, open_text
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms
 from services.redaction.handlers.rules.case_table.word_rules import load_decisions
+from services.redaction.handlers.rules.catching_up import catch_up, catch_up_passages, open_rules
 from services.redaction.handlers.rules.reconciling import (
-    catch_up,
-    catch_up_passages,
-    open_rules,
-    reconcile_case,
+    ask_worker,
+    catch_up_documents,
+    compare_copies,
+    reconcile_change,
 )
 from services.redaction.handlers.rules.role_changes import (
     list_confirmed_rows,
@@ -47,6 +48,26 @@ from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
+
+
+def reconcile_case(
+    case: str,
+    documents: Collection[str] | None,
+    uow: UnitOfWork,
+    vault: Vault | None = None,
+    at: datetime | None = None,
+    *,
+    announce: bool = True,
+) -> list[Proposal]:
+    """Call whichever of ``reconciling``'s entries these arguments stand for."""
+    if vault and at:
+        reconcile = reconcile_change if announce else catch_up_documents
+        return reconcile(case, documents, uow, vault, at)
+    named = list_documents(case, uow) if documents is None else documents
+    compare_copies(case, named, uow, vault)
+    if announce:
+        ask_worker(case, named, uow)
+    return []
 
 
 def note_roles(case: str, rows: Sequence[Row], uow: UnitOfWork) -> None:

@@ -51,7 +51,7 @@ from services.redaction.handlers.documents.recipients.record_dates import apply_
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms
 from services.redaction.handlers.rules.case_table.word_rules import load_decisions
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, Vault
@@ -249,7 +249,7 @@ def close_copies(
     """Withdraw these documents' copies that show what was hidden since their approval."""
     every = {*documents, *(mark.document for mark in changed)}
     for (case,) in uow.tally(Review, ("case",), id=sorted(every)):
-        reconcile_case(case, every, uow, announce=False)
+        compare_copies(case, every, uow)
 
 
 def no_longer_kept(before: Register, after: Register, audience: Audience) -> set[str]:

@@ -60,7 +60,7 @@ from services.redaction.handlers.reading import reading_requests
 from services.redaction.handlers.reading.open_files import OpenFiles
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.reading.repeats import carrying_over
-from services.redaction.handlers.rules.reconciling import catch_up
+from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
 from services.redaction.web.paper_secrets import require_read_for_secrets

@@ -12,7 +12,7 @@ from services.redaction.domain.records import Edition, Proposal, Review
 from services.redaction.domain.withholding.withheld import Passage
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.reading.outdated_copies import _renew_file
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from tests.security.sequences import papers
 from tests.security.sequences.case import Case
 
@@ -68,7 +68,7 @@ def reconcile_afresh(case: Case) -> Iterator[str]:
             _renew_file(item, uow, vault)
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, document_stamp=""))
-        reconcile_case(case.id, None, uow, vault, case.exchange.clock.now())
+        reconcile_change(case.id, None, uow, vault, case.exchange.clock.now())
         changed = before ^ list_rows()
     if changed:
         yield f"working it out afresh changes {sorted(map(str, changed))}"

@@ -12,7 +12,7 @@ import pytest
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.rules.copies import today
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from shared.ports.vault import Actor, ObjectContext
 from tests.security.sequences.case import Refusal
 from tests.security.sequences.invariants import reconcile_afresh
@@ -112,7 +112,7 @@ def test_no_other_change_pays_for_an_added_person(case, monkeypatch):
     openings = watch_openings(case, monkeypatch)
 
     with case.exchange.units() as uow:
-        reconcile_case(case.id, None, uow, case.exchange.vault, case.exchange.clock.now())
+        reconcile_change(case.id, None, uow, case.exchange.vault, case.exchange.clock.now())
         uow.commit()
     case.list_questions("plain", "partners")
 
@@ -201,7 +201,7 @@ def test_an_upgrade_does_not_take_a_waiting_copy_to_hide_the_added_person(case):
 
     with case.exchange.units() as uow:
         documents = [case.make_id("note")]
-        reconcile_case(case.id, (), uow, case.exchange.vault, held_to_register=documents)
+        compare_copies(case.id, (), uow, case.exchange.vault, held_to_register=documents)
         uow.commit()
 
     assert list_open(case) == set()

@@ -63,7 +63,7 @@ from services.redaction.handlers.rules.copies.records import (
     record_approved_copies,
     record_older_copies,
 )
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from services.redaction.handlers.rules.repeats.checked_pages import (
     keep_relied_on,
     require_still_checked,
@@ -102,7 +102,7 @@ def submit(
         review, state=ReviewState.SUBMITTED, submitted_by=person, submitted_at=clock.now()
     )
     uow.save(submitted)
-    reconcile_case(review.case, [document], uow, announce=False)
+    compare_copies(review.case, [document], uow)
     for approval in uow.find(Approval, id=document, stands=True):
         uow.save(replace(approval, stands=False))
     for asked in uow.find(SendBack, id=document, answered=False):
@@ -142,7 +142,8 @@ def send_back(document: str, *, uow: UnitOfWork) -> None:
     for edition in uow.find(Edition, document=document, state=EditionState.APPROVED):
         uow.save(replace(edition, state=EditionState.WITHDRAWN, reason="sent-back"))
         uow.remove(ApprovedCopy, edition.id)
-    reconcile_case(review.case, [document], uow)
+    compare_copies(review.case, [document], uow)
+    ask_worker(review.case, [document], uow)
     announce_sent_back(review, uow)
     _tell_stage(review, "sent-back", uow)
 
@@ -256,7 +257,7 @@ def approve(
     asked = {audience: clearance.risks_for(audience) for audience in map(str, audiences)}
     record_approved_copies(review, uow.find(Edition, id=made), asked, uow, vault)
     # The answers may have settled questions about copies that are out already.
-    reconcile_case(review.case, [document], uow, vault, announce=False)
+    compare_copies(review.case, [document], uow, vault)
     if made:
         _tell_stage(review, "approved", uow)
     elif was_sent_on_anew:

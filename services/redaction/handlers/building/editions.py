@@ -80,7 +80,7 @@ from services.redaction.handlers.reading.detection.verifier_readings import (
 )
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.rules.copies.live import announce_questioned
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from services.redaction.metrics import measured
@@ -693,7 +693,7 @@ def _record_proved(
         _block(edition, stale_reason, (), uow, workshop)
         return
     # A change that was made at the same moment as the approval has not seen this edition.
-    reconcile_case(edition.case, [edition.document], uow, workshop.vault, announce=False)
+    compare_copies(edition.case, [edition.document], uow, workshop.vault)
     if _find_approved(edition, uow) is None:
         return
 

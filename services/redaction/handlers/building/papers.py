@@ -21,7 +21,7 @@ from services.redaction.editions.papers.paper_edition import LONGEST_PAPER
 from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving.copies.picture_editions import find_holder
 from services.redaction.handlers.documents.second_reading.decision_hashes import is_for_requester
-from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.catching_up import open_rules
 from shared.domain.calendar import local_date
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT

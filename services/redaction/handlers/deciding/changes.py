@@ -2,7 +2,7 @@
 
 A change names the state in which the officer saw each mark. Where somebody else has decided it
 otherwise since, their decision stands and the change reports a conflict. Whatever its operation,
-what it decides then spreads as ``term_decisions`` says, and it ends in ``reconcile_case``.
+what it decides then spreads as ``term_decisions`` says, and it ends in ``reconcile_change``.
 """
 
 from __future__ import annotations
@@ -63,9 +63,10 @@ from services.redaction.handlers.reading.detection import ambiguous_names
 from services.redaction.handlers.reading.open_files import OpenFile
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
+from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.older_decisions import has_older_decisions
-from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Conflict, Invalid
@@ -164,7 +165,7 @@ def _commit(
             return known
         review = _find_review(document, op, uow)
         if op != "seen" and has_older_decisions(review.case, uow):
-            reconcile_case(review.case, (), uow, by.vault, by.clock.now())
+            reconcile_change(review.case, (), uow, by.vault, by.clock.now())
         log, closings = UndoLog(uow), Closings(review.case, uow)
         start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
         work = _Work(by, review, cast(UnitOfWork, log), start_undoing, ahead)

@@ -10,7 +10,7 @@ from services.redaction.domain.marks.term_records import TermConfirmation, TermD
 from services.redaction.handlers.deciding.undo_log import UndoLog
 from services.redaction.handlers.documents.case_files import list_undecided
 from services.redaction.handlers.rules.case_table.word_rules import load_decisions
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 
@@ -36,7 +36,7 @@ def finish_change(
         return 0
     elif decided:
         documents |= list_undecided(case, uow)
-    followed = reconcile_case(case, documents, log.watch_rules(case), vault, at)
+    followed = reconcile_change(case, documents, log.watch_rules(case), vault, at)
     return len({mark.id for mark in followed})
 
 

@@ -35,7 +35,9 @@ from services.redaction.engine.case_table.taken_words import Taken, TakenWords
 from services.redaction.engine.detection.verifier_matches import with_disputed
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import find_files, pass_over
-from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from services.redaction.handlers.documents.copies.withdrawals import (
+    list_documents_with_copies,
+)
 from services.redaction.handlers.documents.dry_run import DryRun, start_dry_run
 from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.register.stored_register import (
@@ -49,7 +51,7 @@ from services.redaction.handlers.reading.file_tree import READER, ReadFile, Read
 from services.redaction.handlers.reading.register.registers import list_readers, save_register
 from services.redaction.handlers.reading.rereading import _Found, _propose_again
 from services.redaction.handlers.rules.case_table.taken_words import find_index_key
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -111,7 +113,7 @@ def _read_again(before: CaseSecrets, after: CaseSecrets, dry: DryRun) -> None:
         # Questions about a document count only once it has been read with the register in force.
         dry.uow.save(replace(dry.uow.get(Review, document), register_version=after.version))
     if documents:
-        reconcile_case(dry.case, documents, dry.uow, dry.vault, dry.clock.now())
+        reconcile_change(dry.case, documents, dry.uow, dry.vault, dry.clock.now())
 
 
 def _list_sought(register: Register) -> set[Entry]:
@@ -120,8 +122,7 @@ def _list_sought(register: Register) -> set[Entry]:
 
 def _list_documents_at_stake(before: Register, after: Register, dry: DryRun) -> set[str]:
     """Return the documents with a live copy, without those that new names cannot concern."""
-    live = dry.uow.tally(Edition, ("document",), case=dry.case, state=LIVE)
-    documents = {document for (document,) in live}
+    documents = list_documents_with_copies(dry.case, dry.uow)
 
     # The dry run may have moved labels and closed copies, so these are taken from before it.
     labeller = open_labels(dry.stored.get(CaseRegister, dry.case), dry.vault)

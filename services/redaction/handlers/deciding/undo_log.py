@@ -82,7 +82,7 @@ class UndoLog:
         self._uow.remove(kind, key)
 
     def watch_rules(self, case: str) -> UnitOfWork:
-        """Return a unit of work for ``reconcile_case`` that logs what it would not take back."""
+        """Return a unit of work for ``reconcile_change`` that logs what it would not take back."""
         return cast(UnitOfWork, _RulesLog(self, case, self._uow))
 
     def note_followed(self, kind: type, key: str, before: Any, after: Any) -> None:

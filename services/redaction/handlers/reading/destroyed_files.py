@@ -53,10 +53,11 @@ from services.redaction.handlers.rules.case_table.taken_words import (
     store_hidden_words,
 )
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.copies.closing import Closings, announce_closed
 from services.redaction.handlers.rules.copies.records import note_failed_checks
 from services.redaction.handlers.rules.passages.left_out import forget_left_out
-from services.redaction.handlers.rules.reconciling import open_rules, reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
@@ -145,7 +146,7 @@ def on_document_deleted(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         for edition in uow.find(Edition, document=document):
             uow.save(replace(edition, sealed_title=None, sealed_stops=None))
         if uow.count(CaseRegister, id=event.case):
-            reconcile_case(event.case, None, uow, vault, event.occurred_at)
+            reconcile_change(event.case, None, uow, vault, event.occurred_at)
             _forget_names(event.case, uow, vault)
 
 
@@ -237,7 +238,7 @@ def _close_failed(
 ) -> None:
     closings = Closings(case, uow)
     documents = note_failed_checks(case, failed, uow, vault)
-    reconcile_case(case, documents, uow, vault, announce=False)
+    compare_copies(case, documents, uow, vault)
     if closed := closings.list_ids():
         announce_closed(case, len(closed), uow)
 

@@ -34,7 +34,7 @@ from services.redaction.handlers.reading.versions.ended_versions import supersed
 from services.redaction.handlers.rules.copies.closing import Closings, list_copies, name_copies
 from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.names.search import index_file
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.repeats.checked_pages import reopen_unseen
 from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry
@@ -84,7 +84,7 @@ def list_copies_to_close(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tup
             record_older_copies(record.id, uow, vault)
             for item in list_files(record.id, uow):
                 _renew_file(item, uow, vault)
-            reconcile_case(record.id, None, uow, vault, record.changed_at)
+            reconcile_change(record.id, None, uow, vault, record.changed_at)
             if closed := closings.list_ids():
                 yield record.reference, name_copies(list_copies(record.id, closed, uow))
 
@@ -104,7 +104,7 @@ def _renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
 
 def _check_case(record: CaseRegister, units: UnitOfWorkFactory, vault: Vault) -> None:
     def finish() -> None:
-        reconcile_case(case, None, uow, vault, record.changed_at)
+        reconcile_change(case, None, uow, vault, record.changed_at)
         if altered := list_altered_papers(case, uow):
             uow.emit("papers.altered", case=case, aggregate=case, body={"papers": len(altered)})
         for review in uow.find(Review, case=case, agency=PARTNERSHIP, state=ReviewState.PROPOSED):

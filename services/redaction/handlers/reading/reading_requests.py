@@ -13,7 +13,7 @@ from dataclasses import replace
 from services.redaction.domain.records import UNDER_REVIEW, Item, Review, ReviewState
 from services.redaction.handlers.documents.reviews import current_items, source_context
 from services.redaction.handlers.reading.file_tree import READERS
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from shared.domain.errors import Conflict
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, LogEntry, Vault
@@ -62,7 +62,8 @@ def request_reading(document: str, *, person: str, units: UnitOfWorkFactory, vau
     )  # fmt: skip
     with units() as uow:
         uow.save(waiting)  # conflicts with any change since it was looked at
-        reconcile_case(review.case, [document], uow)
+        compare_copies(review.case, [document], uow)
+        ask_worker(review.case, [document], uow)
         body = {"document": document, "version": version}
         uow.emit("reading.requested", case=review.case, aggregate=document, body=body)
         uow.commit()

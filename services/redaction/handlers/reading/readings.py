@@ -87,7 +87,7 @@ from services.redaction.handlers.rules.case_table.case_terms import store_words
 from services.redaction.handlers.rules.case_table.following import end_outdated_keeps
 from services.redaction.handlers.rules.names.namesakes import identify_proposals
 from services.redaction.handlers.rules.names.search import search_new_files
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from services.redaction.handlers.rules.withholding.secret_search import search_files
 from shared.contracts.envelope import Event
@@ -249,7 +249,7 @@ def _replace_earlier(review: Review, uow: UnitOfWork) -> None:
     for old in uow.find(Review, id=review.replaces) if review.replaces else ():
         supersede(old, uow)
     withdraw_editions(review.id, "replaced", uow)
-    reconcile_case(review.case, [review.id], uow, announce=False)
+    compare_copies(review.case, [review.id], uow)
 
 
 def _is_waiting_for(event: Event, review: Review) -> bool:
@@ -409,7 +409,7 @@ def _store(
     if is_open:
         _join_case(document, event.occurred_at, uow, vault)
     settle_twins(review.case, [review.id], event.occurred_at, uow, vault)
-    reconcile_case(review.case, [review.id], uow, vault, event.occurred_at)
+    reconcile_change(review.case, [review.id], uow, vault, event.occurred_at)
     if document.has_chronology_rows:
         body = {"document": review.id, "request": event.body.get("request", "")}
         uow.emit("chronology.requested", case=review.case, aggregate=f"{review.id}.rows", body=body)

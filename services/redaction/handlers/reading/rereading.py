@@ -69,7 +69,7 @@ from services.redaction.handlers.rules.case_table.taken_words import open_index_
 from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.names.namesakes import identify_proposals
 from services.redaction.handlers.rules.names.search import describe_findings, renew_findings
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import catch_up_documents, reconcile_change
 from services.redaction.ner.processes import FAILED as MODEL_FAILED
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import Audience, AudienceKind
@@ -143,8 +143,10 @@ def read_again(
             _propose_again(review, changed, replace(found, proposals=marks), version, uow, vault)
             renew_findings(found.findings, uow)
             twins = uow.tally(PageCopy, ("source_document",), document=review.id)
-            documents, is_last = {review.id}.union(*twins), review is stale[-1]
-            reconcile_case(event.case, documents, uow, vault, event.occurred_at, announce=is_last)
+            documents = {review.id}.union(*twins)
+            # The whole case is caught up once, after the last document.
+            reconcile = reconcile_change if review is stale[-1] else catch_up_documents
+            reconcile(event.case, documents, uow, vault, event.occurred_at)
             _carry_editions(review.id, as_decided, uow)
             searched_for = uow.get(Review, review.id).register_version
             announce_searched(event.case, [review.id], searched_for, uow)

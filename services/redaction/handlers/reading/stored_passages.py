@@ -59,7 +59,7 @@ def forget_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
 
 
 def delete_passages(case: str, items: Collection[str], uow: UnitOfWork) -> None:
-    """Delete the passages of a wrong child's files. ``reconcile_case`` then removes their hashes.
+    """Delete the passages of a wrong child's files. Reconciling then removes their hashes.
 
     A passage that another file of the case has too stays withheld, and is sealed again from there.
     """

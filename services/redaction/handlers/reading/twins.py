@@ -35,7 +35,11 @@ from services.redaction.handlers.documents.reviews import (
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.reading.unlocked_copies import UNLOCKED
 from services.redaction.handlers.reading.versions import ended_versions
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import (
+    ask_worker,
+    compare_copies,
+    reconcile_change,
+)
 from shared.contracts.envelope import Event
 from shared.domain.file_types.filetypes import PICTURES
 from shared.domain.wrong_child import (
@@ -139,7 +143,8 @@ def _settle_case(event: Event, uow: UnitOfWork, vault: Vault) -> None:
     documents = [document for (document,) in uow.tally(Review, ("id",), case=event.case)]
     changed = settle_twins(event.case, sorted(documents), event.occurred_at, uow, vault)
     if changed:
-        reconcile_case(event.case, changed, uow)
+        compare_copies(event.case, changed, uow)
+        ask_worker(event.case, changed, uow)
 
 
 def settle_twins(
@@ -147,7 +152,7 @@ def settle_twins(
 ) -> list[str]:
     """Bring every version of these documents into line. Return those in which a file changed.
 
-    The caller must end in ``reconcile_case`` for them.
+    The caller must reconcile them.
     """
     facts = uow.find(WrongFileFact, case=case)
     if not facts:
@@ -325,7 +330,7 @@ def _resume_work(
         uow.emit("register.changed", case=case, aggregate=case, body={"version": newest_version})
     # The pages that it repeats may have been changed or withdrawn, as the wrong child's file was.
     repeated = uow.tally(PageCopy, ("source_document",), document=review.id)
-    reconcile_case(case, {review.id}.union(*repeated), uow, vault, now)
+    reconcile_change(case, {review.id}.union(*repeated), uow, vault, now)
 
     request = {"document": review.id, "request": ""}
     uow.emit("chronology.requested", case=case, aggregate=f"{review.id}.rows", body=request)

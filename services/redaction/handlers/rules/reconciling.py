@@ -1,4 +1,7 @@
-"""Brings marks and copies into line with ``CaseRules``. Every change ends in ``reconcile_case``.
+"""Brings marks and copies into line with ``CaseRules``. Every change to a case ends here.
+
+A request ends in ``reconcile_change``, or just in ``compare_copies`` if it can change no mark. What
+would take it too long is left to a worker, which starts at ``catch_up`` in ``catching_up``.
 
 Nothing here is told what a change was. It compares what is with what should be, so it can be
 repeated or resumed at any point.
@@ -9,13 +12,9 @@ a document that is withdrawn or replaced, a recipient who is taken off one, and 
 
 from __future__ import annotations
 
-import threading
-from collections.abc import Callable, Collection
+from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime
-from functools import partial
-from typing import TypeVar
-from weakref import WeakValueDictionary
 
 from services.redaction.domain.case_table.terms import derive_id
 from services.redaction.domain.copies.closing import find_reason_to_close, list_newly_withheld
@@ -23,22 +22,17 @@ from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.records import (
-    CaseRegister,
     Edition,
     Item,
     Proposal,
     Review,
     ReviewState,
 )
-from services.redaction.domain.register.entries import Register
-from services.redaction.domain.register.linked import LinkedRegister
 from services.redaction.domain.withholding.secret_records import Secret, SecretsVersion
 from services.redaction.domain.withholding.withheld import concerns
 from services.redaction.handlers.documents.case_files import (
-    SEARCHER,
     find_files,
     list_documents,
-    list_files,
     list_undecided,
     pass_over,
 )
@@ -48,23 +42,19 @@ from services.redaction.handlers.documents.copies.withdrawals import (
     withdraw_edition,
 )
 from services.redaction.handlers.documents.register.stored_register import open_salt
-from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_table.following import follow_rules
 from services.redaction.handlers.rules.case_table.word_rules import WordRules, load_word_rules
 from services.redaction.handlers.rules.copies.closing import (
-    Closings,
-    announce_closed,
     replace_telling_labels,
 )
 from services.redaction.handlers.rules.copies.live import (
     ReadAhead,
     leave_open,
-    list_changed_documents,
     list_due_copies,
 )
-from services.redaction.handlers.rules.copies.records import record_older_copies
+from services.redaction.handlers.rules.copies.records import record_older_copies_first
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
 from services.redaction.handlers.rules.name_changes import note_name_changes
 from services.redaction.handlers.rules.names.due_files import list_due_files
@@ -75,7 +65,6 @@ from services.redaction.handlers.rules.older_decisions import (
     has_older_decisions,
 )
 from services.redaction.handlers.rules.papers.marks import settle_papers
-from services.redaction.handlers.rules.passages.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.repeats.checked_pages import reopen_twins
 from services.redaction.handlers.rules.role_changes import note_role_changes
 from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
@@ -89,80 +78,105 @@ from services.redaction.handlers.rules.withholding.secret_search import (
 )
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
-from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
-_T = TypeVar("_T")
-# A request and the worker beside it would both do the same search; it is correct without the lock.
-_searching: WeakValueDictionary[str, threading.Semaphore] = WeakValueDictionary()
 
-
-def reconcile_case(
+def reconcile_change(
     case: str,
     documents: Collection[str] | None,
     uow: UnitOfWork,
-    vault: Vault | None = None,
-    at: datetime | None = None,
+    vault: Vault,
+    at: datetime,
     *,
-    announce: bool = True,
     held_to_register: Collection[str] = (),
     ahead: ReadAhead | None = None,
 ) -> list[Proposal]:
     """Finish a change to these documents, or to all (None), in the change's own transaction.
 
-    With both the ``vault`` and the time ``at``, marks and withheld passages first follow the case's
-    decisions, and the marks that changed are returned. If one is missing, a worker does that later.
+    Marks and withheld passages follow the case's decisions, copies are compared as
+    ``compare_copies`` says, and a worker is asked to do the rest. Return the marks that changed.
+    """
+    with record_older_copies_first(case, uow, vault):
+        touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+        _compare(case, touched, uow, vault, held_to_register, ahead)
+    ask_worker(case, touched, uow)
+    return changed_marks
 
-    Live copies are compared with today's rules in any case, and withdrawn if they may not stay
-    open. If a label has changed, that is every copy of the case, whichever documents are named.
+
+def catch_up_documents(
+    case: str, documents: Collection[str] | None, uow: UnitOfWork, vault: Vault, at: datetime
+) -> list[Proposal]:
+    """Do the same for a worker, which asks for another round only if a mark has changed."""
+    with record_older_copies_first(case, uow, vault):
+        touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+        _compare(case, touched, uow, vault)
+    if changed_marks:
+        ask_worker(case, touched, uow)
+    return changed_marks
+
+
+def compare_copies(
+    case: str,
+    documents: Collection[str],
+    uow: UnitOfWork,
+    vault: Vault | None = None,
+    *,
+    held_to_register: Collection[str] = (),
+    ahead: ReadAhead | None = None,
+) -> None:
+    """Withdraw those live copies of these documents that today's rules forbid. No mark changes.
+
+    If a label has changed, every copy of the case is compared, whichever documents are named.
     Without the vault only new decisions can be compared, and a worker compares the rest.
-    ``announce`` asks for that worker even if no mark has changed.
 
     A copy for which only the register has changed is compared if its document is among those
-    ``held_to_register``. Otherwise it waits for the worker, which searches each document and then
-    ends in ``catch_up``. ``ahead`` spares opening the documents that were read beforehand.
+    ``held_to_register``. Otherwise it waits for the worker, which first searches each document.
+    ``ahead`` spares opening the documents that were read beforehand.
     """
-    touched = set(list_documents(case, uow) if documents is None else documents)
-    # An upgrade from 0.4.0 or earlier sets ``rules_checked`` once it is through with the case.
-    is_upgrading = vault is not None and not uow.count(CaseRegister, id=case, rules_checked=True)
-    closings = Closings(case, uow) if is_upgrading else None
-
-    # 1. What an earlier release's copies hide is recorded before any mark changes.
-    if vault:
-        record_older_copies(case, uow, vault)
-
-    # 2. Marks and withheld passages follow the case's decisions.
-    changed_marks: list[Proposal] = []
-    if vault and at:
-        with ignore_destroyed_key():
-            changed_marks = _apply_rules(case, touched, at, uow, vault)
-            if documents is None:
-                # This weighs every name of the case, so a smaller change leaves it to a worker.
-                follow_namesakes(case, uow, vault)
-            note_role_changes(case, uow, vault)
-    else:
+    with record_older_copies_first(case, uow, vault):
         _announce_if_changed(case, None, uow)
+        note_name_changes(case, uow)
+        _compare(case, set(documents), uow, vault, held_to_register, ahead)
+
+
+def ask_worker(case: str, documents: Collection[str], uow: UnitOfWork) -> None:
+    """Have a worker run ``catch_up`` for the whole case, if a change touched any document."""
+    if documents:
+        announce_names(case, min(documents), uow)
+
+
+def _follow_decisions(
+    case: str, documents: Collection[str] | None, at: datetime, uow: UnitOfWork, vault: Vault
+) -> tuple[set[str], list[Proposal]]:
+    """Return every document that was looked at on the way, and the marks that changed."""
+    touched = set(list_documents(case, uow) if documents is None else documents)
+    changed_marks: list[Proposal] = []
+    with ignore_destroyed_key():
+        changed_marks = _apply_rules(case, touched, at, uow, vault)
+        if documents is None:
+            # This weighs every name of the case, so a smaller change leaves it to a worker.
+            follow_namesakes(case, uow, vault)
+        note_role_changes(case, uow, vault)
     note_name_changes(case, uow)
+
     changed_documents = {mark.document for mark in changed_marks}
     _refuse_earlier_looks(changed_documents, uow)
-    touched |= changed_documents
+    return touched | changed_documents, changed_marks
 
-    # 3. A page that was spared a look, as a repeat of a page that has changed, needs one now.
-    reopened = reopen_twins(case, uow, touched)
 
-    # 4. The live copies of all those documents are compared with today's rules.
-    _close_outdated_copies(case, touched | reopened, uow, vault, held_to_register, ahead)
-
-    # 5. Others hear of it.
-    if closings and (closed := closings.list_ids()):
-        # An upgrade closed them, so nobody was warned. The manager is told.
-        announce_closed(case, len(closed), uow)
-    if touched and (announce or changed_documents):
-        # A worker then runs ``catch_up`` for the whole case, whichever document the event names.
-        announce_names(case, min(touched), uow)
-    return changed_marks
+def _compare(
+    case: str,
+    documents: set[str],
+    uow: UnitOfWork,
+    vault: Vault | None,
+    held_to_register: Collection[str] = (),
+    ahead: ReadAhead | None = None,
+) -> None:
+    # A page that was spared a look, as a repeat of a page that has changed, needs one now.
+    reopened = reopen_twins(case, uow, documents)
+    _close_outdated_copies(case, documents | reopened, uow, vault, held_to_register, ahead)
 
 
 def _close_outdated_copies(
@@ -321,13 +335,13 @@ def _search_passages(case: str, touched: set[str], uow: UnitOfWork, vault: Vault
     case has no copy at stake, and is left to a worker.
     """
     store_wordings(case, uow, vault)
-    due = list_unsearched(case, _list_files_of(touched, uow), uow)
+    due = list_unsearched(case, list_files_of(touched, uow), uow)
     if not due:
         return set()
     lacking = {secret for secrets in due.values() for secret in secrets}
     just_withheld = [secret for secret in lacking if secret.document in touched]
     at_stake = _list_shared_with(case, just_withheld, uow)
-    due |= list_unsearched(case, _list_files_of(at_stake, uow), uow)
+    due |= list_unsearched(case, list_files_of(at_stake, uow), uow)
 
     store_findings = search_stored_files(case, due, join_transaction(uow), vault)
     store_findings(uow)
@@ -336,7 +350,8 @@ def _search_passages(case: str, touched: set[str], uow: UnitOfWork, vault: Vault
     return searched | {document for (document,) in repeated}
 
 
-def _list_files_of(documents: Collection[str], uow: UnitOfWork) -> list[Item]:
+def list_files_of(documents: Collection[str], uow: UnitOfWork) -> list[Item]:
+    """Return the files of these documents."""
     by_document = find_files(sorted(documents), uow)
     return [item for files in by_document.values() for _, item in files]
 
@@ -350,155 +365,3 @@ def _list_shared_with(case: str, secrets: Collection[Secret], uow: UnitOfWork) -
         if any(concerns(secret, Audience.parse(audience)) for secret in secrets):
             documents.add(document)
     return documents
-
-
-def catch_up(
-    case: str,
-    units: UnitOfWorkFactory,
-    vault: Vault,
-    at: datetime | None = None,
-    document: str = "",
-) -> bool:
-    """Reconcile one document, or all that are due, in short transactions.
-
-    Return whether any mark changed. A damaged file is left unsearched. It raises Corrupt when its
-    own ``document`` is asked for, so that this is neither sent on nor approved.
-    """
-    have_marks_changed = False
-    asked_for = [document] if document else None
-    stuck: set[str] = set()
-    with ignore_destroyed_key():
-        open_rules(case, units, vault)
-        if not document:
-            catch_up_passages(case, units, vault)
-        # Until nothing is due: another worker may have stored what it made of older names.
-        while True:
-            due = {item.document for item in _list_due(case, asked_for, units, vault)} - stuck
-            if not due:
-                break
-            for due_document in sorted(due):
-                reconcile = partial(_reconcile_document, case, due_document, at, units, vault)
-                have_marks_changed |= _retry(reconcile)
-            for item in _list_due(case, due, units, vault):
-                # It could not be searched. Opening it says why, and it is not tried again.
-                stuck.add(item.document)
-                with pass_over(item, document):
-                    open_reading(item, vault, SEARCHER)
-        have_marks_changed |= _retry(partial(_catch_up_namesakes, case, units, vault))
-        _retry(partial(_catch_up_left_out, case, units, vault))
-        _catch_up_copies(case, asked_for, units, vault)
-    return have_marks_changed
-
-
-def _catch_up_copies(
-    case: str, documents: Collection[str] | None, units: UnitOfWorkFactory, vault: Vault
-) -> None:
-    """Compare every live copy for which anything has changed, whichever route changed it."""
-    with units() as uow:
-        changed = list_changed_documents(case, documents, uow)
-    for document in sorted(changed):
-        _retry(partial(_compare_copies, case, document, units, vault))
-
-
-def _compare_copies(case: str, document: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    with units() as uow:
-        reconcile_case(case, [document], uow, vault, announce=False, held_to_register=[document])
-        uow.commit()
-
-
-def _catch_up_left_out(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Have the sentences that were left out for relatives known by today's labels too."""
-    with units() as uow:
-        if add_new_labels(case, uow, vault):
-            announce_secrets(case, uow, own_roles=False)  # Typed text is checked again.
-            reconcile_case(case, None, uow, vault, announce=False)
-        uow.commit()
-
-
-def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bool:
-    with units() as uow:
-        if not uow.count(CaseRegister, id=case):
-            return False
-        record_older_copies(case, uow, vault)
-        changed = follow_namesakes(case, uow, vault)
-        if changed:
-            reconcile_case(case, None, uow, vault, announce=False)
-        uow.commit()
-    return changed
-
-
-def _reconcile_document(
-    case: str, document: str, at: datetime | None, units: UnitOfWorkFactory, vault: Vault
-) -> bool:
-    with units() as uow:
-        # Any time will do for the marks, since copies are compared by what they hide.
-        at = at or uow.get(Review, document).received_at
-        changed = reconcile_case(case, [document], uow, vault, at, announce=False)
-        uow.commit()
-    return bool(changed)
-
-
-def _list_due(
-    case: str, documents: Collection[str] | None, units: UnitOfWorkFactory, vault: Vault
-) -> list[Item]:
-    """Return the files that are yet to be searched: of these documents, or of any."""
-    with units() as uow:
-        if not uow.count(CaseRegister, id=case):
-            return []
-        words = load_word_rules(case, uow, vault)
-        salt = open_salt(case, uow, vault)
-        for_words = list_due_files(documents, CaseNames(case, uow), words, salt, uow)
-        due = [item for _, item in for_words]
-        # ``catch_up_passages`` searches a whole case for passages.
-        files = _list_files_of(documents or (), uow)
-        if files:
-            due += list_unsearched(case, files, uow)
-    return due
-
-
-def catch_up_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:
-    """Search every file for the withheld passages that it lacks. Return the files that were due."""
-    with _searching.setdefault(case, threading.Semaphore()):
-        return _retry(partial(_search_case_for_passages, case, units, vault))
-
-
-def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault) -> list[Item]:
-    with units() as uow:
-        due = list_unsearched(case, list_files(case, uow), uow)
-    if not due:
-        return []
-    # The search is slow, so it holds no transaction.
-    store_findings = search_stored_files(case, due, units, vault)
-    with units() as uow:
-        if not has_older_decisions(case, uow):
-            store_wordings(case, uow, vault)
-        record_older_copies(case, uow, vault)
-        store_findings(uow)
-        reconcile_case(case, None, uow, vault, announce=False)
-        uow.commit()
-    return list(due)
-
-
-def open_rules(
-    case: str, units: UnitOfWorkFactory, vault: Vault, register: Register | None = None
-) -> CaseRules:
-    """Return a case's rules, after converting any decisions that release 0.4.0 stored for it.
-
-    Those of the cases that a national review links are converted too.
-    """
-    _retry(partial(_adopt_older_cases, case, units, vault))
-    return CaseRules(case, units, vault, register)
-
-
-def _adopt_older_cases(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    with units() as uow:
-        linked = [link.case for link in uow.find(LinkedRegister, review=case)]
-        for older in [*linked, case]:
-            if has_older_decisions(older, uow):
-                reconcile_case(older, (), uow, vault, uow.get(CaseRegister, older).changed_at)
-                uow.commit()
-
-
-def _retry(work: Callable[[], _T]) -> _T:
-    """A worker in another process does the same, and the caller's own change is committed."""
-    return retry_transaction(work, races=COMMIT_RACES, pause=0.01, is_race=is_lost_race)

@@ -42,8 +42,8 @@ from services.redaction.handlers.rules.case_table.case_terms import (
     widen_to_quotation,
 )
 from services.redaction.handlers.rules.case_table.following import find_marks
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.names.search import describe_older_files
-from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.role_changes import ROLE
 from services.redaction.readers.base import picture_hashes
 from services.redaction.web.desk import Desk

@@ -48,7 +48,7 @@ from services.redaction.handlers.documents.papers.own_papers import is_paper, is
 from services.redaction.handlers.documents.recipients.choices import list_chosen, list_written_for
 from services.redaction.handlers.documents.reviews import find_rewordings
 from services.redaction.handlers.rules.case_rules import CaseRules
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import catch_up_documents
 from services.redaction.web.copies.preview import is_paged, list_dropped
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import KINDS_OF_FINDING, documents_named, recipients_of
@@ -94,9 +94,7 @@ def blueprint(desk: Desk, detect: Detect) -> Blueprint:
             with desk.units() as uow:
                 second_reading.take(paper.review, identity().actor, uow)
                 # An earlier release may have read it, and started its marks in another way.
-                reconcile_case(
-                    paper.review.case, [document], uow, desk.vault, desk.clock.now(), announce=False
-                )
+                catch_up_documents(paper.review.case, [document], uow, desk.vault, desk.clock.now())
                 uow.commit()
             paper = _open(desk, document)
         return _render(paper, Form())

@@ -45,8 +45,8 @@ from services.redaction.handlers.approving.passages.relatives_record import (
 )
 from services.redaction.handlers.approving.passages.stops import list_stops
 from services.redaction.handlers.deciding.withholding import passages as withholding
+from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings, list_copies, name_copies
-from services.redaction.handlers.rules.reconciling import catch_up_passages
 from services.redaction.web.desk import Desk
 from services.redaction.web.named import documents_named
 from services.redaction.web.passages import record_pages

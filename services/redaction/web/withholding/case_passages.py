@@ -23,7 +23,7 @@ from services.redaction.handlers.deciding.withholding.case_places import (
 from services.redaction.handlers.deciding.withholding.lifting import CasePassage
 from services.redaction.handlers.documents.case_files import open_text
 from services.redaction.handlers.documents.reviews import name_documents
-from services.redaction.handlers.rules.reconciling import catch_up_passages
+from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.web.desk import Desk
 from services.redaction.web.held_back import WORDS_CLOSED, WORDS_HELD
 from services.redaction.web.withholding.withhold import shorten_words

@@ -31,8 +31,9 @@ from services.redaction.handlers.deciding.withholding.lifting import explain_unr
 from services.redaction.handlers.documents.recipients.relatives import list_relatives
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
+from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
-from services.redaction.handlers.rules.reconciling import catch_up_passages, reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.secret_questions import describe_repeats
 from services.redaction.handlers.rules.withholding.likenesses import compare_files, drop_own_paper
 from services.redaction.web import views
@@ -150,7 +151,7 @@ def withhold_all(
                 whole=not one.item, audiences=one.audiences, reason=one.reason,
                 person=identity().actor, uow=uow, clock=desk.clock, at_approval=at_approval,
             )  # fmt: skip
-        reconcile_case(case, [document], uow, desk.vault, desk.clock.now())
+        reconcile_change(case, [document], uow, desk.vault, desk.clock.now())
         if ask_first:
             closings.refuse_any(shown_copies)
         closed = closings.list_ids()

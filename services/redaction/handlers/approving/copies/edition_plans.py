@@ -54,8 +54,8 @@ from services.redaction.handlers.documents.selections import (
 )
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.register.report_names import list_real_report_names
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
-from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.document_names import (

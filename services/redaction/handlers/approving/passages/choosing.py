@@ -36,7 +36,7 @@ from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.recipients.choices import list_chosen
 from services.redaction.handlers.documents.selections import store_selection
 from services.redaction.handlers.rules.passages.left_out import index_left_out
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid
@@ -249,7 +249,7 @@ class Changes:
             at_stake.add(review.id)
         at_stake |= self._index_left_out()
         if at_stake:
-            reconcile_case(review.case, at_stake, uow, record.vault, announce=False)
+            compare_copies(review.case, at_stake, uow, record.vault)
         if is_reopened and review.state is ReviewState.SUBMITTED:
             # She is at the screen, so she needs no email.
             tell_intake(work_on(review, uow), uow)

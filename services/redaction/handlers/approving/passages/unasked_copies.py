@@ -24,7 +24,7 @@ from services.redaction.handlers.reading.destroyed_files import list_destroyed
 from services.redaction.handlers.rules.copies.closing import list_copies, name_copies
 from services.redaction.handlers.rules.copies.older_selections import find_asked
 from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
 from shared.domain.ids import new_id
@@ -97,7 +97,7 @@ def close_unasked_copies(
 
     # What an officer's selection does not show stays out of the public's copy too.
     if chosen_in := {copy.selection.document for copy in copies if copy.selection.officers}:
-        reconcile_case(case, chosen_in, uow, vault, announce=False)
+        compare_copies(case, chosen_in, uow, vault)
     closed = {copy.selection.document for copy in copies}
     changed = [work for work in list_case_work(case, uow) if work.review.id in closed]
     for work in changed:

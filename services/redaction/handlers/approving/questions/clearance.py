@@ -87,8 +87,9 @@ from services.redaction.handlers.documents.selections import DocumentOmissions, 
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import KeptMarks, load_kept_marks
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
+from services.redaction.handlers.rules.catching_up import catch_up
 from services.redaction.handlers.rules.found_names import list_late_names
-from services.redaction.handlers.rules.reconciling import catch_up, reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.contracts.envelope import canonical
 from shared.domain.copies.audience import Audience
@@ -426,7 +427,7 @@ def answer_risks(
     keep_answers(changed, uow)
     if questioned := _list_questioned(review.case, uow):
         # An answer about a sentence that was taken back holds in other documents too.
-        reconcile_case(review.case, questioned, uow, vault, announce=False)
+        compare_copies(review.case, questioned, uow, vault)
     return len(changed)
 
 

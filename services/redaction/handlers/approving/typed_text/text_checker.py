@@ -25,7 +25,7 @@ from services.redaction.handlers.documents.register.stored_register import (
     linked_part,
     open_register,
 )
-from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.proof.report import Report
 from services.redaction.proof.withholding.withheld import Withheld
 from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark

@@ -14,7 +14,7 @@ from services.redaction.handlers.approving.typed_text.text_checker import Prove,
 from services.redaction.handlers.deciding.copies.file_titles import PURPOSE
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.rules.copies.records import note_failed_checks
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.contracts.marks import Mark
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
@@ -93,4 +93,4 @@ class TitleChecker:
         live = uow.find(Edition, document=documents, audience=audience, state=LIVE)
         failed = {edition.id: ClosingReason.TITLE_IDENTIFIES for edition in live}
         note_failed_checks(case, failed, uow, self.vault)
-        reconcile_case(case, documents, uow, self.vault, announce=False)
+        compare_copies(case, documents, uow, self.vault)

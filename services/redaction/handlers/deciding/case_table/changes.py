@@ -42,8 +42,8 @@ from services.redaction.handlers.reading.detection.ambiguous_names import identi
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.copies.closing import Closings
-from services.redaction.handlers.rules.reconciling import open_rules
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory

@@ -12,8 +12,10 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from services.redaction.domain.names.labels import Labeller
-from services.redaction.domain.records import CaseRegister, Edition, Review, ReviewState
-from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from services.redaction.domain.records import CaseRegister, Review, ReviewState
+from services.redaction.handlers.documents.copies.withdrawals import (
+    list_documents_with_copies,
+)
 from services.redaction.handlers.documents.labels import may_change_copies, with_labels
 from services.redaction.handlers.rules.copies.live import (
     ReadAhead,
@@ -27,7 +29,7 @@ from services.redaction.handlers.rules.copies.records import (
     record_older_copies,
 )
 from services.redaction.handlers.rules.copies.stamps import stamp_case, stamp_documents
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
@@ -141,11 +143,10 @@ def put_in_force(
         uow.save(review)  # An approval that is under way was given for the old labels.
     # That gave these documents new stamps, although nothing in them has changed.
     copies = carry_stamps(ahead.copies, stamps, stamp_documents(case, affected, uow))
-    reconcile_case(case, affected, uow, vault, announce=False, ahead=copies)
+    compare_copies(case, affected, uow, vault, ahead=copies)
 
 
 def _list_at_stake(case: str, uow: UnitOfWork) -> set[str]:
     """Return the documents that have a live copy, or are waiting for an approval."""
-    shared = uow.tally(Edition, ("document",), case=case, state=LIVE)
     submitted = uow.tally(Review, ("id",), case=case, state=ReviewState.SUBMITTED)
-    return {document for (document,) in [*shared, *submitted]}
+    return list_documents_with_copies(case, uow) | {document for (document,) in submitted}

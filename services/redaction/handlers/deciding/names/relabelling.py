@@ -33,7 +33,7 @@ from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.handlers.documents.register.stored_register import open_register
 from services.redaction.handlers.rules.case_table.case_terms import load_terms
 from services.redaction.handlers.rules.copies.closing import Closings
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from shared.domain.errors import Conflict, Invalid
 from shared.domain.ids import new_id
 from shared.ports.clock import Clock
@@ -163,7 +163,7 @@ def relabel(
         loaded = load_terms(case, uow, vault, document=change.of.documents)
         terms = {term for one in undecided if (term := loaded.terms.find(one))}
         Deciding(new_id("change"), person, clock.now(), uow).record(loaded, terms, take_out=False)
-    reconcile_case(case, None, uow, vault, clock.now())
+    reconcile_change(case, None, uow, vault, clock.now())
     if shown_copies is not None:
         closings.refuse_any(shown_copies)
     outdated = uow.find(Edition, id=closings.list_ids(), order_by="approved_at")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from services.redaction.handlers.rules.reconciling import open_rules
+from services.redaction.handlers.rules.catching_up import open_rules
 from shared.domain.errors import Invalid
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault

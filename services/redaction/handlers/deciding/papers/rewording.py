@@ -26,7 +26,7 @@ from services.redaction.handlers.rules.papers.marks import (
     list_possible_readers,
 )
 from services.redaction.handlers.rules.papers.typed_wordings import explain_refusal, open_typed
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.domain.errors import Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -132,7 +132,7 @@ def store_wordings(
             uow.save(replace(wording, revision=earlier.revision))
         else:
             uow.add(wording)
-    reconcile_case(review.case, [document], uow, vault, announce=False)
+    compare_copies(review.case, [document], uow, vault)
 
 
 def mark_selection(item: Item, text: str, place: Range, uow: UnitOfWork, vault: Vault) -> Proposal:

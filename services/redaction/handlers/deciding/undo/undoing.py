@@ -1,8 +1,8 @@
 """Undo, for the table, the list of words, the workbench and their API. It has three steps.
 
 1. ``put_back`` restores the decisions that a change wrote, also in documents that were sent on.
-2. The caller ends in ``reconcile_case``, as for any change. That closes the copies which show what
-   is now hidden. No copy comes to show more, because copies are built only from an approval.
+2. The caller ends in ``reconcile_change``, as for any change. That closes the copies which show
+   what is now hidden. No copy comes to show more, because copies are built only from an approval.
 3. ``finish`` puts the documents that were sent on before the second reader again, and returns
    notes that say what stays and who must act next.
 """

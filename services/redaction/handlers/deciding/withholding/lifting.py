@@ -20,7 +20,7 @@ from services.redaction.handlers.documents.wrong_child import (
     list_wrong_child_items,
 )
 from services.redaction.handlers.rules.case_table.taken_words import find_index_key
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Conflict, Refused
 from shared.domain.ids import new_id
@@ -128,7 +128,7 @@ def agree_to_lift(
         if stopped.secret_id == secret_id:
             uow.remove(LiftedPassage, stopped.id)
     _mark_ended(secret_id, list_versions(case, secret_id, uow), uow)
-    reconcile_case(case, (), uow, vault, clock.now())
+    reconcile_change(case, (), uow, vault, clock.now())
     _log("passage-lifted", case, secret_id, person, vault)
 
 
@@ -149,7 +149,7 @@ def end_stopped_passages(case: str, shown: Collection[str], person: str, uow: Un
             uow.remove(LiftedPassage, stopped.id)
             end_earlier_versions(stopped, uow)
     if ending:
-        reconcile_case(case, (), uow)
+        compare_copies(case, (), uow)
 
 
 def end_earlier_versions(removed: Passage, uow: UnitOfWork) -> None:

@@ -38,7 +38,7 @@ from services.redaction.handlers.documents.recipients.relatives import list_rela
 from services.redaction.handlers.documents.recipients.requesters import list_requesters
 from services.redaction.handlers.documents.reviews import current_items
 from services.redaction.handlers.documents.withheld_passages import passages_of
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.withholding.secret_origins import (
     find_origins,
     list_withheld,
@@ -102,7 +102,7 @@ def withhold(
     )  # fmt: skip
     passage = _resume_if_stopped(passage, uow)
     uow.add(passage)
-    reconcile_case(review.case, [document], uow, announce=False)
+    compare_copies(review.case, [document], uow)
     return 1
 
 
@@ -163,7 +163,7 @@ def unwithhold(
                 note_request(review.case, passage.secret_id, person, uow)
         else:
             end_earlier_versions(passage, uow)
-    reconcile_case(review.case, (), uow)
+    compare_copies(review.case, (), uow)
     return passage
 
 
@@ -229,7 +229,7 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
     documents = {one.document for one in same}
     for other in uow.find(Review, id=tuple(documents), state=UNDER_REVIEW):
         uow.save(other)  # an approval made from an earlier look at it is refused
-    reconcile_case(review.case, documents, uow, announce=False)
+    compare_copies(review.case, documents, uow)
 
 
 def _changeable(document: str, uow: UnitOfWork, *, at_approval: bool) -> Review:

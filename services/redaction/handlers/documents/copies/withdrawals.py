@@ -20,6 +20,12 @@ SHOWS_LESS = "shows-less"
 """The ``reason`` of a proved edition that hides what the register now lets its audience read."""
 
 
+def list_documents_with_copies(case: str, uow: UnitOfWork) -> set[str]:
+    """Return the documents of a case that have a live copy."""
+    live = uow.tally(Edition, ("document",), case=case, state=LIVE)
+    return {document for (document,) in live}
+
+
 def withdraw_editions(document: str, reason: str, uow: UnitOfWork) -> None:
     """Withdraw every edition of a document that was approved or proved."""
     for edition in uow.find(Edition, document=document, state=LIVE):

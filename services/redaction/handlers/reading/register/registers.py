@@ -28,6 +28,7 @@ from services.redaction.handlers.documents import labels
 from services.redaction.handlers.documents.copies.withdrawals import (
     LIVE,
     _relabel_boxes,
+    list_documents_with_copies,
 )
 from services.redaction.handlers.documents.register.searching import announce_unsearched
 from services.redaction.handlers.documents.register.stored_register import (
@@ -61,7 +62,7 @@ from services.redaction.handlers.rules.copies.live import (
 )
 from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.copies.today import OpenedCase
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import reconcile_change
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Invalid
@@ -502,11 +503,8 @@ def _put_in_force(
         uow.save(box)
     relabelled = _relabel_given_marks(case, before, register, uow)
 
-    at_stake: list[str] = []
-    if version.may_take_away:
-        with_copies = uow.tally(Edition, ("document",), case=case, state=LIVE)
-        at_stake = [document for (document,) in with_copies]
-    reconcile_case(
+    at_stake = list_documents_with_copies(case, uow) if version.may_take_away else set()
+    reconcile_change(
         case, relabelled, uow, vault, record.changed_at, held_to_register=at_stake, ahead=ahead
     )
     vault.log(

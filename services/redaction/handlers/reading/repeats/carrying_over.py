@@ -26,7 +26,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.repeats.carried_decisions import DecidedFile
 from services.redaction.handlers.reading.repeats.repeated_pages import OpenWords
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
@@ -74,7 +74,8 @@ def carry_over(copies: Sequence[PageCopy], words: OpenWords, uow: UnitOfWork) ->
                 uow.save(replace(one, checked_by=by))
         changed[own.case].add(own.id)
     for case, documents in changed.items():
-        reconcile_case(case, documents, uow)
+        compare_copies(case, documents, uow)
+        ask_worker(case, documents, uow)
 
 
 def _load_decided(item: Item, words: OpenWords, uow: UnitOfWork) -> DecidedFile | None:

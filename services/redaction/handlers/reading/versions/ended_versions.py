@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from services.redaction.domain.records import Review, ReviewState
 from services.redaction.handlers.documents.copies.withdrawals import withdraw_editions
-from services.redaction.handlers.rules.reconciling import reconcile_case
+from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import WRONG_CHILD
@@ -23,7 +23,9 @@ def on_document_withdrawn(event: Event, uow: UnitOfWork) -> None:
             continue  # An earlier withdrawal that is heard late must not open it again.
         uow.save(replace(review, state=ReviewState.WITHDRAWN, reason=reason))
     withdraw_editions(document, "withdrawn", uow)
-    reconcile_case(event.case, [document], uow, announce=bool(known))
+    compare_copies(event.case, [document], uow)
+    if known:
+        ask_worker(event.case, [document], uow)
 
 
 def on_document_replaced(event: Event, uow: UnitOfWork) -> None:
@@ -37,7 +39,7 @@ def supersede(review: Review, uow: UnitOfWork) -> None:
     if review.state not in {ReviewState.WITHDRAWN, ReviewState.SUPERSEDED}:
         uow.save(replace(review, state=ReviewState.SUPERSEDED))
         withdraw_editions(review.id, "replaced", uow)
-        reconcile_case(review.case, [review.id], uow, announce=False)
+        compare_copies(review.case, [review.id], uow)
 
 
 def _never_read(document: str, reason: str, event: Event) -> Review:

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import replace
 
 from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents
@@ -21,6 +22,7 @@ from services.redaction.handlers.documents.second_reading.decision_hashes import
     is_requesters_copy,
 )
 from services.redaction.handlers.documents.second_reading.kept_values import shows_unexplained_value
+from services.redaction.handlers.rules.copies.closing import Closings, announce_closed
 from services.redaction.handlers.rules.copies.older_selections import count_as_chosen
 from services.redaction.handlers.rules.copies.stamps import stamp_case, stamp_documents
 from services.redaction.handlers.rules.copies.today import CopyToday, DocumentToday, OpenedCase
@@ -125,6 +127,24 @@ def record_older_copies(
                 count_as_chosen(edition, record, opened, uow)
             uow.remove(ApprovedCopy, edition.id)
             uow.add(record)
+
+
+@contextmanager
+def record_older_copies_first(case: str, uow: UnitOfWork, vault: Vault | None) -> Iterator[None]:
+    """Record an earlier release's copies before the block changes anything, if there is a vault.
+
+    Nobody was warned of the copies that an upgrade closes, so the manager is told afterwards.
+    """
+    if vault is None:
+        yield
+        return
+    # An upgrade from 0.4.0 or earlier sets ``rules_checked`` once it is through with the case.
+    is_upgrading = not uow.count(CaseRegister, id=case, rules_checked=True)
+    closings = Closings(case, uow) if is_upgrading else None
+    record_older_copies(case, uow, vault)
+    yield
+    if closings and (closed := closings.list_ids()):
+        announce_closed(case, len(closed), uow)
 
 
 def describe_older_copy(

@@ -14,7 +14,7 @@ from services.redaction.domain.spans import Category, Findings, Reason, Span
 from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.documents import reviews
-from services.redaction.handlers.rules import reconciling
+from services.redaction.handlers.rules import catching_up
 from services.redaction.handlers.rules.names import search as name_search
 from shared.domain.errors import Conflict, Unavailable
 from shared.ports.vault import Actor, ObjectContext
@@ -83,7 +83,7 @@ def test_a_name_is_not_stored_and_stays_in_its_case(site):
     event = site.accepted("unused", b"")
     body = {**event.body, "document": "a", "object": sealed.object}
     site.again(replace(event, case="case-2", body=body))
-    reconciling.catch_up("case-2", site.units, site.vault)
+    catching_up.catch_up("case-2", site.units, site.vault)
     assert list_spread(site, "a") == {}
     with site.units() as uow:
         rows = uow.find(FileFindings)
@@ -196,25 +196,25 @@ def test_a_search_that_dies_or_is_overtaken_ends_the_same(site, monkeypatch):
     """The first attempt dies after one file; in the second another worker hears of a withdrawal."""
     upload(site, a=MISSED, c=f"so {MISSED}")
     site.accept("b", FOUND.encode())
-    real = reconciling._reconcile_document
+    real = catching_up._reconcile_document
 
     def die():
         raise Unavailable("vault-away", "Away.")
 
     def overtake():
         site.withdraw("b")
-        reconciling.catch_up(CASE, site.units, site.vault)
+        catching_up.catch_up(CASE, site.units, site.vault)
 
     steps = [lambda: None, die, overtake]
     monkeypatch.setattr(
-        reconciling,
+        catching_up,
         "_reconcile_document",
         lambda *given: (steps and steps.pop(0)()) or real(*given),
     )
     with pytest.raises(Unavailable):
-        reconciling.catch_up(CASE, site.units, site.vault)
+        catching_up.catch_up(CASE, site.units, site.vault)
     assert [list_spread(site, key) for key in "ac"] == [{NAME: "open"}, {}]
-    reconciling.catch_up(CASE, site.units, site.vault)
+    catching_up.catch_up(CASE, site.units, site.vault)
     assert [list_spread(site, key) for key in "ac"] == [{}, {}]
 
 
