@@ -41,6 +41,7 @@ MODULES = {
         "_releases>releases _replacing>replacing"
     ),
     ("services.intake", "services.intake"): ("_released>earlier_programs figures>metrics"),
+    ("services.intake", "services.intake.earlier_data"): ("stored_texts"),
     ("services.intake", "services.intake.views"): ("own_requests"),
     ("services.intake.api", "services.intake.api"): ("_client_description>client_description"),
     ("services.intake.api", "services.intake.review.api"): ("cases decisions"),
@@ -102,6 +103,7 @@ MODULES = {
         "existing_cases notification_pack referrals taking_on threshold"
     ),
     ("services.intake.pages.review", "services.intake.pages.review.team"): ("signatories"),
+    ("services.intake.people.handlers", "services.intake.earlier_data"): ("guest_upgrade>guests"),
     ("services.intake.people.handlers", "services.intake.people.handlers.account_changes"): (
         "agreements changes links overview"
     ),
@@ -179,6 +181,7 @@ MODULES = {
     ("services.notification", "services.notification.web"): (
         "api case_pack desk notice_files pack_pages pages"
     ),
+    ("services.notification.handlers", "services.notification.earlier_data"): ("guest_contacts"),
     ("services.notification.web", "services.notification.web"): ("_correspondence>correspondence"),
     ("services.redaction", "services.redaction"): (
         "_cache>cache _released>earlier_programs figures>metrics"
@@ -513,6 +516,7 @@ MODULES = {
         "services.redaction.handlers.documents.second_reading",
     ): ("decision_hashes kept_values reopenings"),
     ("services.redaction.handlers.reading", "services.redaction"): ("caches>_cache"),
+    ("services.redaction.handlers.reading", "services.redaction.earlier_data"): ("outdated_copies"),
     ("services.redaction.handlers.reading", "services.redaction.handlers.documents"): (
         "by_document parsed_readings reviews"
     ),
@@ -753,6 +757,7 @@ MODULES = {
         "public_log retention_api retention_desk retention_forms retention_pages schemas "
         "scrub_pages seen_desk seen_pages vault_api words"
     ),
+    ("services.storage.handlers", "services.storage.earlier_data"): ("guest_contacts"),
     ("services.storage.handlers", "services.storage.handlers.audit"): (
         "logbook lookup seen viewings"
     ),

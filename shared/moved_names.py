@@ -45,6 +45,12 @@ NAMES = {
         "missing_seats": "services.intake.earlier_programs.decision:missing_seats",
         "on_release_recalled": "services.intake.earlier_programs.family:on_release_recalled",
     },
+    "services.intake.handlers.documents.naming": {
+        "name_the_rest": "services.intake.earlier_data.documents:name_the_rest",
+    },
+    "services.intake.handlers.documents.twins": {
+        "close_older_twins": "services.intake.earlier_data.documents:close_older_twins",
+    },
     "services.intake.handlers.register_people": {
         "labels_of": "services.intake.register_labels:labels_of",
     },
@@ -56,6 +62,9 @@ NAMES = {
         "CRITERIA": "services.intake.pages.review.decision.form:CRITERIA",
         "NATIONAL": "services.intake.pages.review.decision.form:NATIONAL",
         "OUTCOMES": "services.intake.pages.review.decision.form:OUTCOMES",
+    },
+    "services.intake.review.handlers.decision.marks": {
+        "check_the_rest": "services.intake.earlier_data.decisions:check_the_rest",
     },
     "services.intake.review.handlers.decision.signing": {
         "SIGNATURES_FORMAT": (
@@ -71,6 +80,9 @@ NAMES = {
             "services.intake.review.handlers.information_requests.refusal_notices:FOI_EXEMPTIONS"
         ),
     },
+    "services.intake.review.handlers.information_requests.requesters": {
+        "announce_requests": "services.intake.earlier_data.requesters:announce_requests",
+    },
     "services.intake.review.handlers.messages.answers": {
         "on_answer_checked": "services.intake.review.handlers.checked_texts:on_answer_checked",
         "on_people_listed": "services.intake.review.handlers.checked_texts:on_people_listed",
@@ -81,6 +93,11 @@ NAMES = {
     },
     "services.notification.domain.templates": {
         "reason_of": "services.notification.domain.failure_reasons:reason_of",
+    },
+    "services.notification.handlers.references": {
+        "seal_stored_references": (
+            "services.notification.earlier_data.references:seal_stored_references"
+        ),
     },
     "services.notification.pack.pack_content": {
         "signature_ids": "services.notification.pack.pack_parts:signature_ids",
@@ -286,6 +303,12 @@ NAMES = {
     "services.redaction.handlers.approving.board.work_queue": {
         "progress_of": "services.redaction.earlier_programs.approving:progress_of",
     },
+    "services.redaction.handlers.approving.passages.unasked_copies": {
+        "announce_older_cases": (
+            "services.redaction.earlier_data.unasked_copies:announce_older_cases"
+        ),
+        "name_unasked_copies": "services.redaction.earlier_data.unasked_copies:name_unasked_copies",
+    },
     "services.redaction.handlers.approving.questions.clearance": {
         "Place": "services.redaction.handlers.approving.questions.disagreements:Place",
     },
@@ -390,7 +413,7 @@ NAMES = {
     "services.redaction.handlers.reading.open_files": {
         "T": "services.redaction.cache:T",
     },
-    "services.redaction.handlers.reading.outdated_copies": {
+    "services.redaction.earlier_data.outdated_copies": {
         "Audience": "shared.domain.copies.audience:Audience",
         "Proposal": "services.redaction.domain.records:Proposal",
         "ProposalState": "services.redaction.domain.records:ProposalState",
@@ -422,6 +445,8 @@ NAMES = {
             "services.redaction.earlier_programs.outdated_copies:labelled_otherwise"
         ),
         "linked_part": "services.redaction.handlers.documents.register.stored_register:linked_part",
+        "list_the_rest": "services.redaction.earlier_data.registers:list_the_rest",
+        "open_salt": "services.redaction.handlers.documents.register.stored_register:open_salt",
         "reconcile_case": "services.redaction.earlier_programs.case_rules:reconcile_case",
         "shared_files": "services.redaction.earlier_programs.outdated_copies:shared_files",
         "withdraw_for_approval": (
@@ -430,6 +455,9 @@ NAMES = {
         "withdraw_outdated": (
             "services.redaction.handlers.documents.copies.withdrawals:withdraw_outdated"
         ),
+    },
+    "services.redaction.handlers.reading.stored_passages": {
+        "hash_older_passages": "services.redaction.earlier_data.passages:hash_older_passages",
     },
     "services.redaction.handlers.rules.case_table.taken_words": {
         "load_taken": "services.redaction.earlier_programs.case_rules:load_taken",
@@ -474,8 +502,11 @@ NAMES = {
         "seal_wordings": "services.redaction.earlier_programs.case_rules:seal_wordings",
     },
     "services.redaction.handlers.rules.withholding.secret_origins": {
+        "CaseDecision": "services.redaction.domain.marks.workbench_records:CaseDecision",
         "Item": "services.redaction.domain.records:Item",
         "ReviewState": "services.redaction.domain.records:ReviewState",
+        "UnitOfWorkFactory": "shared.ports.unit_of_work:UnitOfWorkFactory",
+        "announce_older_secrets": "services.redaction.earlier_data.passages:announce_older_secrets",
         "list_secrets": "services.redaction.earlier_programs.case_rules:list_secrets",
     },
     "services.redaction.handlers.rules.withholding.secret_search": {

@@ -12,12 +12,13 @@ from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.documents.accepted import ReleaseNote
 from services.intake.domain.documents.uploads import MAX_SIZE
 from services.intake.domain.records import RECORDS as OWN_RECORDS
+from services.intake.earlier_data import conversions
 from services.intake.front import Front
 from services.intake.handlers import case_records, deadlines
 from services.intake.handlers.desk import Desk, Partnership, Viewers
-from services.intake.handlers.documents import checking, naming, uploads, wrong_files
+from services.intake.handlers.documents import checking, uploads, wrong_files
 from services.intake.handlers.documents.checking import Checkers, Inspection
-from services.intake.handlers.documents.twins import close_older_twins, on_file_access_changed
+from services.intake.handlers.documents.twins import on_file_access_changed
 from services.intake.handlers.doubted_children import list_offered_labels
 from services.intake.handlers.requests.chronologies import on_chronology_read
 from services.intake.handlers.requests.recipients import on_request_emailed
@@ -33,10 +34,7 @@ from services.intake.review.handlers.correspondence.dispatch import on_dispatch_
 from services.intake.review.handlers.decision import marks
 from services.intake.review.handlers.decision.completing import settle_differences
 from services.intake.review.handlers.information_requests.on_record import on_schedule_prepared
-from services.intake.review.handlers.information_requests.requesters import (
-    announce_after_move,
-    announce_requests,
-)
+from services.intake.review.handlers.information_requests.requesters import announce_after_move
 from services.intake.review.handlers.learning.owners import remind_owners
 from services.intake.review.handlers.national_review.pool import check_pool
 from services.intake.review.handlers.panel.pack_sent import on_pack_rehearsed, on_pack_sent
@@ -48,7 +46,6 @@ from services.intake.review.handlers.publication.questioned_copies import on_edi
 from services.intake.review.handlers.team import roles as team_roles
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
-from services.intake.stored_texts import submit_stored_texts
 from services.intake.views.read_log import log_readings, watch_readings
 from shared.contracts.envelope import Event
 from shared.domain.access.access_tokens import Verify
@@ -162,7 +159,7 @@ def build(
         web=application,
         uow=units,
         consumers=consumers(units, desk, checkers),
-        ticks=(*entrance.ticks, *ticks(units, desk)),
+        ticks=(*entrance.ticks, *ticks(units, desk, people)),
     )
 
 
@@ -251,7 +248,9 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
     }
 
 
-def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
+def ticks(
+    units: UnitOfWorkFactory, desk: Desk, people: PeopleDesk | None = None
+) -> tuple[Tick, ...]:
     """The timers: clocks and reminders, waiting uploads, parts no longer needed."""
 
     def ask_again() -> None:
@@ -287,17 +286,7 @@ def ticks(units: UnitOfWorkFactory, desk: Desk) -> tuple[Tick, ...]:
         Tick("intake.reminders", CLOCK_SECONDS, remind),
         Tick("intake.take-down-withdrawn", SWEEP_SECONDS, lambda: take_down_withdrawn(units, desk)),
         Tick("intake.reconcile-copies", SWEEP_SECONDS, lambda: reconcile_copies(units, desk)),
-        Tick("intake.check-texts", CLOCK_SECONDS, lambda: marks.check_the_rest(units, desk)),
-        Tick("intake.submit-stored-texts", SWEEP_SECONDS, lambda: submit_stored_texts(units, desk)),
-        Tick(
-            "intake.announce-requests",
-            SWEEP_SECONDS,
-            partial(announce_requests, set(), units, desk),
-        ),
-        Tick("intake.close-older-twins", CLOCK_SECONDS, partial(close_older_twins, units, desk)),
         Tick("intake.cover-leave", CLOCK_SECONDS, lambda: team_roles.update_cover(units, desk)),
         Tick("intake.check-pool", CLOCK_SECONDS, lambda: check_pool(units, desk)),
-        Tick(
-            "intake.name-documents", CLOCK_SECONDS, lambda: naming.name_the_rest(units, desk.vault)
-        ),
+        *conversions.list_timers(units, desk, people),
     )

@@ -11,6 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey,
 
 from services.notification.domain.records import RECORDS as OWN_RECORDS
 from services.notification.domain.records import DeliveryKind
+from services.notification.earlier_data import conversions
 from services.notification.handlers import (
     daily_email,
     drafts,
@@ -23,8 +24,6 @@ from services.notification.handlers import (
     telling,
 )
 from services.notification.handlers.email_choices import on_emails_chosen
-from services.notification.handlers.guest_contacts import on_guest_resealed
-from services.notification.handlers.references import seal_stored_references
 from services.notification.handlers.restore_holds import on_hold_decided
 from services.notification.web import api, pages
 from services.notification.web.case_pack import PackDesk
@@ -137,7 +136,7 @@ def consumers(vault: Vault, clock: Clock) -> dict[str, Consumer]:
         "document.withdrawn": _both(told, gone),
         "person.contact-changed": telling.on_contact_changed,
         "guest.contact-changed": telling.on_contact_changed,
-        "guest.resealed": partial(on_guest_resealed, vault=vault),
+        **conversions.list_consumers(vault),
         "emails.chosen": on_emails_chosen,
         "decision.completed": partial(packing.on_decision_completed, vault=vault, clock=clock),
         "pack.drafted": partial(drafts.on_pack_drafted, vault=vault),
@@ -222,11 +221,7 @@ def _ticks(
             ),
         ),
         Tick("notification.daily-email", 60.0, partial(daily_email.ask_what_waits, units, clock)),
-        Tick(
-            "notification.seal-references",
-            60.0,
-            lambda: seal_stored_references(packer.units, packer.vault),
-        ),
+        *conversions.list_timers(units, vault),
     )
 
 

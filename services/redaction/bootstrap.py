@@ -19,12 +19,12 @@ from services.redaction.domain.recipients.role_records import RECORDS as ROLES
 from services.redaction.domain.schema import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading.records import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
+from services.redaction.earlier_data import conversions
 from services.redaction.engine.copies import pipeline
 from services.redaction.engine.copies.signing import SignPdf
 from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.handlers.approving.board import waiting_work
 from services.redaction.handlers.approving.names_and_roles import role_lists
-from services.redaction.handlers.approving.passages.unasked_copies import announce_older_cases
 from services.redaction.handlers.approving.typed_text import answer_texts, decision_texts
 from services.redaction.handlers.approving.typed_text.text_checker import Prove
 from services.redaction.handlers.approving.typed_text.title_checker import TitleChecker
@@ -43,19 +43,17 @@ from services.redaction.handlers.documents.recipients.choices import (
 from services.redaction.handlers.documents.register.searching import look_at_searches
 from services.redaction.handlers.reading import (
     destroyed_files,
-    outdated_copies,
     readings,
     rereading,
     stored_passages,
 )
 from services.redaction.handlers.reading.detection.verifier_readings import VerifierReadings
 from services.redaction.handlers.reading.register import registers
-from services.redaction.handlers.reading.register.registers import _copy_older_incidents
 from services.redaction.handlers.reading.twins import on_document_withdrawn, on_wrong_file_decided
 from services.redaction.handlers.reading.versions import ended_versions
 from services.redaction.handlers.rules.catching_up import catch_up, catch_up_passages
 from services.redaction.handlers.rules.name_changes import follow_names
-from services.redaction.handlers.rules.withholding import likenesses, secret_origins
+from services.redaction.handlers.rules.withholding import likenesses
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.recognition.ppocr.files import find_models
@@ -84,7 +82,7 @@ from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
-from shared.service import Consumer, Service, Tick
+from shared.service import Consumer, Service
 from shared.settings import load_settings
 from shared.system.cores import count_cores
 from shared.web import titles
@@ -180,30 +178,7 @@ def build(
         mount=MOUNT,
         web=application,
         uow=units,
-        ticks=(
-            Tick("redaction.list-people", 60.0, partial(registers.list_the_rest, units, vault)),
-            Tick(
-                "redaction.linked-incidents",
-                60.0,
-                partial(_copy_older_incidents, units, vault),
-            ),
-            Tick(
-                "redaction.older-secrets",
-                60.0,
-                partial(secret_origins.announce_older_secrets, units),
-            ),
-            Tick(
-                "redaction.check-copies",
-                60.0,
-                partial(outdated_copies.check_older_cases, units, vault),
-            ),
-            Tick("redaction.unasked-copies", 60.0, partial(announce_older_cases, units)),
-            Tick(
-                "redaction.hash-passages",
-                60.0,
-                partial(stored_passages.hash_older_passages, units, vault),
-            ),
-        ),
+        ticks=conversions.list_timers(units, vault),
         consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
         figures=(partial(look_at_searches, units, vault, clock),),
     )

@@ -13,7 +13,8 @@ from services.storage.domain.reader_records import RECORDS as READER_RECORDS
 from services.storage.domain.records import RECORDS as OWN_RECORDS
 from services.storage.domain.retention import Rules
 from services.storage.domain.role_records import RECORDS as ROLE_RECORDS
-from services.storage.handlers import facts, guest_contacts
+from services.storage.earlier_data import conversions
+from services.storage.handlers import facts
 from services.storage.handlers.audit import viewings
 from services.storage.handlers.reader import released
 from services.storage.handlers.reader.label_key import on_roles_changed
@@ -179,7 +180,7 @@ def build(
         uow=units,
         consumers={
             **consumers(log, clock, vault),
-            "contact.resealed": partial(guest_contacts.on_contact_resealed, vault=vault),
+            **conversions.list_consumers(vault),
         },
         ticks=(
             Tick("storage.expire-releases", EXPIRY_SECONDS, desk.expire),

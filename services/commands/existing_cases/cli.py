@@ -46,6 +46,9 @@ def bring_in(
 
     if bool(dates) == bool(case):
         raise click.UsageError("Give either --dates or --case.")
-    chosen = {top: name for top, _, name in (one.partition("=") for one in agency)}
+    chosen = {}
+    for option in agency:
+        subfolder, _, name = option.partition("=")
+        chosen[subfolder] = name
     chosen |= dict.fromkeys(own_records, OWN_RECORDS)
     sys.exit(0 if send(url, email, folder, case, read_answers(dates), chosen) else 3)

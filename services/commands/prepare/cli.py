@@ -33,6 +33,9 @@ def prepare(folder: Path, site: tuple[str, ...], group: tuple[str, ...]) -> None
     from services.commands.prepare.folders import prepare as prepare_folders
     from shared.adapters.clock_system import SystemClock
 
-    groups = {part: int(number) for part, _, number in (one.partition("=") for one in group)}
+    groups = {}
+    for option in group:
+        part, _, number = option.partition("=")
+        groups[part] = int(number)
     prepare_folders(folder, site, SystemClock().now(), groups)
     click.echo("Everything is prepared.")

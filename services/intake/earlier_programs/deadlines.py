@@ -42,4 +42,5 @@ def all_clocks(
     practice: LocalPractice = _USUAL,
 ) -> tuple[ClockView, ...]:
     """The clocks that apply to one case; C6 is each request's own, C15 each breach's."""
-    return tuple(one for one in every_clock(facts, rules, today, calendar, practice) if one.applies)
+    clocks = every_clock(facts, rules, today, calendar, practice)
+    return tuple(clock for clock in clocks if clock.applies)

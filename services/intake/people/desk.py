@@ -8,7 +8,6 @@ import flask
 
 from services.intake.people import api
 from services.intake.people.access import DirectoryAccess, DirectoryApiTokens
-from services.intake.people.handlers import guest_upgrade
 from services.intake.people.handlers.signing_in import throttle
 from services.intake.people.pages import (
     account,
@@ -61,8 +60,5 @@ def front_desk(desk: Desk, provider: IdentityProvider | None = None) -> FrontDes
         ),
         access=DirectoryAccess(desk.uow_factory),
         api_tokens=DirectoryApiTokens(desk.uow_factory, desk.key, desk.clock),
-        ticks=(
-            Tick("forget-old-throttles", 600.0, forget_old_counts),
-            Tick("intake.upgrade-guests", 20.0, lambda: guest_upgrade.upgrade_guests(desk)),
-        ),
+        ticks=(Tick("forget-old-throttles", 600.0, forget_old_counts),),
     )

@@ -9,7 +9,6 @@ from services.notification.domain.packs import as_pack
 from services.notification.domain.records import Draft, Pack
 from services.notification.pack.pack_parts import read_reference
 from shared.domain.typed_text import IN_COVER, SIN_REFERENCE
-from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
@@ -31,13 +30,3 @@ def open_reference(pack: Pack, vault: Vault) -> Pack:
     """A pack with its reference, to be shown or sent and never saved."""
     typed = open_unless_destroyed(pack.case, SIN_REFERENCE.name, pack.sealed_reference, vault)
     return replace(pack, sin_reference=typed) if typed else pack
-
-
-def seal_stored_references(units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Seal those that releases before 0.3.0 stored in clear."""
-    with units() as uow:
-        for pack in uow.find(Pack, sealed_reference=None):
-            uow.save(seal_reference(pack, vault))
-        for draft in uow.find(Draft, sealed_reference=None):
-            uow.save(seal_reference(draft, vault))
-        uow.commit()

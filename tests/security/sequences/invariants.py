@@ -10,8 +10,8 @@ from services.redaction.cache import Cache
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.records import Edition, Proposal, Review
 from services.redaction.domain.withholding.withheld import Passage
+from services.redaction.earlier_data.outdated_copies import _renew_file
 from services.redaction.handlers.documents.case_files import list_files
-from services.redaction.handlers.reading.outdated_copies import _renew_file
 from services.redaction.handlers.rules.reconciling import reconcile_change
 from tests.security.sequences import papers
 from tests.security.sequences.case import Case

@@ -12,7 +12,7 @@ from services.redaction.domain.passages.selection_records import Selection
 from services.redaction.domain.records import CaseRegister, Review, RiskAnswer
 from services.redaction.domain.second_reading.records import PassageAnswer
 from services.redaction.domain.second_reading.residual import RiskKind, make_risk
-from services.redaction.handlers.approving.passages.unasked_copies import name_unasked_copies
+from services.redaction.earlier_data.unasked_copies import name_unasked_copies
 from services.redaction.handlers.approving.questions.passage_answers import name_answer
 from shared.domain.copies.closing_reasons import TOLD_TO_READERS
 from tests.security.sequences.notes import case, exchange

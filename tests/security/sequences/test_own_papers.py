@@ -11,10 +11,10 @@ import pikepdf
 import pytest
 
 from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
+from services.redaction.earlier_data.outdated_copies import check_older_cases
 from services.redaction.editions.papers import content as paper_content
 from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.documents.recipients.choices import list_chosen
-from services.redaction.handlers.reading.outdated_copies import check_older_cases
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import case, exchange
 

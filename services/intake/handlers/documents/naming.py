@@ -18,7 +18,7 @@ from services.intake.domain.requests.asking import AgencyRequest
 from services.intake.people.records import Agency
 from shared.domain.document_names import OWN_RECORD, PURPOSES, REPORT
 from shared.domain.languages import ENGLISH
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import ReservingVault, Vault
 
 BLOCK = 100
@@ -110,22 +110,6 @@ def _say_who_wrote(document: Document, own: OwnDocument, uow: UnitOfWork) -> Non
     people = sorted({document.person, *authors})
     body = {"document": own.id, "people": people, "audience": own.audience}
     uow.emit("document.written", case=own.case, aggregate=f"{own.id}.authors", body=body)
-
-
-def name_the_rest(units: UnitOfWorkFactory, vault: Vault | None = None) -> None:
-    """Name the documents that an earlier release accepted, a case at a time."""
-    with units() as uow:
-        if uow.count(Document) == uow.count(DocumentName):
-            return
-        named = uow.tally(DocumentName, ("case",))
-        cases = [k[0] for k, n in uow.tally(Document, ("case",)).items() if n > named.get(k, 0)]
-    for case in cases:
-        with units() as uow:
-            done = {one.id for one in uow.find(DocumentName, case=case)}
-            for document in uow.find(Document, case=case, order_by="accepted_at"):
-                if document.id not in done:
-                    name_document(document, uow, vault)
-            uow.commit()
 
 
 def names_of(documents: Collection[str], uow: UnitOfWork) -> dict[str, DocumentName]:

@@ -18,15 +18,14 @@ from services.intake.domain.documents.accepted import (
 )
 from services.intake.handlers.answering import list_senders
 from services.intake.handlers.breaches import wrong_child
-from services.intake.handlers.case_records import holding
-from services.intake.handlers.desk import SERVICE, Desk
+from services.intake.handlers.desk import Desk
 from services.intake.handlers.requests.asking import settle_request
 from services.intake.log_entries import log_made_again
 from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
 from shared.domain.wrong_child import FileAccess, WrongFile, judge_file, name_wrong_file
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 from shared.records.newest import keep_newest
 
 DELETION_KIND = "file-deletion"
@@ -186,35 +185,6 @@ def list_twins(documents: Sequence[Document], uow: UnitOfWork) -> list[Twin]:
                 found.append(Twin(document, path, sha256, access))
         twins += found
     return twins
-
-
-def close_older_twins(units: UnitOfWorkFactory, desk: Desk) -> None:
-    """Close the twins of the files that releases up to 0.5.0 withdrew as the wrong child's.
-
-    Those kept no ``WrongFile``. Each file's breach is on record already, so no clock starts.
-    """
-    with units() as uow:
-        withdrawn = uow.find(Document, withdraw_reason=str(WithdrawReason.WRONG_CHILD))
-        closed = uow.tally(WrongFile, ("id",), access=FileAccess.CLOSED)
-    closings = {closing.id: closing for closing in map(describe_closing, withdrawn)}
-    for closing in closings.values():
-        if (closing.id,) not in closed:
-            with units() as uow:
-                _close_older(closing, uow, desk)
-                uow.commit()
-
-
-def _close_older(closing: WrongFile, uow: UnitOfWork, desk: Desk) -> None:
-    if uow.count(WrongFile, id=closing.id, access=FileAccess.CLOSED):
-        return  # Another process was quicker.
-    if uow.get(Case, closing.case).state is CaseState.DESTROYED:
-        uow.add(closing)  # Nothing can be opened there, and nobody is to be told.
-        return
-    if decide_access(closing, SERVICE, uow, desk):
-        # Any agreement to delete the file did not cover these twins, so it must be given anew.
-        for document in list_closed_documents(closing, uow):
-            for record in holding(DELETION_KIND, closing.case, uow, about=document.id):
-                uow.save(replace(record, holds=False))
 
 
 def list_closed_documents(closing: WrongFile, uow: UnitOfWork) -> list[Document]:

@@ -1,5 +1,5 @@
 """From an accepted document to its proposals, and reading or searching it again.
 
-What follows from a destruction, an upgrade or a wrong child's file is here too. Start with
+What follows from a destruction or a wrong child's file is here too. Start with
 ``readings.py``.
 """

@@ -6,8 +6,8 @@ import pytest
 
 from services.commands.demo.stories.story import DECISION
 from services.intake.domain.decision.decisions import Decision, DecisionState, Signature
+from services.intake.earlier_data.decisions import check_the_rest
 from services.intake.people.records import CaseMembership
-from services.intake.review.handlers.decision import marks
 from services.redaction.engine.copies import pipeline
 from shared.domain.access.policy import Role
 from tests.builders.intake.decisions import APPROVER, Deciding, marked
@@ -191,7 +191,7 @@ def test_what_was_only_compared_with_the_register_is_checked_again(at, receipt):
     with site.unit() as uow:
         uow.save(replace(uow.get(Decision, version.decision), checked_fully=None, receipt=receipt))
     for _ in range(2):
-        marks.check_the_rest(site.units, site.desk)
+        check_the_rest(site.units, site.desk)
     at.settle()
     blocked = [one for one in at.events() if one.type == "decision.blocked"]
     assert (len(blocked), at.decision.must_change) == ((0, False) if receipt else (1, True))

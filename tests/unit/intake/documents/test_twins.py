@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from services.intake.domain.documents.accepted import Document, DocumentState, WithdrawReason
+from services.intake.earlier_data.documents import close_older_twins
 from services.intake.handlers.breaches import OUTCOME, breaches
 from services.intake.handlers.case_records import Recording, add_record
 from services.intake.handlers.documents import checking
 from services.intake.handlers.documents import withdrawal as documents
-from services.intake.handlers.documents.twins import close_older_twins
 from services.intake.handlers.documents.wrong_files import DELETION, find_deletion_state
 from shared.domain.wrong_child import FileAccess, WrongFile
 from tests.builders.intake.room import LA, MANAGER, Room

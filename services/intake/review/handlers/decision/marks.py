@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 
-from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,
@@ -42,7 +41,7 @@ from shared.domain.access.policy import Role
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.domain.ids import new_id
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Actor, LogEntry
 
 
@@ -79,7 +78,7 @@ def on_text_checked(event: Event, uow: UnitOfWork) -> None:
     if decision.state is DecisionState.COMPLETE:
         places = sum(map(len, marks_on(decision, uow).values()))
         uow.save(replace(decision, blocked_places=places))
-    elif not heard.marks and (not dissents or key in _dissents(decision, uow)):
+    elif not heard.marks and (not dissents or key in find_dissents(decision, uow)):
         # Of two passes in a row, the answer to the first has blocked the text again.
         _await_answer(decision, dissents[0] if dissents else None, uow)
 
@@ -95,14 +94,15 @@ def _await_answer(decision: Decision, dissent: Signature | None, uow: UnitOfWork
 
 def marks_on(decision: Decision, uow: UnitOfWork) -> dict[str, list[Mark]]:
     """The marks on the current version and on each seat's last dissent, by the id of either."""
-    texts = [version_id(decision.id, decision.version), *_dissents(decision, uow)]
+    texts = [version_id(decision.id, decision.version), *find_dissents(decision, uow)]
     found = uow.find(TextMarks, id=texts)
     return {one.id: [Mark.parse(mark) for mark in one.marks] for one in found if one.marks}
 
 
-def _dissents(decision: Decision, uow: UnitOfWork) -> dict[str, Signature]:
+def find_dissents(decision: Decision, uow: UnitOfWork) -> dict[str, Signature]:
+    """Return, by id, the standing signatures that dissent from a decision."""
     last = last_signatures(signatures_on(decision, uow))
-    return {one.id: one for one in last.values() if one.dissents}
+    return {signature.id: signature for signature in last.values() if signature.dissents}
 
 
 def has_doubts(case: str, uow: UnitOfWork) -> bool:
@@ -120,7 +120,7 @@ def doubts_of(case: str, *, by: str, uow: UnitOfWork, desk: Desk) -> list[Doubt]
         doubts += [Doubt(key, one, *one.in_context(text), held.audience) for one in marks]
     if decision is None or decision.receipt:
         return doubts
-    dissents = _dissents(decision, uow)
+    dissents = find_dissents(decision, uow)
     for key, marks in marks_on(decision, uow).items():
         passable = [one for one in marks if one.passable]
         if not passable:
@@ -165,7 +165,7 @@ def pass_words(case: str, chosen: Collection[str], *, by: str, uow: UnitOfWork, 
     decision = current_decision(case, uow)
     if len(doubts) < len(set(chosen)):
         raise Conflict("decision-changed", "Someone has changed the text. Read it again.")
-    dissents, held = _dissents(decision, uow) if decision else {}, find_held_texts(case, uow)
+    dissents, held = find_dissents(decision, uow) if decision else {}, find_held_texts(case, uow)
     texts = sorted({one.text for one in doubts})
     authors = [one.made_by for one in uow.find(DecisionVersion, case=case)]
     writers = {key: list_writers(one, uow, desk) for key, one in held.items()}
@@ -188,7 +188,7 @@ def _pass(
     uow: UnitOfWork,
     desk: Desk,
 ) -> None:
-    text = _to_check(decision, dissent, uow, desk)
+    text = describe_check(decision, dissent, uow, desk)
     facts = {"actor": by, "marks": ",".join(marks), **text}
     desk.vault.log(LogEntry(new_id("fact"), "decision-words-passed", decision.case, facts))
     head = uow.get(Decision, decision.id)
@@ -200,27 +200,10 @@ def _pass(
     uow.emit("decision.passed", case=decision.case, aggregate=str(text["decision"]), body=body)
 
 
-def _to_check(
+def describe_check(
     decision: Decision, dissent: Signature | None, uow: UnitOfWork, desk: Desk
 ) -> dict[str, str | int]:
+    """Return the event's body that has a decision's words checked, or a dissent's reasons."""
     if dissent is None:
         return to_check(decision, uow)
     return reasons_to_check(dissent, reason_of(dissent, service_actor("check-decision"), desk))
-
-
-def check_the_rest(units: UnitOfWorkFactory, desk: Desk) -> None:
-    """Have checked fully what release 0.1.0 only compared with the register, unless it has left."""
-    states = (DecisionState.BLOCKED, DecisionState.OPEN, DecisionState.COMPLETE)
-    with units() as uow:
-        found = uow.find(Decision, checked_fully=None, receipt="", state=states)
-    for one in found:
-        with units() as uow:
-            decision = uow.get(Decision, one.id)
-            kept = uow.get(Case, one.case).state is not CaseState.DESTROYED
-            if kept and decision == current_decision(one.case, uow):
-                for dissent in (None, *_dissents(decision, uow).values()):
-                    body = _to_check(decision, dissent, uow, desk)
-                    aggregate = str(body["decision"])
-                    uow.emit("decision.prepared", case=one.case, aggregate=aggregate, body=body)
-            uow.save(replace(decision, checked_fully=True))
-            uow.commit()

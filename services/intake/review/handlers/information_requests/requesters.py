@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.cases import Case, CaseState
+from services.intake.domain.cases import Case
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.desk import SERVICE, Desk
 from services.intake.review.handlers.information_requests.on_record import (
@@ -13,7 +13,7 @@ from services.intake.review.handlers.information_requests.on_record import (
     list_requests,
 )
 from shared.domain.copies.health_holds import HealthRule
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 
 _NOTHING_HELD = HealthRule(
     datetime.fromtimestamp(0, UTC), open=False, waiting=frozenset(), harmful=frozenset(), cleared={}
@@ -43,18 +43,3 @@ def announce_after_move(case: str, uow: UnitOfWork, desk: Desk) -> None:
     """Announce a case's health holds again, because a moved file may have a new reference."""
     if uow.count(CaseRecord, case=case, record_kind=SUBJECT_ACCESS):
         announce_case(Recording(case, SERVICE, uow, desk))
-
-
-def announce_requests(done: set[str], units: UnitOfWorkFactory, desk: Desk) -> None:
-    """Announce each case with a subject access request that is not in ``done``, and add it there.
-
-    A process starts with an empty set, which covers the requests of earlier releases.
-    """
-    with units() as uow:
-        cases = {case for (case,) in uow.tally(CaseRecord, ("case",), record_kind=SUBJECT_ACCESS)}
-    for case in sorted(cases - done):
-        with units() as uow:
-            if uow.count(Case, id=case, state=CaseState.OPEN):
-                announce_case(Recording(case, SERVICE, uow, desk))
-                uow.commit()
-        done.add(case)

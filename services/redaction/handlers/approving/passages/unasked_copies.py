@@ -6,14 +6,13 @@ They stay open after the upgrade. The manager is told of them once, and may clos
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.passages.selections import SHOWN, parse_choices, write_choices
-from services.redaction.domain.records import CaseRegister, Edition, Item
+from services.redaction.domain.records import Edition, Item
 from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.board.work_queue import list_case_work
@@ -21,14 +20,11 @@ from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading.destroyed_files import list_destroyed
-from services.redaction.handlers.rules.copies.closing import list_copies, name_copies
 from services.redaction.handlers.rules.copies.older_selections import find_asked
-from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
 from shared.domain.ids import new_id
-from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry, Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
@@ -132,45 +128,3 @@ def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Sele
         confirmed=(),
         has_unasked=False,
     )
-
-
-def announce_older_cases(units: UnitOfWorkFactory) -> None:
-    """Tell the staff of each case of an earlier release what waits for them now, once.
-
-    A case is left for the next call until ``check_older_cases`` is through with it.
-    """
-    uow = units()
-    for record in commit_with_retry(partial(_list_older_cases, uow), uow):
-        commit_with_retry(partial(_announce_case, record.id, uow), uow)
-
-
-def _list_older_cases(uow: UnitOfWork) -> list[CaseRegister]:
-    return uow.find(CaseRegister, passages_checked=None, order_by="id")
-
-
-def _announce_case(case: str, uow: UnitOfWork) -> None:
-    record = uow.get(CaseRegister, case)
-    if record.passages_checked or not record.rules_checked or list_unrecorded(case, uow):
-        return
-    if copies := list_unasked_copies(case, uow):
-        body = {"copies": len(copies)}
-        uow.emit("copies.unasked", case=case, aggregate=f"{case}.copies", body=body)
-    # These waited for a second reader, who can do nothing now until an officer has chosen.
-    waiting = [work for work in list_case_work(case, uow) if work.awaiting_choice]
-    for work in waiting:
-        tell_intake(work, uow)
-    tell_officers(waiting, uow)
-    uow.save(replace(record, passages_checked=True))
-
-
-def name_unasked_copies(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tuple[str, str]]:
-    """Yield the reference of each older case with such copies, and the copies. Nothing changes."""
-    with units() as uow:
-        cases = _list_older_cases(uow)
-    for record in cases:
-        with units() as uow:  # never committed
-            record_older_copies(record.id, uow, vault)
-            copies = list_unasked_copies(record.id, uow)
-            editions = [edition.id for copy in copies for edition in copy.editions]
-            if editions:
-                yield record.reference, name_copies(list_copies(record.id, editions, uow))

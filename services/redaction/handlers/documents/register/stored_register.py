@@ -81,7 +81,7 @@ def _open_linked_incidents(record: CaseRegister, vault: Vault) -> dict[str, date
     return {case: date.fromisoformat(day) for case, day in json.loads(text).items()}
 
 
-def _with_linked_incidents(
+def with_linked_incidents(
     record: CaseRegister, linked: Mapping[str, Register], vault: Vault
 ) -> CaseRegister:
     """Return a national review's record with these cases' incident days as they are now.

@@ -35,12 +35,11 @@ from services.redaction.handlers.documents.register.stored_register import (
     SALT,
     CaseSecrets,
     _open_linked_incidents,
-    _with_linked_incidents,
     context,
     open_register,
-    open_salt,
     open_stored,
     own_part,
+    with_linked_incidents,
 )
 from services.redaction.handlers.reading.register.counted_days import (
     check_counting,
@@ -219,8 +218,8 @@ def _plan_copying(
         entries += theirs
     if record.version and record.sealed_linked_incidents is None:
         # An earlier release made the links, and the other cases' days have not been copied yet.
-        changed = {**_open_linked(record.id, uow, vault), **changed}
-    dated = _with_linked_incidents(record, changed, vault)
+        changed = {**open_linked_registers(record.id, uow, vault), **changed}
+    dated = with_linked_incidents(record, changed, vault)
     has_other_days = _open_linked_incidents(dated, vault) != _open_linked_incidents(record, vault)
     if entries == old and not has_other_days and record.version:
         return links, None
@@ -228,28 +227,11 @@ def _plan_copying(
     return links, _plan_version(dated, before, register, uow, vault)
 
 
-def _copy_older_incidents(units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Give the national reviews that an earlier release linked their cases' incident days.
-
-    Their registers keep their versions, so that an upgrade alone has no document read again.
-    """
-    with units() as uow:
-        reviews = [review for (review,) in uow.tally(LinkedRegister, ("review",))]
-        waiting = uow.tally(CaseRegister, ("id",), id=reviews, sealed_linked_incidents=None)
-    for (review,) in sorted(waiting):
-        with ignore_destroyed_key(), units() as uow:
-            # If the review is destroyed this ends the block, before any case's register is opened.
-            open_salt(review, uow, vault)
-            record = uow.get(CaseRegister, review)
-            uow.save(_with_linked_incidents(record, _open_linked(review, uow, vault), vault))
-            uow.commit()
-
-
-def _open_linked(review: str, uow: UnitOfWork, vault: Vault) -> dict[str, Register]:
+def open_linked_registers(review: str, uow: UnitOfWork, vault: Vault) -> dict[str, Register]:
     """Return the registers of a national review's cases by id, but for destroyed cases."""
     registers = {}
     for link in uow.find(LinkedRegister, review=review):
-        if opened := _unless_destroyed(uow.get(CaseRegister, link.case), vault, _LINKER):
+        if opened := open_unless_destroyed(uow.get(CaseRegister, link.case), vault, _LINKER):
             registers[link.case] = opened.register
     return registers
 
@@ -427,7 +409,7 @@ def _open_linking_reviews(
     """Yield the national reviews that link a case, but for destroyed ones."""
     for link in uow.find(LinkedRegister, case=case):
         review = uow.get(CaseRegister, link.review)
-        if opened := _unless_destroyed(review, vault, _LINKER):
+        if opened := open_unless_destroyed(review, vault, _LINKER):
             yield review, opened
 
 
@@ -496,7 +478,7 @@ def _put_in_force(
     text = dump_register(register)
     vault.seal(record.object, context(case, record.version), [text.encode()], actor)
     uow.save(record)
-    _list_people(record, register, uow)
+    announce_people(record, register, uow)
     uow.emit("register.changed", case=case, aggregate=case, body={"version": record.version})
     announce_unsearched(case, record.version, uow)
     for box in _relabel_boxes(case, before, register, uow):
@@ -583,31 +565,17 @@ def _log_names(record: CaseRegister, before: Register, after: Register, vault: V
         vault.log(LogEntry(f"{record.object}.{kind}.{digest}", kind, record.id, facts))
 
 
-def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Tell intake the people of the registers that an earlier release kept, each once."""
-    with units() as uow:
-        unlisted = uow.find(CaseRegister, listed=None)
-    for record in unlisted:
-        actor = Actor("redaction", "list-people")
-        opened = _unless_destroyed(record, vault, actor) if record.version else None
-        with units() as uow:
-            current = uow.get(CaseRegister, record.id)
-            if current.listed:
-                continue
-            uow.save(replace(current, listed=True))
-            if opened:
-                _list_people(current, opened.register, uow)
-            uow.commit()
-
-
-def _unless_destroyed(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
+def open_unless_destroyed(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
+    """Return a case's opened register, or None if the case was destroyed."""
     with ignore_destroyed_key():
         return open_register(record, vault, actor)
     return None
 
 
-def _list_people(record: CaseRegister, register: Register, uow: UnitOfWork) -> None:
-    people = [one for one in own_part(record, register).entries if one.kind is EntryKind.PERSON]
+def announce_people(record: CaseRegister, register: Register, uow: UnitOfWork) -> None:
+    """Tell intake the labels of the people on a case's own register."""
+    entries = own_part(record, register).entries
+    people = [entry for entry in entries if entry.kind is EntryKind.PERSON]
     people.sort(key=lambda entry: _LISTED_AS.get(entry.role, 2))
     uow.emit(
         "register.people-listed",

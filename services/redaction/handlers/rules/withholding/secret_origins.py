@@ -6,13 +6,12 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from services.redaction.domain.marks.workbench_records import CaseDecision
 from services.redaction.domain.records import Review
 from services.redaction.domain.register.linked import LinkedRegister
 from services.redaction.domain.withholding.secret_records import Secret, SecretKind, SecretsVersion
 from services.redaction.domain.withholding.withheld import LEFT_OUT, LiftedPassage, Passage
 from services.redaction.handlers.rules.role_changes import announce_roles
-from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.ports.unit_of_work import UnitOfWork
 
 _LONGEST_PASSAGE = 10_000  # characters: a longer one is treated as a whole file is
 _SHORTEST_LEFT_OUT = 20  # characters: "Yours sincerely" is left out only where it stands
@@ -132,13 +131,3 @@ def _raise_version(case: str, uow: UnitOfWork) -> int:
     version = stored[0].version + 1
     uow.save(replace(stored[0], version=version))
     return version
-
-
-def announce_older_secrets(units: UnitOfWorkFactory) -> None:
-    """Apply to each whole case, once, what release 0.2.0 kept for single documents."""
-    with units() as uow:
-        with_secrets = {*uow.tally(Passage, ("case",)), *uow.tally(CaseDecision, ("case",))}
-        announced = uow.tally(SecretsVersion, ("id",))
-        for (case,) in sorted(with_secrets.difference(announced)):
-            announce_secrets(case, uow)
-        uow.commit()

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister
+from services.redaction.earlier_data.registers import list_the_rest
 from services.redaction.handlers.reading.register import registers
 from tests.builders.redaction.room import CASE
 
@@ -34,7 +35,7 @@ def test_a_register_of_an_earlier_release_is_listed_once(room):
     """As it would have been when it was saved."""
     kept_by_an_earlier_release(room)
     for _ in range(2):
-        registers.list_the_rest(room.units, room.vault)
+        list_the_rest(room.units, room.vault)
     when_saved, afterwards = room.sent(LISTED)
     assert afterwards == when_saved
 
@@ -43,7 +44,7 @@ def test_the_register_of_a_destroyed_case_is_passed_over(room):
     """It is not tried again."""
     kept_by_an_earlier_release(room)
     room.vault.destroy_case(CASE)
-    registers.list_the_rest(room.units, room.vault)
+    list_the_rest(room.units, room.vault)
     assert len(room.sent(LISTED)) == 1
     with room.units() as uow:
         assert uow.get(CaseRegister, CASE).listed

@@ -21,9 +21,9 @@ def upgrade_guests(desk: Desk) -> None:
     """Reseal each, or erase them if their case is destroyed, and tell the other services."""
     with desk.uow_factory() as uow:
         waiting = uow.find(Guest, sealed_under=DIRECTORY)
-    for one in waiting:
+    for listed in waiting:
         with desk.uow_factory() as uow:
-            for guest in uow.find(Guest, id=one.id, sealed_under=DIRECTORY):
+            for guest in uow.find(Guest, id=listed.id, sealed_under=DIRECTORY):
                 _upgrade_guest(guest, uow, desk)
             uow.commit()
 
