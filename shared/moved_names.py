@@ -63,6 +63,9 @@ NAMES = {
         "NATIONAL": "services.intake.pages.review.decision.form:NATIONAL",
         "OUTCOMES": "services.intake.pages.review.decision.form:OUTCOMES",
     },
+    "services.intake.people.desk": {
+        "front_desk": "services.intake.earlier_programs.people:front_desk",
+    },
     "services.intake.review.handlers.decision.marks": {
         "check_the_rest": "services.intake.earlier_data.decisions:check_the_rest",
     },

@@ -24,7 +24,7 @@ from services.intake.handlers.requests.chronologies import on_chronology_read
 from services.intake.handlers.requests.recipients import on_request_emailed
 from services.intake.inspection.client import inspect
 from services.intake.pages import page_answers
-from services.intake.people.desk import front_desk
+from services.intake.people.desk import build_front_desk
 from services.intake.people.handlers import reviewer_tokens
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk as PeopleDesk
@@ -127,7 +127,7 @@ def build(
     )
     unlock = partial(unlock_all, sandbox)
     front = Front(units, desk, staff, people, viewers, unlock, sandbox)
-    entrance = front_desk(people, identity_provider)
+    entrance = build_front_desk(people, identity_provider)
     names = queue_names.blueprint(people)
     answers = page_answers.PageAnswers(front)
     inner = []

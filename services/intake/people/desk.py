@@ -36,7 +36,7 @@ class FrontDesk:
     ticks: tuple[Tick, ...]
 
 
-def front_desk(desk: Desk, provider: IdentityProvider | None = None) -> FrontDesk:
+def build_front_desk(desk: Desk, provider: IdentityProvider | None = None) -> FrontDesk:
     """Blueprints, access reader, API tokens and timers over one set of ports."""
 
     def forget_old_counts() -> None:

@@ -21,7 +21,7 @@ from jinja2.bccache import Bucket, BytecodeCache
 from werkzeug.test import TestResponse
 
 from services.intake.domain.records import RECORDS as CASE_RECORDS
-from services.intake.people.desk import front_desk
+from services.intake.people.desk import build_front_desk
 from services.intake.people.handlers import directory
 from services.intake.people.hashing import DirectoryKey, Passwords
 from services.intake.people.ports import Desk
@@ -101,7 +101,7 @@ class Site:
             passwords=Passwords(CHEAP),
             https=https,
         )
-        self.front = front_desk(self.desk)
+        self.front = build_front_desk(self.desk)
         self.app = create_app(
             "intake",
             blueprints=(*self.front.blueprints, *extra),
