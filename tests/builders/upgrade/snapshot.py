@@ -50,8 +50,19 @@ def read_answer(player: Player, path: str) -> Any:
         }
     if path.endswith("/table"):  # rows are ordered by how much work they need, which can change
         return {row["id"]: row for row in answer.json()}
+    if re.search("/cases/[^/]+/chronology$", path):
+        return _drop_withheld_entries(answer.json())
     is_json = answer.headers.get("Content-Type") == "application/json"
     return answer.json() if is_json else sha256(answer.content).hexdigest()
+
+
+def _drop_withheld_entries(chronology: dict[str, Any]) -> dict[str, Any]:
+    """Return a chronology without the entries for passages that are withheld from its reader.
+
+    Releases up to 0.6.0 listed those by their places, with none of their words. Today's does not.
+    """
+    listed = [entry for entry in chronology.get("listed", []) if entry[2] != "[Withheld]"]
+    return chronology | {"listed": listed}
 
 
 def _read_pack_file(name: str, content: bytes) -> Any:
