@@ -300,7 +300,8 @@ def _check_pack(manager: CountedVisitor, story: Story) -> None:
     with manager.page.expect_download() as waiting:
         manager.activate("Cover, rapid review and decision")
     words = " ".join(pages(Path(waiting.value.path()).read_bytes()))
-    _assert_says(words, "Child A", REFERRAL["what"], REFERRAL["safety"], *SECTIONS.values())
+    _assert_says(words, "Child A was seriously harmed", REFERRAL["safety"], *SECTIONS.values())
+    assert REFERRAL["what"] not in words, "A typed answer is shown to her, and never pasted in."
     assert not re.search("Tilly|Doyle|Erin|Ashworth|Kofi|Quarry", words)
     decision = story.players["manager"].api("GET", f"/api/v1/cases/{story.case}/decision")
     story.decision = decision["id"]
