@@ -40,171 +40,339 @@ _FACTORY = re.compile(r"[A-Za-z_][\w.]*:[A-Za-z_]\w*")
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """Every setting. An empty URL means the default for one machine, inside ``data_dir``."""
+    """Every setting. An empty URL means the default for one machine, inside ``data_dir``.
+
+    ``make docs`` copies the text under each setting to docs/settings.md, so write it for an
+    administrator, with links that start from docs/. A last paragraph that begins "Default:"
+    explains a default whose value alone would say too little.
+    """
 
     data_dir: Path
-    """Where everything lies that has no URL of its own."""
+    """The data folder. It holds everything that has no address of its own in another setting:
+    databases, stored files, keys, mail and logs.
+
+    Default: ``./lockgate-data``.
+    """
     database_url: str
-    """``sqlite:///FOLDER`` or ``postgresql+psycopg://USER@HOST/NAME``."""
+    """``sqlite:///FOLDER`` or ``postgresql+psycopg://USER@HOST/NAME``. Each service has its own
+    SQLite file, or its own PostgreSQL schema. With a standby, write
+    ``postgresql+psycopg://USER@/NAME?host=HOST,HOST&port=5432,5432&target_session_attrs=read-write``.
+
+    Default: SQLite files in the folder ``databases``.
+    """
     database_password_file: Path | None
-    """Password of the database user."""
+    """The file that holds the database user's password."""
     bus_url: str
-    """``amqps://USER@HOST/VHOST``, or a database URL for queue tables there."""
+    """RabbitMQ's address, ``amqps://USER@HOST/VHOST``, or ``amqp://`` on a private network. For a
+    cluster, write ``amqps://USER@HOST:5671,HOST:5671/VHOST``. You can also give a database's
+    address, to keep the queues in tables there.
+
+    Default: tables in the same database.
+    """
     bus_password_file: Path | None
-    """Password of the broker user."""
+    """The file that holds the RabbitMQ user's password."""
     bus_ca_file: Path | None
-    """Certificates to trust for ``amqps`` instead of the machine's."""
+    """The file of certificate authorities to trust for ``amqps``.
+
+    Default: the system's authorities.
+    """
     blobs_url: str
-    """``file:///FOLDER`` or ``s3+https://HOST/BUCKET?region=REGION``."""
+    """Where the encrypted files are kept: ``file:///FOLDER`` or
+    ``s3+https://HOST/BUCKET?region=REGION``. Use ``s3+http://`` only on a private network. An AWS
+    host name needs no ``region``. A [bucket](runbooks/deployments.md#s3) must already exist.
+    Lockgate makes a folder at its first start, but
+    [refuses to start](runbooks/alerts.md#lockgate-does-not-start) if that folder later goes
+    missing.
+
+    Default: the folder ``blobs``.
+    """
     blobs_access_key: str
-    """Access key id of the object store."""
+    """The id of the access key for the object store."""
     blobs_secret_key_file: Path | None
-    """Secret key of the object store."""
+    """The file that holds the secret key for the object store."""
     keys_url: str
-    """``file:///PATH``, ``vault+https://HOST/transit/keys/NAME`` or ``pkcs11:…``: the root key."""
+    """Where the [root key](formats/root-keys.md) is kept. For a file, write ``file:///PATH``. For
+    Vault or OpenBao, write ``vault+https://HOST:8200/transit/keys/NAME``, with ``?namespace=NS`` if
+    you need one. For a hardware security module, write
+    ``pkcs11:token=TOKEN;object=LABEL?module-path=/PATH.so``.
+
+    Default: the file ``keys/root.key``.
+    """
     keys_secret_file: Path | None
-    """Token of the key server, or PIN of the module."""
+    """The file that holds the key server's token, or the hardware module's PIN. Lockgate renews a
+    token by itself, and reads its file again for each request.
+    """
     root_passphrase_file: Path | None
-    """Passphrase that protects the root key file."""
+    """The file that holds the passphrase of the root key's file. It must stay readable while
+    Lockgate runs. After the first start,
+    [change the passphrase](runbooks/keys.md#changing-the-passphrase) only with
+    ``lockgate keys set-passphrase``.
+    """
     backup_recovery_key_file: Path | None
-    """Public key that every backup is also sealed to; its private half lies offline."""
+    """The public file of the [recovery key](formats/backup.md#recovery-key), such as
+    ``recovery.key.public``, which ``lockgate recipient-key make`` writes. Every backup is also
+    encrypted to this key. Keep its private file offline.
+    """
     keyring_url: str
-    """``file:///FOLDER`` or ``s3+https://HOST/BUCKET?region=REGION`` of the wrapped case keys."""
+    """Where the keyring, which holds the cases' keys, is kept: ``file:///FOLDER`` or
+    ``s3+https://HOST/BUCKET?region=REGION``. Follow
+    [the keyring's rules](formats/keyring.md#rules-for-operators).
+
+    Default: the folder ``keyring``.
+    """
     keyring_mirrors: tuple[str, ...]
-    """URLs of further live copies of the keyring, with commas between."""
+    """The addresses of live copies of the keyring, separated by commas. Have at least one
+    [on another machine](runbooks/install.md#the-keyrings-mirror). See
+    [adding a mirror](runbooks/keys.md#replacing-a-copy-of-the-keyring).
+    """
     keyring_access_key: str
-    """Access key id of the keyring's buckets; empty: the object store's."""
+    """The id of the access key for the keyring's buckets.
+
+    Default: that of the object store.
+    """
     keyring_secret_key_file: Path | None
-    """Secret key of the keyring's buckets; none: the object store's."""
+    """The file that holds the secret key for the keyring's buckets.
+
+    Default: that of the object store.
+    """
     mail_url: str
-    """``file:///FOLDER``, ``smtps://HOST``, ``smtp+starttls://USER@HOST`` or ``smtp://HOST``."""
+    """The mail server: ``smtps://HOST`` or ``smtp+starttls://USER@HOST``. Use ``smtp://HOST`` only
+    for a relay on the same machine or a private network. ``file:///FOLDER`` writes emails to a
+    folder instead of sending them. ``none:`` discards them, as a pilot does.
+
+    Default: the folder ``mail``.
+    """
     mail_password_file: Path | None
-    """Password of the mail user."""
+    """The file that holds the mail user's password."""
     mail_from: str
-    """The address that mail comes from."""
+    """The address that emails come from."""
     clamd_url: str
-    """``tcp://HOST:PORT`` or ``unix:///PATH`` of clamd; empty: no antivirus engine."""
+    """The address of the antivirus engine, clamd: ``tcp://HOST:PORT`` or ``unix:///PATH``.
+
+    Default: none, so uploads are not scanned.
+    """
     panel_url: str
-    """Where the Panel's gateway stands; empty: the Panel collects after signing in."""
+    """The address of the Panel's gateway. You must also set the key file. See
+    [which certificates are trusted](runbooks/alerts.md#certificates).
+    """
     panel_key_file: Path | None
-    """The Panel's public keys."""
+    """The file of [the Panel's public keys](formats/panel-pack.md)."""
     base_url: str
-    """The address people use; it stands in e-mails and is what forms must come from."""
+    """The site's public address, which Lockgate puts in emails. If it begins with ``https://``,
+    Lockgate accepts forms only from that address, and ties its cookies to it.
+
+    Default: ``http://127.0.0.1:8080``. On one machine, its port follows ``LOCKGATE_PORT``.
+    """
     host: str
-    """The address to listen on."""
+    """The IP address to listen on."""
     port: int
-    """The port to listen on."""
+    """The port to listen on. With ``0``, Lockgate takes a free port and prints it."""
     manage_port: int
-    """Port of health and figures of a service that runs apart; 0: none."""
+    """The management port, which answers ``/live``, ``/ready`` and ``/metrics``. Never expose it to
+    the internet.
+
+    Default: ``0``, for none.
+    """
     vault_url: str
-    """Where storage answers other services, for one that runs apart."""
+    """Storage's internal address, which the other three services need. It has nothing to do with
+    HashiCorp Vault.
+    """
     front_desk_url: str
-    """Where intake answers other services, for one that runs apart."""
+    """Intake's internal address, which storage and notification need."""
     inner_ca_file: Path | None
-    """Certificates to trust between services instead of the machine's."""
+    """The file of certificate authorities to trust when one service calls another.
+
+    Default: the system's authorities.
+    """
     proxies: int
-    """Reverse proxies in front whose forwarded headers are believed."""
+    """How many reverse proxies are in front of Lockgate. It trusts that many proxies'
+    ``X-Forwarded-*`` headers.
+    """
     detectors: tuple[str, ...]
-    """Factories of further detectors, ``module:callable``, in order."""
+    """[Your own recognisers](python.md#bring-your-own-recogniser), in the order in which they run.
+    Write each as ``module:callable``, and separate them with commas.
+    """
     page_dpi: int
-    """Dots an inch of rebuilt pages: 150, or 300 where small print matters more than size."""
+    """The resolution of pages that are rebuilt from pictures: ``150`` or ``300``. Choose ``300``
+    for small print. It is slower, and makes larger files.
+    """
     pdf_certificate_file: Path | None
-    """PKCS #12 file to sign PDFs with; none: a key and certificate of our own."""
+    """A PKCS #12 file with the key and certificates that Lockgate signs PDFs with. The key must be
+    RSA of at least 2,048 bits, or on a NIST curve.
+
+    Default: a self-signed certificate.
+    """
     pdf_certificate_password_file: Path | None
-    """Password of that file."""
+    """The file that holds the password of ``LOCKGATE_PDF_CERTIFICATE_FILE``."""
     log_witnesses: tuple[str, ...]
-    """Witnesses of the transparency log, ``name+id+key@url``, each with a cosignature key."""
+    """The witnesses that countersign the transparency log's checkpoints, separated by commas. Write
+    each as ``name+id+key@url``, which is how ``lockgate witness`` prints it.
+    """
     log_entries_public: bool
-    """Whether anybody may read the transparency log's entries; its hashes are always public."""
+    """Lockgate accepts this setting, but it has no effect. ``/library/tlog`` always serves
+    [only checkpoints and hashes](formats/log.md#public-files).
+    """
     scrub_mib_a_second: int
-    """How fast stored objects are read again in the background; 0 never reads them."""
+    """How fast the [background check of stored files](runbooks/alerts.md#fsck-reports-a-problem)
+    reads, in MiB a second. ``0`` turns the check off.
+    """
     sources_from_months: int
-    """Months after a case ended from which agencies' documents may be destroyed."""
+    """The number of months after which agencies' documents may be destroyed."""
     sources_due_months: int
-    """Months after a case ended when agencies' documents are due for destruction."""
+    """The number of months after which agencies' documents are shown as due for destruction."""
     case_record_years: int
-    """Years after a case ended when the whole case is due for destruction."""
+    """The number of years, up to 150, after which the whole case is shown as due for destruction.
+    """
     otlp_url: str
-    """Where an OpenTelemetry collector takes spans, OTLP over HTTP; empty: they go nowhere."""
+    """The OTLP/HTTP address of an OpenTelemetry collector for [traces](metrics.md#traces), such as
+    ``http://collector:4318``. Lockgate adds ``/v1/traces`` to it.
+    """
     log_json: bool
-    """One JSON object a line instead of text for people."""
+    """With ``true``, the application log has one JSON object on each line."""
     # Later settings stand last and have defaults: programs make a ``Settings`` without them.
     mail_token_file: Path | None = None
-    """OAuth access token of the mail user, read anew for each message; instead of a password."""
+    """The file that holds an OAuth access token for the mail user (XOAUTH2), to use instead of a
+    password. Lockgate reads it again for each email.
+    """
     blobs_use_role: bool = False
-    """Whether buckets are reached with the temporary credentials of the machine's or pod's role."""
+    """With ``true``, Lockgate reaches its buckets with the temporary credentials of the machine's
+    or pod's [AWS role](runbooks/deployments.md#s3). You cannot set both this and an access key.
+    """
     web_threads: int = WEB_THREADS
-    """Requests that one process answers at once; uploads and downloads get only some of them."""
+    """How many requests one process answers at once, from 4 to 512. Uploads and downloads may use
+    half of them: see [slow clients](runbooks/alerts.md#slow-clients).
+    """
     require_landlock: bool = False
-    """Whether no file is read on a kernel that has no Landlock."""
+    """With ``true``, Lockgate reads no file on a kernel that
+    [lacks Landlock](runbooks/alerts.md#without-landlock).
+    """
     partnership_name: str = ""
-    """The safeguarding partnership whose installation this is."""
+    """The partnership's name, which appears on the Panel's pack, on reports and on letters. With
+    separate services, give it to both intake and redaction.
+    """
     partnership_area: str = ""
-    """The local authority area that it covers."""
+    """The local authority area that the partnership covers."""
     panel_name: str = PANEL_NAME
-    """What the body that gets rapid reviews is called."""
+    """The name of the body that receives rapid reviews."""
     panel_mailbox: str = ""
-    """The address that packs are e-mailed to, instead of a gateway or collection."""
+    """The address that [packs are emailed to](formats/panel-pack.md#by-email), only over verified
+    TLS. The Panel's notices and copies of published reviews go there too.
+    """
     panel_certificate_file: Path | None = None
-    """The S/MIME certificate of that mailbox; none: TLS alone protects the e-mail."""
+    """The S/MIME certificate of the Panel's mailbox: an RSA certificate, as PEM or DER. If you set
+    it, the email is encrypted to it. Lockgate reads it again for each pack.
+    """
     panel_mail_megabytes: int = _MAIL_MEGABYTES
-    """The largest e-mail to the Panel; a larger pack is fetched with a link and a code."""
+    """The size of the largest email to the Panel, once encoded, up to 150. For a larger pack, the
+    Panel gets a link, and downloads the pack with a code. With ``0``, it always gets a link.
+    """
     rehearsal: bool = False
-    """Whether something stands in for the Panel, so that every page and e-mail must say so."""
+    """With ``true``, this is a practice site: every page and email says that nothing goes to the
+    Panel. Lockgate turns this on by itself when it uses the built-in receiver, or when the Panel's
+    mailbox is set but mail goes to a folder. If separate services use a stand-in for the Panel, set
+    it for all four.
+    """
     review_sections_file: Path | None = None
-    """TOML file with the partnership's own sections of the rapid review; none: ours."""
+    """A file with [the partnership's own headings](formats/review-sections.md) for the rapid
+    review.
+
+    Default: thirteen built-in sections.
+    """
     oidc_issuer: str = ""
-    """The OpenID Connect provider at which staff may sign in; empty: passwords only."""
+    """The OpenID Connect provider for [single sign-on](guides/administrator.md#single-sign-on).
+
+    Default: none, so staff use passwords.
+    """
     oidc_client_id: str = ""
-    """What Lockgate is called there."""
+    """Lockgate's client id at that provider."""
     oidc_client_secret_file: Path | None = None
-    """Secret of that client."""
+    """The file that holds that client's secret."""
     notify_url: str = ""
-    """Where GOV.UK Notify's API stands; empty: codes are only read out by telephone."""
+    """Notify's address, ``https://api.notifications.service.gov.uk``."""
     notify_template: str = ""
-    """Id of Notify's text message template, whose one placeholder is ``((code))``."""
+    """The id of a text message template whose only placeholder is ``((code))``. For example:
+    "((code)) is your code. It works for 15 minutes. Do not share it."
+    """
     notify_key_file: Path | None = None
-    """API key of the Notify service."""
+    """The file that holds the API key of your Notify service."""
     ner_model: str = ""
-    """A model for text without capitals: a name on huggingface.co, or a folder; empty: none."""
+    """A further model, for [text without capitals](python.md#text-without-capitals). Give a folder,
+    or ``NAME`` or ``NAME@REVISION`` of a model on huggingface.co. Lockgate must be installed with
+    the extra ``ner``.
+    """
     panel_answer_days: int = PANEL_ANSWER_DAYS
-    """Working days after which the Panel's answer is expected (C8)."""
+    """The number of working days, from 1 to 130, after which the Panel's answer is expected.
+    Lockgate never counts the answer as late.
+    """
     review_check_days: int = REVIEW_CHECK_DAYS
-    """Working days between checks of a review's progress and quality (C16)."""
+    """The number of working days, from 1 to 130, between checks of a review's progress and quality.
+    """
     dfe_mailbox: str = ""
-    """Where the Department for Education takes notices; empty: a person sends them."""
+    """The address at which the Department for Education takes notices and copies. They go only over
+    verified TLS, and within the size that ``LOCKGATE_PANEL_MAIL_MEGABYTES`` allows. If there is no
+    address, Lockgate asks the manager to send them another way. Nothing is sent from a practice
+    site, or while mail goes to a folder.
+    """
     ofsted_mailbox: str = ""
-    """The same for Ofsted."""
+    """Ofsted's address, which is used in the same way as ``LOCKGATE_DFE_MAILBOX``."""
     nspcc_mailbox: str = ""
-    """The same for the NSPCC's repository."""
+    """The address of the NSPCC's repository of published reviews, which is used in the same way as
+    ``LOCKGATE_DFE_MAILBOX``.
+    """
     partnership_contact: str = ""
     """The partnership's email address and telephone number, for the cover of the pack."""
     contact: str = ""
-    """How anybody reaches the people who run this site; every page shows it, to the public too."""
+    """How to reach the people who run the site, such as a team's email address and telephone
+    number. Every page shows it, including to the public and to anybody who opens a relative's link.
+    With separate services, give it to all four.
+    """
     privacy_notice: str = ""
-    """The partnership's own privacy notice: an ``https://`` address, ``file:///PATH`` or text."""
+    """The partnership's own privacy notice, which intake shows at ``/privacy``, above the facts
+    about Lockgate. Give an ``https://`` address, ``file:///PATH`` for a UTF-8 text file, or the
+    text itself. Text is shown as typed, and never as HTML. See
+    [what to put in it](guides/data-protection.md#notices).
+    """
     accessibility_statement: str = ""
-    """The same for its accessibility statement."""
+    """The partnership's accessibility statement, shown at ``/accessibility``. Give it in the same
+    way as the privacy notice.
+    """
     cookie_notice: str = ""
-    """The same for its cookie notice."""
+    """The partnership's cookie notice, shown at ``/cookies``. Give it in the same way as the
+    privacy notice.
+    """
     index_published_reviews: bool = False
-    """Whether search engines may list published reviews."""
+    """With ``true``, search engines may list published reviews."""
     ocr: bool = True
-    """Whether scanned pages are read by machine; otherwise each waits for a person."""
+    """With ``false``, Lockgate does not recognise the text in scans, so every scanned page waits
+    for a person.
+    """
     ner: bool = True
-    """Whether the name model works beside the rules, once it has been fetched."""
+    """With ``false``, Lockgate finds names by its rules alone, without the
+    [name model](measurements.md#the-name-model), and misses more of them.
+    """
     models_dir: Path = _MODELS_DIR
-    """Where the name model is; by default in the Python environment, where every user finds it."""
+    """The folder in which ``lockgate models fetch`` installs the name model, and in which Lockgate
+    looks for it.
+
+    Default: ``share/lockgate/models`` in the Python environment.
+    """
     partnership_logo_file: Path | None = None
-    """A picture of the partnership's logo, for its reports and letters."""
-    cores: int = 0
-    """Files and pages to work on at once; 0: by the limits. ``shared.system.cores`` reads it."""
+    """The partnership's logo for reports and letters: a PNG or JPEG file of at most 10 MB.
+    Redaction reads it when it starts.
+    """
+    cores: int = 0  # shared.system.cores reads the variable itself
+    """How many files and pages Lockgate works on at once.
+
+    Default: as the machine's [limits](measurements.md#capacity) allow.
+    """
     mail_token_url: str = ""
-    """The OAuth token endpoint at which Lockgate gets Microsoft 365's token for mail."""
+    """The address at which Lockgate fetches the mail user's OAuth token by itself, as it must for
+    [Microsoft 365](guides/administrator.md#mail).
+    """
     mail_client_id: str = ""
-    """What Lockgate is called there."""
+    """The application id with which Lockgate fetches the token."""
     mail_client_secret_file: Path | None = None
-    """Secret of that client."""
+    """The file that holds that application's client secret."""
 
     def under_data(self, *names: str) -> Path:
         """A path inside the data folder."""

@@ -54,7 +54,7 @@ def reseal(case: str, *, background: bool) -> None:
 
 @keys.command()
 def status() -> None:
-    """Print the root key's id, the keyring's copies, and every job."""
+    """Print the root key's id, the copies of the keyring, and the state of each rotation."""
     from services.commands.key_operations import open_vault
 
     with open_vault() as (vault, jobs):

@@ -12,7 +12,11 @@ import click
 
 
 @click.command()
-@click.option("--no-demo-people", is_flag=True, help="Add nobody; there must be people already.")
+@click.option(
+    "--no-demo-people",
+    is_flag=True,
+    help="Use this for real records. It adds no accounts, so there must be some already.",
+)
 @click.option("--trial-link", is_flag=True, help="In a container: enter by a secret link.")
 def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
     """Start Lockgate: all four services, their workers and pages, on this machine."""
@@ -63,7 +67,7 @@ def run(*, no_demo_people: bool, trial_link: bool = False) -> None:
 @click.command()
 @click.argument("service")
 def serve(service: str) -> None:
-    """Answer the pages and the API of one service that runs apart."""
+    """Run the web process of one separate SERVICE, which answers its pages and its API."""
     from services.hosting import standalone
     from shared.settings import load_settings
 
@@ -78,9 +82,13 @@ def serve(service: str) -> None:
 @click.command()
 @click.argument("service")
 @click.option("--queue", "queues", multiple=True, help="Only this queue; may be repeated.")
-@click.option("--consumers", type=int, help="Consumers for slow work: 1, for redaction 2.")
+@click.option(
+    "--consumers",
+    type=int,
+    help="How many slow jobs to work on at once. [default: 1, or 2 for redaction]",
+)
 def work(service: str, queues: tuple[str, ...], consumers: int | None) -> None:
-    """Send the events of one service that runs apart, handle those it hears, run its timers."""
+    """Run the worker of one separate SERVICE, which handles its events and scheduled jobs."""
     from services.hosting import standalone
     from shared.runtime.runner import Lanes
     from shared.settings import load_settings

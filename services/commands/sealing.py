@@ -25,7 +25,7 @@ def _key_option(command: Any) -> Any:
 @click.argument("source", type=EXISTING_FILE)
 @click.argument("target", type=click.Path(path_type=Path, dir_okay=False))
 def seal(key: Path, source: Path, target: Path) -> None:
-    """Seal a file under a key."""
+    """Encrypt the file SOURCE with a key, and write it to TARGET."""
     from shared.adapters.sealed_files import seal_file
 
     seal_file(_key(key), source, target)
@@ -36,7 +36,7 @@ def seal(key: Path, source: Path, target: Path) -> None:
 @click.argument("source", type=EXISTING_FILE)
 @click.argument("target", type=click.Path(path_type=Path, dir_okay=False))
 def unseal(key: Path, source: Path, target: Path) -> None:
-    """Open a sealed file; the target appears only when it is whole and authentic."""
+    """Decrypt the file SOURCE. TARGET appears only when it is whole and authentic."""
     from shared.adapters.sealed_files import open_file
 
     open_file(_key(key), source, target)

@@ -26,18 +26,31 @@ def look(tally: Tally) -> None:
         for state, count in by_state.items():
             METRICS.gauge(
                 "lockgate_clocks",
-                "Statutory clocks by how near their day is.",
+                "Statutory deadlines, by their `code` and how near they are. The `state` is "
+                "`none`, `three-days`, `one-day`, `due` or `overdue`. It is `overdue-explained` "
+                "once a reason has been recorded, and `passed` for a date that has gone by but is "
+                "not a deadline.",
                 count,
                 code=code,
                 state=state,
             )
     uploads = tally(Upload, "state")
     for upload in UploadState:
-        METRICS.gauge("lockgate_uploads", "Uploads by state.", uploads[upload,], state=upload)
+        METRICS.gauge(
+            "lockgate_uploads",
+            "Uploads in each state. Those that are `waiting` wait for the antivirus check.",
+            uploads[upload,],
+            state=upload,
+        )
 
 
 def look_at_packs(units: UnitOfWorkFactory, clock: Clock) -> None:
     """Set how many packs that every partner has signed are late in leaving."""
     with units() as uow:
         late = sum(one.is_late(clock.now()) for one in find_unsent_packs(uow))
-    METRICS.gauge("lockgate_signed_packs_late", "Fully signed packs that have not left.", late)
+    METRICS.gauge(
+        "lockgate_signed_packs_late",
+        "Packs that every partner signed at least five minutes ago, and that have not been sent. "
+        "Intake's web process reports this, as well as its workers.",
+        late,
+    )

@@ -20,10 +20,13 @@ def look(tally: Tally) -> None:
         for state in DeliveryState:
             METRICS.gauge(
                 "lockgate_deliveries",
-                "Deliveries by kind and state.",
+                "Emails, packs that are being put together, and packs that are being sent. Those "
+                "that are `parked` wait for a person.",
                 deliveries[kind, state],
                 kind=kind,
                 state=state,
             )
     for pack in PackState:
-        METRICS.gauge("lockgate_packs", "Panel packs by state.", packs[pack,], state=pack)
+        METRICS.gauge(
+            "lockgate_packs", "Packs for the Panel, in each state.", packs[pack,], state=pack
+        )

@@ -16,9 +16,19 @@ def look(tally: Tally) -> None:
     """Set the gauges."""
     documents, editions = tally(Review, "state"), tally(Edition, "state")
     for state in ReviewState:
-        METRICS.gauge("lockgate_documents", "Documents by state.", documents[state,], state=state)
+        METRICS.gauge(
+            "lockgate_documents",
+            "Documents in each state of redaction.",
+            documents[state,],
+            state=state,
+        )
     for made in EditionState:
-        METRICS.gauge("lockgate_editions", "Editions by state.", editions[made,], state=made)
+        METRICS.gauge(
+            "lockgate_editions",
+            "Redacted copies in each state. Those that are `blocked` were stopped by the verifier.",
+            editions[made,],
+            state=made,
+        )
 
 
 @contextmanager
@@ -37,10 +47,16 @@ def measured(job: str) -> Iterator[Callable[[Reading], None]]:
     try:
         yield of
     finally:
-        METRICS.count("lockgate_redaction_pages_total", "Pages, by what was done.", pages, job=job)
+        METRICS.count(
+            "lockgate_redaction_pages_total",
+            "Pages that were read (`read`), and pages that were built into a redacted copy "
+            "(`build`).",
+            pages,
+            job=job,
+        )
         METRICS.observe(
             "lockgate_redaction_seconds",
-            "Time for a file, by what was done.",
+            "The time taken to read one file, or to build one copy.",
             time.perf_counter() - began,
             job=job,
         )

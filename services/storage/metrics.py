@@ -18,14 +18,17 @@ from shared.ports.tally import Tally
 def look(tally: Tally, public: tiles.Folder) -> None:
     """Set those of the log: entries, entries in the public checkpoint, the checkpoint's age."""
     size = max((int(size) for (size,) in tally(LogState, "size")), default=0)
-    METRICS.gauge("lockgate_log_entries", "Entries of the log.", size)
+    METRICS.gauge("lockgate_log_entries", "Entries in the transparency log.", size)
     METRICS.gauge(
         "lockgate_log_published_entries",
-        "Entries that the public checkpoint covers.",
+        "Entries that the log's public checkpoint covers.",
         _covered(public),
     )
     METRICS.gauge(
-        "lockgate_log_checkpoint_age_seconds", "Age of the public checkpoint.", _age(public)
+        "lockgate_log_checkpoint_age_seconds",
+        "The age of the public checkpoint. It grows while the site is idle, because Lockgate "
+        "makes a checkpoint only when there are new entries.",
+        _age(public),
     )
 
 
@@ -33,7 +36,12 @@ def look_at_keyring(keyring: Keyring) -> None:
     """Set those of the keyring: copies that accept a key now, and copies that do not."""
     away = len(keyring.away())
     for state, count in (("answers", len(keyring.copies) - away), ("away", away)):
-        METRICS.gauge("lockgate_keyring_copies", "Copies of the keyring.", count, state=state)
+        METRICS.gauge(
+            "lockgate_keyring_copies",
+            "Copies of the keyring that can accept a key (`answers`), and that cannot (`away`).",
+            count,
+            state=state,
+        )
 
 
 def _covered(public: tiles.Folder) -> int:

@@ -130,4 +130,10 @@ def _attribute(name: str, value: str | int) -> dict[str, object]:
 
 
 def _dropped(reason: str, count: int) -> None:
-    METRICS.count("lockgate_spans_dropped_total", "Spans that were not sent.", count, reason=reason)
+    METRICS.count(
+        "lockgate_spans_dropped_total",
+        "Spans of traces that were not sent. The `reason` is `queue-full`, `collector` if the "
+        "collector refused them, or `certificate` if its certificate was not accepted.",
+        count,
+        reason=reason,
+    )

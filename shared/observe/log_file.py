@@ -69,7 +69,10 @@ class SteadyFile:
         try:
             self._file.write(text)
         except OSError:
-            METRICS.count("lockgate_log_lines_lost_total", "Log lines that had no room.")
+            METRICS.count(
+                "lockgate_log_lines_lost_total",
+                "Lines of the application log that were dropped because the disk was full.",
+            )
 
     def flush(self) -> None:
         """Bring what was written to the file, if it can be."""

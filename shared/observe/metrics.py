@@ -1,7 +1,7 @@
 """Counters, gauges and durations kept by prometheus-client, with listed label names only.
 
 Label values are names of services, queues, routes, states, codes and event types: never ids of
-people or cases. Every figure has its row in docs/metrics.md, which a test compares with the code.
+people or cases. ``make docs`` copies each metric's help text to docs/metrics.md.
 """
 
 from __future__ import annotations

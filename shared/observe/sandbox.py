@@ -34,13 +34,14 @@ class CountedSandbox:
             name = program.rpartition(".")[0].rpartition(".")[2]
             METRICS.count(
                 "lockgate_sandbox_runs_total",
-                "Runs in the sandbox by how they ended.",
+                "Runs of a program in the sandbox, by how they ended: `done`, `ended-early` or an "
+                "error's code.",
                 program=name,
                 reason=reason,
             )
             METRICS.observe(
                 "lockgate_sandbox_seconds",
-                "Time of a run in the sandbox.",
+                "The time taken by one run of a program in the sandbox.",
                 time.perf_counter() - began,
                 program=name,
             )

@@ -163,21 +163,26 @@ class ConsumerLoop:
         service, verdict = self.service.name, outcome.verdict.value
         METRICS.count(
             "lockgate_events_total",
-            "Events by verdict.",
+            "Messages that were handled, by their outcome: `done`, `retry` or `dead`.",
             service=service,
             queue=self.queue,
             verdict=verdict,
         )
         METRICS.observe(
             "lockgate_event_seconds",
-            "Time to handle an event.",
+            "The time taken to handle a message, including any others that were handled in the "
+            "same transaction.",
             seconds,
             service=service,
             queue=self.queue,
         )
         if isinstance(error, Corrupt):
             METRICS.count(
-                "lockgate_alarms_total", "Broken integrity.", service=service, code=error.code
+                "lockgate_alarms_total",
+                "Times that a service, while handling a message, found data that was not as it "
+                "had been written.",
+                service=service,
+                code=error.code,
             )
         known = error is None or isinstance(error, LockgateError)
         write = logger().info if error is None else logger().warning

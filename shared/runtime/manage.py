@@ -57,7 +57,9 @@ class Manager:
                 figures()
             except LockgateError as error:
                 METRICS.count(
-                    "lockgate_figures_failed_total", "Figures not had.", reason=error.code
+                    "lockgate_figures_failed_total",
+                    "Times that the query for a gauge failed.",
+                    reason=error.code,
                 )
         return "200 OK", METRICS.render()
 

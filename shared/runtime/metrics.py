@@ -29,11 +29,14 @@ def of_service(service: Service, bus: Bus) -> tuple[Figures, ...]:
     def outbox() -> None:
         waits = units_of(service).outbox
         METRICS.gauge(
-            "lockgate_outbox_waiting", "Events not sent.", waits.waiting(), service=service.name
+            "lockgate_outbox_waiting",
+            "Messages that a service has saved in its database, but has not yet put on the bus.",
+            waits.waiting(),
+            service=service.name,
         )
         METRICS.gauge(
             "lockgate_outbox_oldest_seconds",
-            "Age of the oldest event not sent.",
+            "The age of the oldest message that is not yet on the bus.",
             waits.oldest_wait(),
             service=service.name,
         )
@@ -41,11 +44,14 @@ def of_service(service: Service, bus: Bus) -> tuple[Figures, ...]:
     def queues() -> None:
         for queue in queues_of(service.name):
             METRICS.gauge(
-                "lockgate_queue_depth", "Messages waiting.", bus.depth(queue), queue=queue
+                "lockgate_queue_depth",
+                "Messages that are waiting in each queue.",
+                bus.depth(queue),
+                queue=queue,
             )
             METRICS.gauge(
                 "lockgate_dead_letters",
-                "Messages given up, for a person.",
+                "Messages that failed, and wait for the operator.",
                 bus.dead_count(queue),
                 queue=queue,
             )
@@ -61,7 +67,8 @@ def of_loops(running: Running) -> Figures:
         for state in State:
             METRICS.gauge(
                 "lockgate_loops",
-                "Loops by state.",
+                "A worker's background loops. The `state` is `running`, `stopped`, or `waiting` "
+                "for one that will be started again.",
                 sum(one.state is state for one in health),
                 service=running.service.name,
                 state=state.value,
@@ -77,12 +84,32 @@ def of_process(folder: Path, clock: Clock) -> Figures:
         pages = int(Path("/proc/self/statm").read_text(encoding="ascii").split()[1])
         memory = pages * os.sysconf("SC_PAGE_SIZE")
         times, disk = os.times(), shutil.disk_usage(folder)
-        METRICS.gauge("process_resident_memory_bytes", "Memory in use.", memory)
-        METRICS.gauge("process_open_fds", "Open files.", len([*_OPEN_FILES.iterdir()]))
-        METRICS.gauge("process_start_time_seconds", "When it began.", _BEGAN)
-        METRICS.gauge("lockgate_time_seconds", "Its clock.", clock.now().timestamp())
-        METRICS.gauge("lockgate_processor_seconds", "Used.", times.user + times.system)
-        METRICS.gauge("lockgate_disk_free_bytes", "Room left.", disk.free, place="data")
-        METRICS.gauge("lockgate_disk_size_bytes", "Room in all.", disk.total, place="data")
+        METRICS.gauge("process_resident_memory_bytes", "The memory that the process uses.", memory)
+        METRICS.gauge(
+            "process_open_fds",
+            "The files that the process has open.",
+            len([*_OPEN_FILES.iterdir()]),
+        )
+        METRICS.gauge("process_start_time_seconds", "When the process started.", _BEGAN)
+        METRICS.gauge(
+            "lockgate_time_seconds", "The time on the process's clock.", clock.now().timestamp()
+        )
+        METRICS.gauge(
+            "lockgate_processor_seconds",
+            "The processor time that the process has used since it started.",
+            times.user + times.system,
+        )
+        METRICS.gauge(
+            "lockgate_disk_free_bytes",
+            "The free space on the data folder's disk.",
+            disk.free,
+            place="data",
+        )
+        METRICS.gauge(
+            "lockgate_disk_size_bytes",
+            "The size of the data folder's disk.",
+            disk.total,
+            place="data",
+        )
 
     return process

@@ -100,7 +100,12 @@ class Supervisor:
                 pause = self._first
             health = self._change(name, State.WAITING, reason)
             logger().warning("loop-died", job=name, reason=reason, restarts=health.restarts)
-            METRICS.count("lockgate_restarts_total", "Loops that died.", job=name, reason=reason)
+            METRICS.count(
+                "lockgate_restarts_total",
+                "Times that a worker's background loop died.",
+                job=name,
+                reason=reason,
+            )
             self._stop.wait(pause)
             pause = min(self._cap, pause * 2)
         self._change(name, State.STOPPED)

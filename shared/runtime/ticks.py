@@ -54,7 +54,7 @@ class Ticks:
             logger().error(reason, service=self.service, tick=tick.name, exc_info=error)
         METRICS.count(
             "lockgate_ticks_total",
-            "Timer runs by outcome.",
+            "Runs of scheduled jobs. The `reason` is `done`, or an error's code.",
             service=self.service,
             job=tick.name,
             reason=reason or "done",

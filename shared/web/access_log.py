@@ -85,7 +85,8 @@ def _note(step: Step, status: int) -> None:
 def _count(service: str, status: int, seconds: float) -> None:
     METRICS.count(
         "lockgate_http_requests_total",
-        "Requests by route and status.",
+        "Requests. The `route` is the pattern that the request matched, and never its actual "
+        "address.",
         service=service,
         method=_method(),
         route=_route(),
@@ -93,7 +94,7 @@ def _count(service: str, status: int, seconds: float) -> None:
     )
     METRICS.observe(
         "lockgate_http_seconds",
-        "Time until an answer begins.",
+        "The time until the first byte of the answer.",
         seconds,
         service=service,
         route=_route(),

@@ -54,7 +54,11 @@ def while_nothing_stands(work: Callable[[], T]) -> T:
     def may() -> bool:
         if changes(service) != before:
             return False
-        METRICS.count("lockgate_requests_again_total", "Requests begun again after a race.")
+        METRICS.count(
+            "lockgate_requests_again_total",
+            "Requests that Lockgate ran again, because their database transaction conflicted with "
+            "another.",
+        )
         return True
 
     reads = current_app.config.get(READS_FIRST) and request.method == "GET"

@@ -22,7 +22,10 @@ def add_administrator(name: str, email: str) -> None:
 @click.command(name="reset-link")
 @click.argument("email")
 def reset_link(email: str) -> None:
-    """Print a link that resets an account, where nobody on its cases can agree to one."""
+    """Print a link that resets an account, without a second person's agreement.
+
+    Use it when nobody on the account's cases can agree to a link.
+    """
     from services.commands.accounts.add_administrator import reset_link as link_for
     from shared.settings import load_settings
 

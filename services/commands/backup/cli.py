@@ -109,7 +109,7 @@ def prune(source: Path, keep: int, recovery: Path | None, passphrase_file: Path 
 @_passphrase_option
 @click.argument("source", type=_PLACE)
 def rekey(source: Path, recovery: Path, passphrase_file: Path | None) -> None:
-    """Put the backups in SOURCE under the root key of today, after it was rotated."""
+    """Make the older backups in SOURCE open with today's root key and recovery key."""
     from services.commands.backup import command
     from shared.settings import load_settings
 
@@ -131,7 +131,7 @@ def rekey(source: Path, recovery: Path, passphrase_file: Path | None) -> None:
 def recover_root(
     source: Path, backup: str, recovery: Path, passphrase_file: Path | None, out: Path
 ) -> None:
-    """Take the root key out of a backup in SOURCE, when everything else is lost."""
+    """Take a lost root key out of a backup in SOURCE, with the recovery key."""
     from services.commands.backup import command
     from shared.settings import load_settings
 

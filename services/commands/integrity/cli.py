@@ -87,15 +87,20 @@ def log_export(folder: Path) -> None:
 
 
 @click.command()
-@click.option("--folder", type=click.Path(path_type=Path, file_okay=False), required=True)
+@click.option(
+    "--folder",
+    type=click.Path(path_type=Path, file_okay=False),
+    required=True,
+    help="Where it keeps its key, and what it saw.",
+)
 @click.option("--name", required=True, help="Its name in signatures, for example agency.gov.uk/w1.")
 @click.option("--log", "logs", multiple=True, required=True, help="A log's public key.")
-@click.option("--host", default="127.0.0.1", show_default=True)
+@click.option("--host", default="127.0.0.1", show_default=True, help="The address to listen on.")
 @click.option("--port", default=0, show_default=True, help="0 takes a free one.")
 def witness(folder: Path, name: str, logs: tuple[str, ...], host: str, port: int) -> None:
     """Witness other people's logs: cosign checkpoints that only ever go on.
 
-    Prints what to put into LOCKGATE_LOG_WITNESSES there. FOLDER holds its key and what it saw.
+    Prints what to put into LOCKGATE_LOG_WITNESSES there.
     """
     from services.commands.integrity.witness import run
 

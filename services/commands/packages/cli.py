@@ -76,7 +76,11 @@ def recipient_key() -> None:
 def make(
     out: Path, suite: str, passphrase_file: Path | None, shares: int | None, needed: int | None
 ) -> None:
-    """Make a key pair: the private key at OUT, the public key beside it as OUT.public."""
+    """Make a key pair for encrypted downloads or for backups.
+
+    The private key is written to the file that --out names. The public key is written beside it,
+    with .public added to its name.
+    """
     from services.commands.packages import keeping
     from shared.crypto.recipients import Suite
 

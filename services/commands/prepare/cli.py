@@ -13,7 +13,10 @@ import click
 @click.command()
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False))
 def issue(folder: Path) -> None:
-    """Make the keys folder of each service, for services that run apart."""
+    """Make a folder of keys for each separate service.
+
+    It makes none of the other things that prepare makes. Give it a FOLDER that holds no keys yet.
+    """
     from services.hosting.identity import issue as issue_keys
 
     issue_keys(folder)
@@ -22,7 +25,13 @@ def issue(folder: Path) -> None:
 
 @click.command()
 @click.argument("folder", type=click.Path(path_type=Path, file_okay=False))
-@click.option("--site", multiple=True, default=("localhost", "127.0.0.1"), show_default=True)
+@click.option(
+    "--site",
+    multiple=True,
+    default=("localhost", "127.0.0.1"),
+    show_default=True,
+    help="A name by which people reach the site, for its certificate; may be repeated.",
+)
 @click.option("--group", multiple=True, help="PART=ID: this group may read that part's folder.")
 def prepare(folder: Path, site: tuple[str, ...], group: tuple[str, ...]) -> None:
     """Make the keys, passwords, certificates and definitions of services that run apart.

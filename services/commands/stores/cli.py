@@ -41,7 +41,11 @@ def make_buckets() -> None:
 
 @click.command()
 def copies_to_close() -> None:
-    """After migrate, list the copies that the first start will close. Closes none."""
+    """After migrate, list the copies that the first start will close. Closes none.
+
+    It prints two lists. One has the copies that will close because they show hidden words. The
+    other has the relatives' copies that stay open until a manager has checked them.
+    """
     from services.commands.stores.closing_copies import print_copies_to_close
 
     print_copies_to_close()

@@ -146,7 +146,9 @@ class Scrubber:
             self._note(record, fault)
             self._left -= record.sealed_size + _COST
             self._metrics.count(
-                "lockgate_scrub_bytes_total", "Stored bytes read again.", record.sealed_size
+                "lockgate_scrub_bytes_total",
+                "Bytes that the background check has read.",
+                record.sealed_size,
             )
             state = self._keep(
                 replace(
@@ -276,7 +278,7 @@ class Scrubber:
         for fault in Fault:
             self._metrics.gauge(
                 "lockgate_scrub_findings",
-                "Blobs with a fault, by what it is.",
+                "Stored files in which the background check has found a fault.",
                 sum(one.fault is fault for one in found),
                 reason=fault.value,
             )

@@ -112,7 +112,7 @@ class Publisher:
         for state in WitnessState:
             METRICS.gauge(
                 "lockgate_log_witnesses",
-                "Witnesses of the log by state.",
+                "Witnesses of the log, in each state.",
                 sum(one.state is state for one in standings),
                 state=state,
             )

@@ -22,15 +22,34 @@ class Role(StrEnum):
     """What a person does. Case roles are held per case; the others everywhere."""
 
     AGENCY_OFFICER = "agency-officer"
+    """Sends one agency's records. They never see what another agency sent."""
     MANAGER = "partnership-manager"
+    """Runs a case, from its referral to its destruction."""
     REDACTION_OFFICER = "redaction-officer"
+    """Decides what is hidden in each document. They may approve nothing."""
     REDACTION_APPROVER = "redaction-approver"
+    """Checks the officer's work, and approves the copies. They cannot redact or keep a suggestion
+    as an officer does. They can hide more, by withholding a passage or by disagreeing with an
+    officer's Keep.
+    """
     REVIEWER = "reviewer"
+    """Reads redacted copies, and carries out the review."""
     SIGNATORY = "delegated-safeguarding-partner"
+    """Decides and signs for one seat, which is one safeguarding partner's place on a case, such as
+    the police's.
+    """
     FAMILY = "family"
+    """Reads the copies that were made for one person on the case's register."""
     PANEL = "panel-secretariat"
+    """Receives rapid reviews for the national Panel. They need the role on a case in order to be
+    emailed about it.
+    """
     AUDITOR = "auditor"
+    """Checks what was done. They see every case's page, but not the reasons and references that
+    people typed there. They may open no document.
+    """
     ADMINISTRATOR = "administrator"
+    """Looks after the accounts and the site. They may open no case and no document."""
 
 
 class Scope(StrEnum):
@@ -44,76 +63,170 @@ class Scope(StrEnum):
 
 
 class Action(StrEnum):
-    """Everything that can be asked of Lockgate. A route without one of these does not exist."""
+    """Everything that can be asked of Lockgate. A route without one of these does not exist.
 
-    PUBLIC = "public"  # sign-in page, health, static assets
-    OWN_ACCOUNT = "own-account"  # any signed-in person, on themselves
+    ``make docs`` copies the text under each action and each role to docs/roles.md, so write it for
+    a manager.
+    """
+
+    PUBLIC = "public"
+    """Open the sign-in page, the health check and the other public pages."""
+    OWN_ACCOUNT = "own-account"
+    """See and change their own account."""
     BOARD_SEE = "board.see"
+    """List all cases."""
     PEOPLE_MANAGE = "people.manage"
+    """Manage people's accounts, and the roles that they hold everywhere."""
     AGENCIES_MANAGE = "agencies.manage"
+    """List and add agencies."""
     ADDRESS_BOOK_EDIT = "address-book.edit"
+    """Keep the agencies' names and contacts."""
     TOKENS_MANAGE = "tokens.manage"
+    """Manage an agency's API tokens."""
     CASE_OPEN = "case.open"
+    """Open a case, take one on or bring one in. Keep the standing team, and add a bank holiday."""
     CASE_SEE = "case.see"
+    """See a case's page."""
     CASE_MANAGE = "case.manage"
+    """Manage a case's people, seats and links, and record its steps. Answer its recipients'
+    questions and its requests for information. Download its pack and its whole record.
+    """
     CLOCK_RECORD = "clock.record"
+    """Record something that starts, moves or meets a deadline."""
     REQUEST_ISSUE = "request.issue"
+    """Ask agencies for their records."""
     REQUEST_SEE = "request.see"
+    """Read a request for records. While an agency is asked to check a draft report, it can download
+    the copy of that draft that was redacted for the partners.
+    """
     UPLOAD_MAKE = "upload.make"
+    """Upload files."""
     UPLOAD_SEE = "upload.see"
+    """See which files were sent, and their receipts."""
     DOCUMENT_WITHDRAW = "document.withdraw"
+    """Withdraw a document."""
     NIL_RETURN_SIGN = "nil-return.sign"
+    """Sign a nil return, which says that the agency holds nothing."""
     REQUEST_QUESTION = "request.question"
+    """Ask or answer a question about a request, or comment on a draft report."""
     DECISION_EDIT = "decision.edit"
+    """Write the partners' decision, prepare it for signing, and hold back the pack."""
     DECISION_SEE = "decision.see"
+    """Read the decision and the pack."""
     DECISION_SIGN = "decision.sign"
+    """Sign the decision for their seat."""
     REGISTER_SEE = "register.see"
+    """Read the register, which lists the people whose identities are protected."""
     REGISTER_EDIT = "register.edit"
+    """Change the register."""
     REDACTION_SEE = "redaction.see"
+    """Read the original documents, and the decisions on them."""
     REDACTION_DECIDE = "redaction.decide"
+    """Decide what is hidden."""
     REDACTION_APPROVE = "redaction.approve"
-    REDACTION_ALLOCATE = "redaction.allocate"  # choose recipients, and give out the work
+    """Approve copies for named recipients, or send a document back. Allow words that Lockgate
+    highlighted in the partners' decision.
+    """
+    REDACTION_ALLOCATE = "redaction.allocate"
+    """Choose each document's recipients, and assign the work."""
     RELEASE_MANAGE = "release.manage"
+    """Give, change and remove a recipient's access to their copies."""
     RELEASE_READ = "release.read"
-    RELEASE_DOWNLOAD = "release.download"  # its files through the API, and nothing else of it
+    """Read a release while it is open. A release is the set of redacted copies that one person may
+    read on one case.
+    """
+    RELEASE_DOWNLOAD = "release.download"
+    """Download a release's files through the API."""
     REVIEWER_TOKEN_MAKE = "reviewer-token.make"  # noqa: S105 - the name of an action
+    """Make a token with which a program downloads their release. They must confirm with a code from
+    their authenticator app.
+    """
     REVIEWER_TOKEN_REVOKE = "reviewer-token.revoke"  # noqa: S105 - the name of an action
+    """Revoke a reviewer's token."""
     LOG_SEE = "log.see"
+    """See the whole log."""
     SEEN_SEE = "seen.see"
+    """See who opened each document."""
     RETENTION_SEE = "retention.see"
+    """See how long a case is kept."""
     RETENTION_MANAGE = "retention.manage"
+    """Record a case's end, set and lift legal holds, and propose its destruction."""
     DESTRUCTION_CONFIRM = "destruction.confirm"
-    EXPORT_CASE = "export.case"  # propose, confirm or withdraw it
+    """Confirm a destruction that somebody else proposed."""
+    EXPORT_CASE = "export.case"
+    """Propose, confirm or withdraw the export of one case. An export needs two people."""
     EXPORT_ALL = "export.all"
+    """Propose, confirm or withdraw the export of every case."""
     KEYS_MANAGE = "keys.manage"
+    """See the state of the keys, and rotate them."""
     STORE_SEE = "store.see"
+    """See the results of storage checks."""
     DELIVERY_SEE = "delivery.see"
+    """See whether emails and packs were delivered."""
     DELIVERY_RETRY = "delivery.retry"
+    """Try a delivery again."""
     PACK_COLLECT = "pack.collect"
+    """Download packs that are encrypted to the Panel, and confirm them."""
     DEAD_LETTERS_SEE = "dead-letters.see"
+    """See dead letters, which are messages between the services that failed."""
     DEAD_LETTERS_REPLAY = "dead-letters.replay"
-    SERVICE_CALL = "service.call"  # another service, by its own key
-    LINK_AGREE = "link.agree"  # or stop it: the link of somebody on the case
-    OWN_SESSION = "own-session"  # anybody who is in, a guest too: their first page, staying in
-    OWN_BUNDLES = "own-bundles"  # the list of what was released to oneself
-    REVIEW_WRITE = "review.write"  # the rapid review, and what goes with it
+    """Try dead letters again."""
+    SERVICE_CALL = "service.call"
+    """Call one of Lockgate's internal routes."""
+    LINK_AGREE = "link.agree"
+    """Agree to, or stop, a link that sets the password of somebody on the case."""
+    OWN_SESSION = "own-session"
+    """Open their first page, and stay signed in."""
+    OWN_BUNDLES = "own-bundles"
+    """List what was released to them."""
+    REVIEW_WRITE = "review.write"
+    """Write in the rapid review, including a partner's view on the threshold. In a later review,
+    write the terms of reference, progress checks, requests to the reviewer, and the learning.
+    """
     RETURN_READ = "return.read"
-    MESSAGE_SEND = "message.send"  # to the partnership, and read the answers to one's own
-    REFERRAL_MAKE = "referral.make"  # and see what became of the agency's own
+    """Read what the agencies sent. It has names only if the case allows that."""
+    MESSAGE_SEND = "message.send"
+    """Write to the partnership, and read the answers to their own messages."""
+    REFERRAL_MAKE = "referral.make"
+    """Refer a case, and see what became of the agency's referrals."""
     PANEL_ANSWER = "panel.answer"
+    """Record the Panel's query or answer."""
     PANEL_ANSWER_SEE = "panel-answer.see"
-    REVIEW_TASKS_SEE = "review-tasks.see"  # the task list; each step has its own action
-    PAPER_ADD = "paper.add"  # a file for a record that one may write
-    REVIEW_SEE = "review.see"  # the steps of a local or national review
-    REVIEW_CONDUCT = "review.conduct"  # the reviewer's work: drafts, meetings, answers
-    TAKE_PART = "take-part"  # a relative's own choices, advocate and contribution
-    NATIONAL_OPEN = "national.open"  # a national review, and the pool of reviewers
-    CHRONOLOGY_READ = "chronology.read"  # the rows of the documents that one may read
-    CHRONOLOGY_MARK = "chronology.mark"  # key practice episodes, and one's own notes
-    CHRONOLOGY_CONFIRM = "chronology.confirm"  # what the columns of an agency's table hold
-    REVIEWER_NAMES_SEE = "reviewer-names.see"  # the list of whose names a reviewer may know
+    """Read the Panel's queries and answer, and the partnership's replies."""
+    REVIEW_TASKS_SEE = "review-tasks.see"
+    """See a review's task list, which shows only the steps that the person may open."""
+    PAPER_ADD = "paper.add"
+    """Upload a file for one of the review's steps through the API. The person must also be allowed
+    to fill in that step.
+    """
+    REVIEW_SEE = "review.see"
+    """Read the steps of a local or national review."""
+    REVIEW_CONDUCT = "review.conduct"
+    """Upload drafts, arrange meetings and answer comments."""
+    TAKE_PART = "take-part"
+    """Record their own choices about taking part, their advocate and their contribution. An
+    advocate cannot make a relative's choices.
+    """
+    NATIONAL_OPEN = "national.open"
+    """Open a national review, which that person then manages, and keep the pool of reviewers."""
+    CHRONOLOGY_READ = "chronology.read"
+    """Read the chronology's rows from the documents that they may read."""
+    CHRONOLOGY_MARK = "chronology.mark"
+    """Mark duplicates, gaps and key practice episodes, which are groups of events that the review
+    looks at together. Keep notes of their own.
+    """
+    CHRONOLOGY_CONFIRM = "chronology.confirm"
+    """Confirm the columns of an agency's table. The manager sees the table's words only if the case
+    lets managers read names.
+    """
+    REVIEWER_NAMES_SEE = "reviewer-names.see"
+    """See the list of names that a reviewer may know. A case that is restricted to redacted copies
+    has none.
+    """
     REVIEWER_NAMES_CHOOSE = "reviewer-names.choose"
+    """Choose the names that a reviewer may know, or take one away."""
     REVIEWER_NAMES_AGREE = "reviewer-names.agree"
+    """Agree to names that somebody else chose, or take one away."""
 
 
 _R, _S, _A = Role, Scope, Action

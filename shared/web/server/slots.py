@@ -161,6 +161,7 @@ class ClientSocket(socket.socket):
         self.given_up = True
         METRICS.count(
             "lockgate_http_given_up_total",
-            "Requests that were turned away or not waited for.",
+            "Requests that Lockgate gave up because of slow clients. The `reason` is "
+            "`transfers-busy`, `request-stalled` or `answer-stalled`.",
             reason=reason,
         )

@@ -102,7 +102,13 @@ def look_at_searches(units: UnitOfWorkFactory, vault: Vault, clock: Clock) -> No
     """Set the gauge of how many cases have waited too long to be searched."""
     with units() as uow:
         late = len(list_late_searches(uow, clock.now(), partial(is_case_destroyed, vault=vault)))
-    METRICS.gauge("lockgate_searches_late", "Cases that wait too long for a search.", late)
+    METRICS.gauge(
+        "lockgate_searches_late",
+        "Cases whose register changed at least half an hour ago, and that are still being "
+        "searched. A destroyed case does not count. Redaction's web process reports this, as well "
+        "as its workers.",
+        late,
+    )
 
 
 def announce_unsearched(case: str, version: int, uow: UnitOfWork) -> None:
