@@ -17,7 +17,7 @@ IN_GATE := not long
 
 .DEFAULT_GOAL := help
 .PHONY: help venv dev assets models run demo test gate gate-rest test-fast test-long bench load faults runbooks fuzz check lint lint-js types imports format lock clean up down logs mail administrator sbom \
-  journey-compose pictures release test-containers
+  journey-compose docs pictures release test-containers
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -117,6 +117,9 @@ bench: $(VENV)/.bench assets models $(AXE) ## Measure speed and quality beside p
 	@$(BIN)/python -m benchmarks.chronology $(if $(QUICK),--quick)
 	@$(BIN)/python -m benchmarks.clicks
 	$(if $(QUICK),,@$(BIN)/python -m benchmarks.case_counts)
+
+docs: dev assets ## Write the manual's reference pages from the code: settings, commands, routes and others
+	@$(BIN)/python -m tests.manual
 
 pictures: dev assets models $(AXE) ## Make the pictures of the README and the guides from the real pages
 	@$(BIN)/python -m tests.browser.pictures

@@ -7,7 +7,7 @@ import json
 import re
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import yaml
 
@@ -25,19 +25,38 @@ _WORDS = {
 }  # fmt: skip
 
 
+class Declared(NamedTuple):
+    """A metric as the code declares it."""
+
+    name: str
+    kind: str
+    labels: tuple[str, ...]
+    help: str
+
+
 @cache
-def registry() -> dict[str, tuple[str, frozenset[str]]]:
-    """Every figure that the code sets: its kind and its labels."""
-    found: dict[str, tuple[str, frozenset[str]]] = {}
+def find_metrics() -> tuple[Declared, ...]:
+    """Return every metric. Each is declared by the call that sets it, so this reads the source."""
+    found = []
     for path in [*PROJECT.glob("services/**/*.py"), *PROJECT.glob("shared/**/*.py")]:
-        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+        source = path.read_text(encoding="utf-8")
+        if "metrics" not in source.lower():
+            continue
+        for node in ast.walk(ast.parse(source)):
             if not isinstance(node, ast.Call) or not isinstance(node.func, ast.Attribute):
                 continue
             if node.func.attr in KINDS and "metrics" in ast.unparse(node.func.value).lower():
-                name = ast.literal_eval(node.args[0])
-                labels = {word.arg for word in node.keywords if word.arg} - {"amount"}
-                found[name] = KINDS[node.func.attr], frozenset(labels)
-    return found
+                name, help_text = map(ast.literal_eval, node.args[:2])
+                keywords = [keyword.arg for keyword in node.keywords if keyword.arg]
+                labels = tuple(keyword for keyword in keywords if keyword != "amount")
+                found.append(Declared(name, KINDS[node.func.attr], labels, help_text))
+    return tuple(found)
+
+
+@cache
+def registry() -> dict[str, tuple[str, frozenset[str]]]:
+    """Every figure that the code sets: its kind and its labels."""
+    return {metric.name: (metric.kind, frozenset(metric.labels)) for metric in find_metrics()}
 
 
 KINDS = {"count": "counter", "gauge": "gauge", "observe": "histogram"}

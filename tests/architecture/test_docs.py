@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import fields
 from functools import cache
 from pathlib import Path
 
@@ -14,9 +13,9 @@ import pytest
 from services.cli import cli
 from services.redaction.domain.register.entries import _ENTRY_KEYS, EntryKind
 from services.storage.fsck.books import Class
-from shared.contracts import events
-from shared.domain.access.policy import Action, Role
-from shared.settings import Settings, variable
+from tests.manual.commands import find_commands
+from tests.manual.markdown import make_anchor
+from tests.manual.writing import GENERATORS, write_page
 
 PROJECT = Path(__file__).resolve().parents[2]
 PAGES = tuple(
@@ -62,10 +61,7 @@ def rows(page: str) -> dict[str, str]:
 
 def anchors(page: Path) -> set[str]:
     """The anchors that headings of a page make."""
-    return {
-        re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
-        for heading in _HEADING.findall(prose(page))
-    }
+    return {make_anchor(heading) for heading in _HEADING.findall(prose(page))}
 
 
 def links(page: Path) -> Iterator[str]:
@@ -75,46 +71,24 @@ def links(page: Path) -> Iterator[str]:
             yield target
 
 
-def commands(group: click.Command, before: str = "") -> Iterator[str]:
-    """Every command as typed, without the name of the program."""
-    if isinstance(group, click.Group):
-        for name, command in group.commands.items():
-            yield from commands(command, f"{before} {name}".strip())
-    else:
-        yield before
-
-
 def targets() -> set[str]:
     """Every target of the Makefile."""
     return set(re.findall(r"^([a-z-]+):", (PROJECT / "Makefile").read_text(), re.MULTILINE))
 
 
 # --- what the code knows stands in the documents ------------------------------------------------
-def test_every_setting_has_its_row() -> None:
-    """The page of settings has a row for each setting and for nothing else."""
-    known = {variable(field.name) for field in fields(Settings)}
-    assert {name for name in rows("settings.md") if name.startswith("LOCKGATE_")} == known
+@pytest.mark.parametrize("name", GENERATORS)
+def test_a_generated_page_is_what_the_code_gives(name: str) -> None:
+    """A change to the code or to a template is followed by `make docs`."""
+    assert text_of(name) == write_page(name), "Run `make docs`."
 
 
-def test_every_event_has_its_meaning() -> None:
-    """The page of events refers to their definitions, each of which has a comment above it."""
-    source = Path(events.__file__).read_text(encoding="utf-8")
-    assert not re.findall(r"^(?!# [^-]).*\n_event\(.*", source, re.MULTILINE)
-
-
-def test_every_role_has_its_row() -> None:
-    """The page of roles has a row for each role; its other rows are actions."""
-    assert {role.value for role in Role} == rows("roles.md").keys() - {one.value for one in Action}
-
-
-def test_every_command_is_described() -> None:
-    """The administrator's guide names every command, and no command that is not there."""
-    known = {f"lockgate {name}" for name in commands(cli)}
-    named = set(re.findall(r"`(lockgate [a-z-]+(?: [a-z-]+)?)`", GUIDE))
-    assert named == known
-
-
-GUIDE = text_of("guides/administrator.md").partition("## The command")[2]
+def test_what_a_template_leaves_out_is_noticed(tmp_path: Path, monkeypatch) -> None:
+    """A new setting cannot be missing from its page because nobody named it in a group."""
+    (tmp_path / "settings.md").write_text('# Settings\n\n{{ table("port") }}\n')
+    monkeypatch.setattr("tests.manual.writing.TEMPLATES", tmp_path)
+    with pytest.raises(LookupError, match="data_dir"):
+        write_page("settings.md")
 
 
 def test_every_register_key_is_described() -> None:
@@ -127,7 +101,7 @@ def test_every_register_key_is_described() -> None:
 def test_every_class_of_the_account_is_in_the_runbook() -> None:
     """The runbook explains every class that a finding can be in."""
     known = {name.value for name in Class if name is not Class.OK}
-    assert known <= rows("runbooks/fsck-findings.md").keys()
+    assert known <= rows("runbooks/alerts.md").keys()
 
 
 def test_every_dependency_has_its_reason() -> None:
@@ -201,7 +175,7 @@ def find_unknown_targets(page: Path) -> Iterator[str]:
 
 def find_unknown_commands(page: Path) -> Iterator[str]:
     """Whoever follows a page finds every command and option that it names."""
-    known = set(commands(cli))
+    known = dict(find_commands(cli))
     content = page.read_text(encoding="utf-8")
     for line in re.findall(r"(?:`|bin/)lockgate ([^`\n#]+)", content):
         words = line.split()
