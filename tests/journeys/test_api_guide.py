@@ -33,7 +33,7 @@ pytestmark = [
     pytest.mark.skipif(not (shutil.which("curl") and shutil.which("jq")), reason="no curl or jq"),
 ]
 
-GUIDE = (PROJECT / "docs/guides/api.md").read_text(encoding="utf-8")
+GUIDE = (PROJECT / "docs/api.md").read_text(encoding="utf-8")
 _BLOCK = re.compile(r"^ *```(\w+)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
 _AGENCY = "An agency sends records"
 _REVIEWER = "A reviewer downloads documents"

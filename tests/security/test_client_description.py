@@ -13,9 +13,33 @@ from services.intake.api.client_description import ADDRESS, combine
 from services.intake.people.domain import TOKEN_SCOPES
 from shared.web.access.guard import mark_of
 from shared.web.descriptions import read_description
-from tests.installations import PROJECT
 from tests.security.canary.programs import OPEN_TO_A_TOKEN
 from tests.security.canary.site import Browser, Site, open_site
+
+OPERATIONS = {
+    "list_requests": ("GET", "/api/v1/requests"),
+    "get_request": ("GET", "/api/v1/requests/{request_id}"),
+    "get_identity_sheet": ("GET", "/api/v1/requests/{request_id}/identity-sheet"),
+    "start_upload": ("POST", "/api/v1/requests/{request_id}/uploads"),
+    "send_upload_bytes": ("PATCH", "/api/v1/uploads/{upload}"),
+    "get_upload": ("GET", "/api/v1/uploads/{upload}"),
+    "complete_upload": ("POST", "/api/v1/uploads/{upload}/complete"),
+    "unlock_upload": ("POST", "/api/v1/uploads/{upload}/unlock"),
+    "cancel_upload": ("DELETE", "/api/v1/uploads/{upload}"),
+    "complete_return": ("POST", "/api/v1/requests/{request_id}/complete"),
+    "sign_nil_return": ("POST", "/api/v1/requests/{request_id}/nil-return"),
+    "list_documents": ("GET", "/api/v1/requests/{request_id}/documents"),
+    "get_document": ("GET", "/api/v1/documents/{document}"),
+    "get_receipt": ("GET", "/api/v1/documents/{document}/receipt"),
+    "withdraw_document": ("POST", "/api/v1/documents/{document}/withdraw"),
+    "make_referral": ("POST", "/api/v1/referrals"),
+    "list_referrals": ("GET", "/api/v1/referrals"),
+    "list_releases": ("GET", "/library/api/v1/releases"),
+    "download_file": ("GET", "/library/api/v1/releases/{release}/files/{item}"),
+    "download_bundle": ("GET", "/library/api/v1/releases/{release}/bundle"),
+    "download_single_pdf": ("GET", "/library/api/v1/releases/{release}/bundle.pdf"),
+}
+"""The operation ids on which generated clients rely, each with its method and path."""
 
 
 @pytest.fixture(scope="module")
@@ -87,12 +111,10 @@ def test_an_upload_declares_its_bytes_and_its_headers(document):
         assert body["content"]["application/octet-stream"]["schema"]["format"] == "binary"
 
 
-def test_the_reference_lists_every_operation(document):
+def test_every_operation_keeps_its_id(document):
     """Clients name their functions after these ids, so a changed one shows here."""
-    page = (PROJECT / "docs/api.md").read_text(encoding="utf-8")
-    rows = re.findall(r"^\| `(\w+)` \| `([A-Z]+) (\S+)` \|", page, re.MULTILINE)
-    described = {(name, *found[:2]) for name, found in list_operations(document).items()}
-    assert set(rows) == described
+    described = {name: found[:2] for name, found in list_operations(document).items()}
+    assert described == OPERATIONS
 
 
 def test_two_different_schemas_of_one_name_are_not_merged(site):

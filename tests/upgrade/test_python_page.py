@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from services.redaction.detectors.plugged import detecting
+from services.redaction.detectors.plugged import detecting, plug_in
 from services.redaction.domain.register.entries import Register
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.crypto.packages import seal_package
@@ -65,6 +65,17 @@ def test_the_recogniser_takes_part(example, monkeypatch):
     spans = detecting(["recognisers:LockerCodes"])(text, Register())
     found = [(text[span.start : span.end], span.label) for span in spans]
     assert ("LK\u20134471", "locker code") in found
+
+
+def test_the_wrapped_recogniser_finds_its_numbers(example, monkeypatch):
+    """Both factories load, and the second gives its entity the label that the example chose."""
+    monkeypatch.setitem(sys.modules, "recognisers", example)
+    text = "The family was known as EH-123456."
+    _nhs, early_help = plug_in(["recognisers:nhs", "recognisers:early_help"])
+    found = [
+        (text[span.start : span.end], span.label) for span in early_help.find(text, Register())
+    ]
+    assert found == [("EH-123456", "case number")]
 
 
 def test_a_certificate_is_checked(example, save, signer_pem):

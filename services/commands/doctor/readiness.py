@@ -91,7 +91,7 @@ def _check_redaction(settings: Settings) -> Iterator[Check]:
         yield Check(name, OK, "pinned")
     else:
         found = "not pinned; a restart can change the model that proposes redactions"
-        do = "set LOCKGATE_NER_MODEL to NAME@COMMIT, or to a folder: docs/guides/recognisers.md"
+        do = "set LOCKGATE_NER_MODEL to NAME@COMMIT, or to a folder: docs/python.md"
         yield Check(name, ATTENTION, found, do)
 
 
