@@ -1,4 +1,4 @@
-"""Redaction's measurements in one run and one table, for docs/benchmarks.md.
+"""Redaction's measurements in one run and one table, for docs/measurements.md.
 
     python -m benchmarks.bench [--quick] [--out FILE] [--only NAME]
 
@@ -22,11 +22,11 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from benchmarks.page import PAGE, PROJECT, write_section
+from benchmarks.page import PAGE, PROJECT, write_figures
 from benchmarks.speed import release
 from benchmarks.speed.cost import spent
 from benchmarks.speed.jobs import Job, jobs
-from benchmarks.speed.report import not_measured, page, rows, table
+from benchmarks.speed.report import describe_everything, describe_quality, describe_speed
 
 _SECONDS = 900
 _ENDS = {"scan": "pdf", "letters": "zip", "scans": "zip"}
@@ -105,11 +105,12 @@ def main() -> int:
     began = time.monotonic()
     with tempfile.TemporaryDirectory() as folder:
         results, failed = measured(chosen, Path(folder))
-    print(table(rows(results)), *not_measured(results), sep="\n")
+    print(describe_everything(results))
     if failed:
         print(f"no page is written: {', '.join(failed)} failed", file=sys.stderr)
     elif not options.only:
-        write_section(options.out, page(results, quick=options.quick))
+        write_figures("found", *describe_quality(results, quick=options.quick), page=options.out)
+        write_figures("detection", *describe_speed(results, quick=options.quick), page=options.out)
         took = f"{time.monotonic() - began:.0f} s, {spent():.0f} s of CPU"
         print(f"written to {options.out.name} after {took}")
     return 1 if failed else 0

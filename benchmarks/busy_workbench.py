@@ -1,6 +1,9 @@
-"""The workbench while the rest of a lot is read, beside the same when idle, for docs/benchmarks.md.
+"""The workbench while the rest of a lot is read, beside the same when idle.
 
 python -m benchmarks.busy_workbench [--quick] [--out FILE]
+
+Lockgate keeps a page's picture in memory for five minutes. The idle requests come first, so only
+they include drawing it. The row for pictures therefore compares nothing, and is not on the page.
 """
 
 from __future__ import annotations
@@ -25,7 +28,7 @@ import requests
 from benchmarks.case.measure import make_case, serve_folder, wait_until_idle
 from benchmarks.case.papers import Paper
 from benchmarks.case.review import Review
-from benchmarks.page import PAGE, PROJECT, describe_run, write_section
+from benchmarks.page import PAGE, PROJECT, describe_run, write_figures
 from benchmarks.speed.report import Row, table
 from services.commands.demo.stories.client import Player
 
@@ -33,25 +36,7 @@ _PAUSE = 0.2  # seconds between two requests
 _IDLE_ROUNDS, _QUICK_ROUNDS = 60, 10
 _TYPED_PAGES, _SCANNED_PAGES, _QUICK_PAGES = 8, 2, 4
 _ALL = "all three"
-_TEXT = """\
-## The workbench during reading
-
-{run}
-
-An officer works in turn on a typed PDF of {typed} pages and a scan of {scanned}: opens the
-workbench, fetches a page's picture and makes one decision, with {pause} s between requests.
-Meanwhile the same `lockgate run` receives and reads {files} other files of the case above: {pages}
-pages, {scans} of them scanned.
-
-{table}
-
-The times are how long the officer waited. They come from {busy} requests while the files were being
-read, and {idle} requests before that, when Lockgate was idle.
-
-Lockgate keeps a page's picture in memory for five minutes after it was last shown. The idle
-requests come first, so they include drawing each picture, and the later ones do not. The row for
-pictures therefore does not show how long a new page takes while files are being read.
-"""
+_ON_THE_PAGE = ("the workbench opened", "a decision", f"{_ALL}, slowest")
 
 Times = Mapping[str, Sequence[float]]
 
@@ -133,7 +118,7 @@ def list_rows(idle: Times, busy: Times) -> Iterator[Row]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the section."""
+    """Measures, prints the table and writes the figures."""
     parser = argparse.ArgumentParser(description="The workbench's speed while a case is read.")
     parser.add_argument("--quick", action="store_true", help="only the lot's short files")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
@@ -151,16 +136,16 @@ def main() -> int:
     ):
         rounds = _QUICK_ROUNDS if options.quick else _IDLE_ROUNDS
         idle, busy = measure(Review.open(settings, register), own, others, rounds)
-    lines = table(list(list_rows(idle, busy)))
-    print(lines)
-    text = _TEXT.format(
-        run=describe_run(quick=options.quick), table=lines, pause=_PAUSE,
-        typed=_TYPED_PAGES, scanned=_SCANNED_PAGES, files=len(others),
-        pages=sum(one.pages for one in others),
-        scans=sum(one.pages for one in others if one.scanned),
-        busy=len(busy[_ALL]), idle=len(idle[_ALL]),
-    )  # fmt: skip
-    write_section(options.out, text)
+    rows = list(list_rows(idle, busy))
+    print(table(rows))
+    pages = sum(paper.pages for paper in others)
+    run = (
+        f"{describe_run('busy_workbench', quick=options.quick)} The officer made "
+        f"{len(idle[_ALL]):,} requests before {pages} pages were read, and "
+        f"{len(busy[_ALL]):,} meanwhile."
+    )
+    shown = [row for row in rows if row.what.startswith(_ON_THE_PAGE)]
+    write_figures("busy_workbench", run, table(shown), page=options.out)
     return 0
 
 

@@ -1,4 +1,4 @@
-"""Counts what a case asks of its two readers, for docs/benchmarks.md.
+"""Counts what a case asks of its two readers, for docs/measurements.md.
 
 python -m benchmarks.case_counts [FOLDER]
 
@@ -25,7 +25,7 @@ from benchmarks.case.papers import LOT_PAGES, Paper, make_notes
 from benchmarks.case.players import Reader
 from benchmarks.case.review import RECIPIENTS
 from benchmarks.case.server import UNBUILT
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PROJECT, describe_run, write_figures
 from benchmarks.speed.report import format_cells
 from services.commands.demo.command import players
 from services.redaction.domain.register.entries import Register
@@ -40,34 +40,6 @@ RELATIVES = tuple(one for one in EVERYBODY if one.startswith("FAMILY:"))
 PROFESSIONALS = tuple(one for one in EVERYBODY if one not in RELATIVES)
 EVERY_TENTH = slice(9, None, 10)
 _SCREEN = {"width": 1280, "height": 1440}
-_TEXT = """\
-## Decisions and questions
-
-Counted by `python -m benchmarks.case_counts` on commit {commit}: {machine}.
-
-This section counts the work that a case asks of people. A program plays the redaction officer and
-the second reader in Chromium, at 1,280 by 1,440 pixels, for five recipients, of whom two are
-relatives. The name model is off. The program accepts every suggestion and gives each question its
-first answer. It never presses the button that redacts all of a document's clear matches at once.
-
-There are two made-up cases. The *large case* is the {pages} pages of
-[the whole case](#a-whole-case). The *notes* are {notes} short, model-written Word files about one
-family, from `benchmarks/uk_cases`.
-
-{table}
-
-One decision can cover every mention of a person in the case, and one confirmation can cover up to
-50 such decisions.
-
-A passage that a relative may read must be chosen by the officer, for each relative separately. Here
-the program chooses all of them through the API, and the table counts each passage once. So the
-table does not count key presses for that step, in which one press can choose several passages, or
-the second reader's check of each page of a relative's copy. "A tenth" means that the relatives get
-every tenth file. In the large case those happen to be short files, with only 4 pages in all.
-
-The counts leave out hiding what Lockgate missed, and keeping what it wrongly suggested. Nobody has
-timed a real person, so the counts cannot be turned into hours.
-"""
 
 
 @dataclass
@@ -170,7 +142,7 @@ def format_cases(lot: dict[str, int], notes: dict[str, int], files: int) -> str:
 
 
 def main() -> int:
-    """Plays what the folder lacks, and writes the section."""
+    """Plays what the folder lacks, and writes the figures."""
     if not CHROMIUM:
         sys.exit("Decisions and questions cannot be counted: Chromium is not installed.")
     with tempfile.TemporaryDirectory() as fresh, sync_playwright() as playwright:
@@ -181,15 +153,9 @@ def main() -> int:
         )
         lot = list_counts(CaseCounts("lot", folder, browser))
         notes = list_counts(CaseCounts("notes", folder, browser))
-    files = len(make_notes()[1])
-    text = _TEXT.format(
-        table=format_cases(lot, notes, files),
-        pages=LOT_PAGES,
-        notes=files,
-        commit=name_commit(),
-        machine=describe_machine(),
-    )
-    write_section(PAGE, text)
+    lines = format_cases(lot, notes, files=len(make_notes()[1]))
+    print(lines)
+    write_figures("case_counts", describe_run("case_counts"), lines)
     return 0
 
 

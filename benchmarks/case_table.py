@@ -1,6 +1,6 @@
 """Times the table and the board of a whole case that is read, with nothing decided yet.
 
-python -m benchmarks.case_table [--quick] [--text] [--data FOLDER] [--out FILE]
+python -m benchmarks.case_table [--quick] [--text] [--data FOLDER]
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Any
 
 from benchmarks.case.measure import make_case, read_case, serve_folder, wait_until_idle
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PROJECT, describe_machine, name_commit
 from benchmarks.speed.cost import spent
 from benchmarks.speed.report import Row, table
 from services.commands.demo.command import players
@@ -106,12 +106,11 @@ def measure_table(officer: Player) -> dict[str, object]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the section."""
+    """Measure, and print the figures with their method."""
     parser = argparse.ArgumentParser(description="The table and the board of a whole case.")
     parser.add_argument("--quick", action="store_true", help="200 pages in place of 2,000")
     parser.add_argument("--text", action="store_true", help="send each file's words as plain text")
     parser.add_argument("--data", type=Path, help="a folder that keeps the case once it is read")
-    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
     text = options.text or not shutil.which("tesseract")
     with tempfile.TemporaryDirectory(prefix="lockgate-case-") as folder:
@@ -121,10 +120,9 @@ def main() -> int:
         with serve_folder(PROJECT, shutil.copytree(read, Path(folder, "copy"))) as settings:
             wait_until_idle()
             found = measure_table(players(settings)["redaction-officer"])
-    print(found["table"])
     command = "python -m benchmarks.case_table" + " --quick" * options.quick + " --text" * text
     run = {"command": command, "commit": name_commit(), "machine": describe_machine()}
-    write_section(options.out, _TEXT.format(**found, **run, runs=_RUNS, sent=_AS_TEXT * text))
+    print(_TEXT.format(**found, **run, runs=_RUNS, sent=_AS_TEXT * text))
     return 0
 
 

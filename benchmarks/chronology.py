@@ -1,6 +1,6 @@
-"""Merging chronologies, and opening the result, for docs/benchmarks.md.
+"""Merging chronologies, and opening the result.
 
-python -m benchmarks.chronology [--quick] [--out FILE]
+python -m benchmarks.chronology [--quick]
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from itertools import cycle
 from multiprocessing import get_context
 from pathlib import Path
 
-from benchmarks.page import PAGE, describe_run, write_section
+from benchmarks.page import describe_run
 from benchmarks.speed.report import Row, table
 from services.commands.demo.stories import cast, client
 from services.commands.demo.stories.client import Player, wait_for
@@ -163,21 +163,19 @@ def _view_rows(folder: Path, rows: int) -> list[Row]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the page."""
+    """Measure, and print the figures with their method."""
     parser = argparse.ArgumentParser(description="The chronology's speed and memory.")
     parser.add_argument("--quick", action="store_true", help="200 rows a file in place of 2,000")
-    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
     rows = 200 if options.quick else 2000
     client.PATIENCE = 1800.0
     with tempfile.TemporaryDirectory() as folder:
         lines = table([*_merge_rows(rows), *_view_rows(Path(folder), rows)])
-    print(lines)
     text = _TEXT.format(
-        run=describe_run(quick=options.quick),
+        run=describe_run("chronology", quick=options.quick),
         load=os.getloadavg()[0], table=lines, runs=_RUNS, rows=rows,
     )  # fmt: skip
-    write_section(options.out, text)
+    print(text)
     return 0
 
 

@@ -1,4 +1,4 @@
-"""Counts the clicks and keystrokes of three tasks in a browser, for docs/benchmarks.md.
+"""Counts the clicks and keystrokes of three tasks in a browser.
 
 python -m benchmarks.clicks
 

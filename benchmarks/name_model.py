@@ -12,27 +12,16 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from benchmarks.page import PAGE, describe_machine, name_commit, write_section
+from benchmarks.page import PAGE, describe_run, write_figures
 from benchmarks.speed.cost import cost_of, list_descendants
-from benchmarks.speed.report import Row, table
+from benchmarks.speed.report import Row, format_cells, table
 from benchmarks.uk_cases.written import written_cases
 from services.hosting.name_model import open_name_model
 from services.redaction.ner.scoring import Scorer
 from shared.settings import load_settings
 
 _PAGE = 500  # words
-_TEXT = """\
-## The name model
-
-Measured by `python -m benchmarks.name_model` on commit {commit}: {machine}.
-
-{words:,} words of the model-written case notes, one document from each case in turn, go through
-one process of the model. The CPU seconds are those of that process and its caller together. Where
-another section says that it does not use the model, allow about 500 words for each page, and add
-their cost.
-
-{table}
-"""
+_AGAIN = "the same words again"
 
 
 def open_model(*, wanted: bool = True) -> Scorer | None:
@@ -66,14 +55,14 @@ def measure_model(model: Scorer, texts: Sequence[str]) -> list[Row]:
     peak = max(map(int, re.findall(r"VmHWM:\s+(\d+)", statuses))) * 1024
     return [
         Row(f"{_PAGE} words", f"{first:.2f} s", "", ""),
-        Row("the same words again", f"{again:.2f} s", "", ""),
+        Row(_AGAIN, f"{again:.2f} s", "", ""),
         Row("starting a process", f"{start:.2f} s", "", ""),
         Row("peak memory of a process", f"{peak / 1e6:.0f} MB", "", ""),
     ]
 
 
 def main() -> int:
-    """Measures and prints the table; writes the section unless texts are given."""
+    """Measures and prints the table; writes the figures unless texts are given."""
     parser = argparse.ArgumentParser(description="The name model's time and memory.")
     parser.add_argument("files", nargs="*", type=Path, help="other texts; writes no page")
     parser.add_argument("--quick", action="store_true", help="5 pages instead of 20")
@@ -83,12 +72,13 @@ def main() -> int:
     texts = texts or choose_texts(5 if options.quick else 20)
     model = open_model()
     assert model is not None
-    lines = table(measure_model(model, texts))
-    print(lines)
+    rows = measure_model(model, texts)
+    print(table(rows))
     if not options.files:
-        about = {"commit": name_commit(), "machine": describe_machine()}
-        words = sum(len(one.split()) for one in texts)
-        write_section(options.out, _TEXT.format(**about, words=words, table=lines))
+        words = sum(len(text.split()) for text in texts)
+        run = f"{describe_run('name_model', quick=options.quick)} It read {words:,} words."
+        cells = [(row.what, row.own) for row in rows if row.what != _AGAIN]
+        write_figures("name_model", run, format_cells([("what", "cost"), *cells]), page=options.out)
     return 0
 
 

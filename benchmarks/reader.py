@@ -1,6 +1,6 @@
-"""The reader on a large bundle, for docs/benchmarks.md.
+"""The reader on a large bundle.
 
-python -m benchmarks.reader [--quick] [--out FILE]
+python -m benchmarks.reader [--quick]
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from typing import Any
 
 import requests
 
-from benchmarks.page import PAGE, describe_run, write_section
+from benchmarks.page import describe_run
 from benchmarks.speed import material
 from benchmarks.speed.report import Row, table
 from benchmarks.vault.stores import room_with
@@ -153,19 +153,17 @@ def measure(folder: Path, pages: int) -> list[Row]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the page."""
+    """Measure, and print the figures with their method."""
     parser = argparse.ArgumentParser(description="The reader's speed and memory.")
     parser.add_argument("--quick", action="store_true", help="200 pages in place of 2,000")
-    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         lines = table(measure(Path(folder), 200 if options.quick else 2000))
-    print(lines)
     text = _TEXT.format(
-        run=describe_run(quick=options.quick),
+        run=describe_run("reader", quick=options.quick),
         load=os.getloadavg()[0], table=lines, runs=_RUNS,
     )  # fmt: skip
-    write_section(options.out, text)
+    print(text)
     return 0
 
 

@@ -211,7 +211,12 @@ def main() -> int:
         beside = f"{_FEW} notes: {small_cost:.3f} s"
         rows.append(Row(what, f"{large_cost:.3f} s", beside, f"{ratios[-1]:.2f}"))
     heads = (f"among {many} notes", "copies closed", "its request", "slowest save in another case")
-    print(describe_run(quick=is_quick), table(rows), format_cells([heads, *waits]), sep="\n\n")
+    print(
+        describe_run("register_changes", quick=is_quick),
+        table(rows),
+        format_cells([heads, *waits]),
+        sep="\n\n",
+    )
     if max(ratios) > _MOST_RATIO:
         print(f"Adding a person must cost at most {_MOST_RATIO} times as much in the large case.")
         return 1

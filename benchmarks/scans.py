@@ -1,6 +1,10 @@
 """What a scanned page costs in the service, beside the last release, and a long scan's memory.
 
 python -m benchmarks.scans [--long | --changed] [--out FILE]
+
+With --long, memory is the proportional set sizes of all the service's processes each second, and
+the whole size of their anonymous files. With --changed, five recipients have a scan, the officer
+opens it again and draws one box, and the second reader approves it again. Neither writes the page.
 """
 
 from __future__ import annotations
@@ -12,45 +16,12 @@ import tempfile
 from pathlib import Path
 
 from benchmarks.case.measure import measure_change, measure_scan
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PAGE, PROJECT, describe_run, write_figures
 from benchmarks.speed import release
 from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import Row, table
 
 _PAGES, _CHANGED, _LONG = 10, 100, 300
-_RUN = "Measured by `python -m benchmarks.scans{option}` on commit {commit}: {machine}."
-_TEXT = """\
-## Scans
-
-{run}
-
-A clean scan of {pages} full pages at 200 dpi goes through one `lockgate run`, with tesseract
-and without the name model. It is approved for one recipient and then for four more. Figures are CPU
-seconds a page, of all the service's processes and the requests that people make, in one run of
-each version. A scan of one page goes first, so that starting up is not counted.
-
-{table}
-"""
-_LONG_TEXT = """\
-## A long scan
-
-{run}
-
-The same with {pages} pages. Memory is the proportional set sizes of all the service's processes
-each second, and the whole size of their anonymous files.
-
-{table}
-"""
-_CHANGED_TEXT = """\
-## A changed decision
-
-{run}
-
-Five recipients have a scan of {pages} pages. The officer opens it again and draws one box, and the
-second reader approves it again.
-
-{table}
-"""
 _STEPS = (
     ("read, decided and submitted", "read"),
     ("the first recipient", "first"),
@@ -96,27 +67,24 @@ def measure_changed_scan() -> list[Row]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the section."""
+    """Measures, prints the table and writes the figures."""
     parser = argparse.ArgumentParser(description="A scan through the service.")
     other = parser.add_mutually_exclusive_group()
     other.add_argument("--long", action="store_true", help=f"the memory of {_LONG} pages")
     other.add_argument("--changed", action="store_true", help=f"one more box on {_CHANGED} pages")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
+    if options.long or options.changed:
+        print(table(measure_long_scan() if options.long else measure_changed_scan()))
+        return 0
     lacks = release.lacks(COMMIT) or ("" if shutil.which("tesseract") else "tesseract is missing")
-    option = " --long" * options.long + " --changed" * options.changed
-    if lacks and not option:
+    if lacks:
         print(f"Scans are not measured, because {lacks}.", file=sys.stderr)
         return 0
-    measure, text, pages = {
-        "": (compare_with_release, _TEXT, _PAGES),
-        " --long": (measure_long_scan, _LONG_TEXT, _LONG),
-        " --changed": (measure_changed_scan, _CHANGED_TEXT, _CHANGED),
-    }[option]
-    run = _RUN.format(option=option, commit=name_commit(), machine=describe_machine())
-    lines = table(measure())
+    run = describe_run("scans")
+    lines = table(compare_with_release())
     print(lines)
-    write_section(options.out, text.format(run=run, pages=pages, table=lines))
+    write_figures("scans", run, lines, page=options.out)
     return 0
 
 

@@ -19,7 +19,7 @@ from statistics import median
 
 from benchmarks.case.measure import measure_sharing
 from benchmarks.case.papers import Family, _type
-from benchmarks.page import PAGE, PROJECT, describe_machine, name_commit, write_section
+from benchmarks.page import PROJECT, describe_run, write_figures
 from benchmarks.speed import release
 from benchmarks.speed.cost import costing
 from benchmarks.speed.release import COMMIT, NAME
@@ -28,25 +28,6 @@ from services.redaction.domain.register.entries import dump_register
 
 _RUNS = 3
 _CHILD_SUBREAPER = 36  # of prctl
-_TEXT = """\
-## Typed PDFs
-
-Measured by `python -m benchmarks.typed_pdfs` on commit {commit}: {machine}.
-
-Four of the case's PDFs, of four pages each, are redacted by one command. The time includes starting
-the program, and is the median of three runs. No program uses a name model here.
-
-Presidio is an open-source library that finds personal data. It is given its British patterns and
-the register's names, and PyMuPDF then edits the original PDF in place. Unlike Lockgate, that pair
-neither rebuilds the file nor checks the result.
-
-{table}
-
-Four such PDFs also go through a running site with the name model, for five recipients. Each figure
-is of one run.
-
-{sharing}
-"""
 
 
 def measure_command(tree: Path, words: Sequence[str]) -> tuple[float, int]:
@@ -76,7 +57,7 @@ def measure_site(family: Family, earlier: Path) -> str:
 
 
 def main() -> None:
-    """Measures, prints the table and writes the section."""
+    """Measures, prints the table and writes the figures."""
     if why := release.lacks(COMMIT):
         print(f"Typed PDFs are not measured, because {why}.", file=sys.stderr)
         return
@@ -104,11 +85,8 @@ def main() -> None:
         cells.append((name, f"{seconds:.1f} s", f"{ratio:.2f}", f"{turns[0][at][1] / 1e3:,.0f} kB"))
     print(table := format_cells(cells))
     if not sys.argv[1:]:
-        print(sharing)
-        text = _TEXT.format(
-            commit=name_commit(), machine=describe_machine(), table=table, sharing=sharing
-        )
-        write_section(PAGE, text)
+        print(f"Through a site with the name model, for five recipients:\n{sharing}")
+        write_figures("typed_pdfs", describe_run("typed_pdfs"), table)
 
 
 if __name__ == "__main__":

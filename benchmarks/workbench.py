@@ -1,6 +1,6 @@
-"""The workbench in a browser, on a long PDF beside a short one, for docs/benchmarks.md.
+"""The workbench in a browser, on a long PDF beside a short one.
 
-python -m benchmarks.workbench [--quick] [--out FILE]
+python -m benchmarks.workbench [--quick]
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page, sync_playwright
 
-from benchmarks.page import PAGE, describe_run, write_section
+from benchmarks.page import describe_run
 from benchmarks.speed import files, material
 from benchmarks.speed.report import Row, table
 from services.commands.demo.command import wait_until_up
@@ -240,10 +240,9 @@ def _row(what: str, long: float, short: float) -> Row:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the page."""
+    """Measure, and print the figures with their method."""
     parser = argparse.ArgumentParser(description="The workbench's speed and memory.")
     parser.add_argument("--quick", action="store_true", help="a tenth of the pages")
-    parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
     options = parser.parse_args()
     rows = []
     for run, size in ((measure, 300), (measure_secrets, 100)):
@@ -254,12 +253,11 @@ def main() -> int:
             finally:
                 lockgate.stop()
     lines = table(rows)
-    print(lines)
     text = _TEXT.format(
-        run=describe_run(quick=options.quick),
+        run=describe_run("workbench", quick=options.quick),
         load=os.getloadavg()[0], table=lines, decisions=_DECISIONS, drawn=_PAGES_DRAWN,
     )  # fmt: skip
-    write_section(options.out, text)
+    print(text)
     return 0
 
 

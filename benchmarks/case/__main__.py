@@ -1,4 +1,4 @@
-"""Plays the case on this source and on the last release, and writes its section of the page.
+"""Plays the case on this source and on the last release, and writes its figures to the page.
 
 python -m benchmarks.case [--quick] [--figures FILE] [--out FILE]
 """
@@ -16,33 +16,13 @@ from pathlib import Path
 from benchmarks.case.floor import measure_floor
 from benchmarks.case.measure import WAIT, make_case, measure_case
 from benchmarks.case.papers import LOT_PAGES
-from benchmarks.page import PAGE, PROJECT, describe_run, write_section
+from benchmarks.page import PAGE, PROJECT, describe_run, write_figures
 from benchmarks.speed import release
 from benchmarks.speed.release import COMMIT, NAME
 from benchmarks.speed.report import Row, table
 
 _LOTS = 10
 _SLOWEST_SHOWN = 3
-_TEXT = """\
-## A whole case
-
-{run}
-
-Eight agencies send {pages:,} made-up pages in {files} files: typed PDFs with a logo and a ruled
-table on each page, Word files, chains of emails and spreadsheets. A tenth of the pages are scans,
-and a quarter of those are faxes. A quarter of the pages repeat others.
-
-One `lockgate run`, with both text recognition engines and the name model, takes them from upload to
-five recipients' downloads. A program plays the people without pausing, so the times are the
-machine's alone. It accepts every suggestion, mends any document that the verifier sends back, and
-approves every document for all five recipients.
-
-{table}
-
-Each figure is of one run. CPU and memory are of all the service's processes. The *floor* is the
-least that this case could cost. It runs only the two text recognition engines (PP-OCR and
-tesseract), the PDF library (pdfium) and the name model, once on each distinct page or passage.
-"""
 _TENTH = "a tenth of the case"
 
 Figures = dict[str, float]
@@ -76,7 +56,7 @@ def describe_large(own: Figures, tenth: Figures) -> str:
     """The paragraph and the table of the case at ten times the size."""
     peak = Row("peak memory", f"{own['peak'] / 1e6:,.0f} MB", "", "")
     rows = table([*list_ratios(own, _TENTH, tenth), peak, *list_slowest_requests(own, tenth)])
-    return f"\nThe same with {_LOTS * LOT_PAGES:,} pages, and its slowest requests:\n\n{rows}\n"
+    return f"The same with {_LOTS * LOT_PAGES:,} pages, and its slowest requests:\n\n{rows}"
 
 
 def list_slowest_requests(own: Figures, tenth: Figures) -> Iterator[Row]:
@@ -89,7 +69,7 @@ def list_slowest_requests(own: Figures, tenth: Figures) -> Iterator[Row]:
 
 
 def main() -> int:
-    """Measures, prints the table and writes the section."""
+    """Measures, prints the table and writes the figures."""
     parser = argparse.ArgumentParser(description="A whole case through the service.")
     parser.add_argument("--quick", action="store_true", help="without the case of 2,000 pages")
     parser.add_argument("--out", type=Path, default=PAGE, help="the page that is written")
@@ -111,7 +91,7 @@ def main() -> int:
                 kept.write_text(json.dumps(found), encoding="utf-8")
         return dict(found[name])
 
-    run = found.setdefault("run", describe_run(quick=options.quick))
+    run = found.setdefault("run", describe_run("case", quick=options.quick))
     register, papers = make_case(1, faxes=True)
     floor = measure("floor", lambda: measure_floor(papers))
     own = measure("own", lambda: measure_case(PROJECT, register, papers))
@@ -121,12 +101,12 @@ def main() -> int:
             lambda: measure_case(Path(release.unpacked(Path(folder), COMMIT)), register, papers),
         )
     lines = table([*list_costs(own, old), *list_ratios(own, "the floor", floor)])
-    text = _TEXT.format(run=run, pages=LOT_PAGES, files=len(papers), table=lines)
+    paragraphs = [run, lines]
     if not options.quick:
         large = measure("large", lambda: measure_case(PROJECT, *make_case(_LOTS, faxes=True)))
-        text += describe_large(large, own)
-    print(text)
-    write_section(options.out, text)
+        paragraphs.append(describe_large(large, own))
+    print(*paragraphs, sep="\n\n")
+    write_figures("case", *paragraphs, page=options.out)
     return 0
 
 

@@ -1,7 +1,7 @@
-"""``make load``: every scenario on one installation, one table each, and docs/load.md.
+"""``make load``: every scenario on one installation, and a table of their figures.
 
-As each ends, its figures take the place of its old ones on the page, so that a later failure loses
-none of them.
+As each ends, its figures take the place of its old ones in docs/load.json and on the page of
+measurements, so that a later failure loses none of them.
 """
 
 from __future__ import annotations
@@ -11,19 +11,16 @@ import json
 import sys
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from pathlib import Path
 from typing import Any
 
 from benchmarks.case.measure import make_case
 from benchmarks.load import backlog, board, cost, dashboard, growth, soak, uploads
 from benchmarks.load.estate import Estate, estate
 from benchmarks.load.people import browsers, give_cases, keep_signed_in
-from benchmarks.load.report import COMMIT, OBJECTS, page
-from benchmarks.page import name_commit
+from benchmarks.load.report import COMMIT, OBJECTS, tabulate
+from benchmarks.page import PROJECT, describe_machine, name_commit, write_figures
 
-PROJECT = Path(__file__).resolve().parents[2]
-PAGE = PROJECT / "docs" / "load.md"
-FIGURES = PAGE.with_suffix(".json")
+FIGURES = PROJECT / "docs" / "load.json"
 
 _QUICK = {
     "files": 100,
@@ -76,15 +73,15 @@ def main() -> int:
             print(name, figures, file=sys.stderr, flush=True)
             found[name] = figures
             if not given.quick:
-                _write_figures(found)
-    print(page(found))
+                _keep_figures(found)
+    print(tabulate(found))
     return int(any(one.get("failed") or one.get("lost") for one in found.values()))
 
 
-def _write_figures(found: Found) -> None:
+def _keep_figures(found: Found) -> None:
     every = (json.loads(FIGURES.read_text()) if FIGURES.exists() else {}) | found
     FIGURES.write_text(json.dumps(every, indent=1) + "\n")
-    PAGE.write_text(page(every))
+    write_figures("load", f"Measured by `make load`: {describe_machine()}.", tabulate(every))
 
 
 def _play(

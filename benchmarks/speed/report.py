@@ -1,4 +1,4 @@
-"""The table of a run, and the page that keeps it."""
+"""The table of a run, and the part of it that the page keeps."""
 
 from __future__ import annotations
 
@@ -17,36 +17,11 @@ Results = dict[str, dict[str, Any]]
 _HEADS = ("what", "Lockgate", "compared with", "ratio")
 _MIB = 1 << 20
 _LIBRARIES = ("presidio-analyzer", "spacy", "pypdfium2", "typst", "pyahocorasick")
-
-_PAGE = """\
-## Redaction
-
-{run}
-Libraries: {libraries}.
-
-The rows for detection give speeds, as medians by CPU time on one core, child processes included.
-The rows for the UK case files give shares, in which 1.0000 means all.
-The inputs come from `benchmarks/speed/material.py` and `benchmarks/uk_cases`.
-
-{table}
-
-Neither program uses a name model here. Presidio is an open-source library that finds personal data,
-and *Presidio uk* is its six British and seven general recognisers. Lockgate runs all its rules, and
-*entries* are the people, places and numbers on the case's register.
-
-The [UK case files](../benchmarks/uk_cases/README.md) are model-written and model-labelled. The
-rules were tuned on their *open half*. The *held-out half* was kept apart, so it is the fairer test.
-*Register values* are the names and details on the register. *Other direct identifiers* are names,
-addresses and numbers that are not on it, so that row shows how many unknown names are missed.
-*Quasi-identifiers* identify somebody only in combination, as a date or a town does. *Must-keep
-phrases* are harmless words that should stay readable.
+_NOTES = f"""
 The rows of editions run without OCR unless they name it.
-
-Rows beside {release} (commit {commit}) use tesseract and 16 entries. A further letter is the mean
+Rows beside {RELEASE} (commit {COMMIT}) use tesseract and 16 entries. A further letter is the mean
 of the PDFs after the first, from bytes to certificate. Bare tesseract reads the scan at 200 dpi.
 The workbook has six columns; its memory is the largest process's peak.
-
-{rest}
 """
 
 
@@ -241,16 +216,25 @@ def _memory(results: Results) -> Iterator[Row]:
             yield Row(f"{what}, {pages}", own)
 
 
-def page(results: Results, *, quick: bool) -> str:
-    """Its section of docs/benchmarks.md."""
-    return _PAGE.format(
-        run=describe_run(quick=quick),
-        release=RELEASE,
-        commit=COMMIT,
-        libraries=libraries(),
-        table="\n\n".join([table(rows(results)), *not_measured(results)]),
-        rest="\n".join(_shares(_given(results))).rstrip(),
-    )
+def describe_quality(results: Results, *, quick: bool) -> list[str]:
+    """Return the page's paragraphs on how many identifiers the rules find."""
+    return [describe_run("bench", quick=quick), table(list(_quality(_given(results))))]
+
+
+def describe_speed(results: Results, *, quick: bool) -> list[str]:
+    """Return the page's paragraphs on how fast the rules are, beside Presidio's British ones."""
+    shown = [
+        row
+        for row in rows(results)
+        if row.what.startswith("detection") and "Presidio default" not in row.other
+    ]
+    return [f"{describe_run('bench', quick=quick)} Libraries: {libraries()}.", table(shown)]
+
+
+def describe_everything(results: Results) -> str:
+    """Return all that a run measured, for the terminal."""
+    lines = [table(rows(results)), _NOTES, *not_measured(results), *_shares(_given(results))]
+    return "\n".join(lines)
 
 
 def _shares(results: Results) -> Iterator[str]:

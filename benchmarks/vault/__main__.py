@@ -1,4 +1,4 @@
-"""Measures the vault, prints the table and writes its section of docs/benchmarks.md.
+"""Measures the vault, prints the table and writes its figures to docs/measurements.md.
 
 python -m benchmarks.vault [--quick] [--out FILE] [--only NAME]
 """
@@ -12,9 +12,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from benchmarks.page import PAGE, PROJECT, write_section
+from benchmarks.page import PAGE, PROJECT, write_figures
 from benchmarks.speed.report import table
-from benchmarks.vault.table import MEASURES, Measure, page, rows
+from benchmarks.vault.table import MEASURES, Measure, describe_vault, rows
 
 _SECONDS = 1800
 
@@ -58,7 +58,7 @@ def main() -> int:
     if failed:
         print(f"no page is written: {', '.join(failed)} failed", file=sys.stderr)
     elif not options.only:
-        write_section(options.out, page(results, quick=options.quick))
+        write_figures("vault", *describe_vault(results, quick=options.quick), page=options.out)
     return 1 if failed else 0
 
 

@@ -173,30 +173,19 @@ MEASURES = (
 )
 """Every measure. One more is a function that answers figures, and a line here with its rows."""
 
-_PAGE = """\
-## Vault
-
-{run}
-
-The vault is the part of Lockgate that stores documents, and to *seal* a file is to encrypt it.
-Speeds are for each second of CPU time on one core, child processes included. The exceptions are the
-rows for a folder or an S3 bucket, which use elapsed time and all the cores. Speeds of sealing and
-opening are the best of several runs.
-
-{table}
-
-In the rows "seal a file", the file is read from memory and written to memory, so no disk is
-measured. In the rows for a folder or a bucket, the file is also stored, logged and hashed twice, so
-SHA-256 limits the speed. Over HTTP the client shares the cores, hashes the file and checks the
-receipt.
-"""
-
 
 def rows(results: dict[str, Figures]) -> list[Row]:
     """Every line that the results allow."""
     return [row for one in MEASURES if one.name in results for row in one.rows(results[one.name])]
 
 
-def page(results: dict[str, Figures], *, quick: bool) -> str:
-    """The vault's section of docs/benchmarks.md."""
-    return _PAGE.format(run=describe_run(quick=quick), table=table(rows(results)))
+def describe_vault(results: dict[str, Figures], *, quick: bool) -> list[str]:
+    """Return the page's paragraphs, with the rows that help to size an installation."""
+    shown = [row for row in rows(results) if _is_on_the_page(row)]
+    return [describe_run("vault", quick=quick), table(shown)]
+
+
+def _is_on_the_page(row: Row) -> bool:
+    if row.what == "seal a file":
+        return row.other.startswith(("age", "Tink"))
+    return row.what.endswith(("over HTTP", "hashing all objects"))

@@ -3,7 +3,7 @@
 A test counts an ``Outcome`` and hands it to the ``faults`` fixture: ``faults.row`` fails unless
 nothing was lost, doubled or stuck; ``faults.control`` is for a protection taken away on purpose and
 fails unless that was noticed. ``python -m tests.faults`` (``make faults``) runs every fault wide,
-collects the rows and writes docs/faults.md and docs/faults.json.
+collects the rows and writes docs/faults.json and the totals in docs/measurements.md.
 
     WIDE    whether this is the wide run; else each fault is tried as often as a gate can afford
     SEED    what chance is drawn from

@@ -16,7 +16,7 @@ from docx import Document
 
 from benchmarks import bench
 from benchmarks.case import papers
-from benchmarks.page import name_commit, write_section
+from benchmarks.page import name_commit
 from benchmarks.speed import child, cost, files, jobs, material, release, report
 
 RESULTS = {
@@ -76,21 +76,19 @@ def test_the_table_compares_what_was_measured() -> None:
     assert not [what for what in lines if "prose" in what or "open half" in what]
 
 
-def test_the_page_holds_table_and_shares() -> None:
-    """Everything in one page, without a word of where it was measured."""
-    page = report.page(RESULTS, quick=True)
-    assert "`make bench QUICK=1`" in page
-    assert "| text | 10 | 50% | 25% | 12% | 12% |" in page
-    assert f"on commit {name_commit()}: " in page
-    assert str(Path.cwd()) not in page
-
-
-def test_a_benchmark_replaces_only_its_own_section(tmp_path: Path) -> None:
-    """Whatever the order in which they are written."""
-    page = tmp_path / "page.md"
-    for section in ("## Vault\n\nold\n", "## Reader\n\nkept\n", "## Vault\n\nnew\n"):
-        write_section(page, section)
-    assert page.read_text().endswith("\n\n## Reader\n\nkept\n\n## Vault\n\nnew\n")
+def test_the_page_gets_a_few_rows_and_the_terminal_all() -> None:
+    """The page's rows name their command and commit, and no place where they were measured."""
+    quality = "\n".join(report.describe_quality(RESULTS, quick=True))
+    speed = "\n".join(report.describe_speed(RESULTS, quick=True))
+    assert "must-keep phrases kept" in quality
+    assert "detection, notes, 1,000 entries" in speed
+    for figures in (quality, speed):
+        assert f"`python -m benchmarks.bench --quick` on commit {name_commit()}: " in figures
+        assert "a workbook" not in figures
+        assert str(Path.cwd()) not in figures
+    printed = report.describe_everything(RESULTS)
+    assert "a workbook" in printed
+    assert "| text | 10 | 50% | 25% | 12% | 12% |" in printed
 
 
 def test_a_lot_of_the_case_is_a_tenth_scanned_and_a_quarter_repeated() -> None:
@@ -172,7 +170,7 @@ def test_what_the_machine_lacks_is_said(monkeypatch: pytest.MonkeyPatch, tmp_pat
     assert not failed
     assert not report.rows(results)
     said = "Not measured, because tesseract is not installed: case letter, case letter 0.6.0."
-    assert said in report.page(results, quick=True)
+    assert said in report.describe_everything(results)
 
 
 def test_a_file_is_made_once_and_handed_over(tmp_path: Path) -> None:

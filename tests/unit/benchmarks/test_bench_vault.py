@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from benchmarks.speed import report
 from benchmarks.vault import __main__ as bench
 from benchmarks.vault import table
 from benchmarks.vault.files import files
@@ -60,20 +61,31 @@ def test_peers_that_are_here_give_back_what_they_sealed(tmp_path: Path) -> None:
         assert opened.read_bytes() == plain.read_bytes()
 
 
-def test_a_page_has_a_line_for_each_figure() -> None:
+def test_the_table_has_a_line_for_each_figure() -> None:
     """Ratios are of the figures beside them, and nothing tells where it was measured."""
     found = {
         "footprint": {"bytes": 3.0 * MIB},
         "ranges": {"seconds": 0.001, "size": 2048 * MIB},
         "stored": {"sealed": 50.0 * MIB, "bare put": 100.0 * MIB},
     }
-    page = table.page(found, quick=True)
-    assert "`make bench QUICK=1`" in page
-    assert "3 MiB" in page
-    assert "1.0 ms" in page
-    assert "a sealed file of 2 GiB" in page
-    assert "| 0.50 " in page
-    assert str(Path.cwd()) not in page
+    printed = report.table(table.rows(found))
+    assert "3 MiB" in printed
+    assert "1.0 ms" in printed
+    assert "a sealed file of 2 GiB" in printed
+    assert "| 0.50 " in printed
+    assert str(Path.cwd()) not in printed
+
+
+def test_the_page_gets_only_the_rows_that_size_an_installation() -> None:
+    """An upload's speed is among them, and the memory of one stream is not."""
+    found = {
+        "footprint": {"bytes": 3.0 * MIB},
+        "sent": {"sealed": 50.0 * MIB, "bare put": 100.0 * MIB},
+    }
+    run, shown = table.describe_vault(found, quick=True)
+    assert "`python -m benchmarks.vault --quick`" in run
+    assert "sealed into a folder over HTTP" in shown
+    assert "3 MiB" not in shown
 
 
 def test_a_failing_measure_writes_no_page(

@@ -14,7 +14,7 @@ from benchmarks.load.arrivals import failures, open_loop, poisson
 from benchmarks.load.estate import waiting
 from benchmarks.load.figures import percentile, slope
 from benchmarks.load.people import keep_signed_in
-from benchmarks.load.report import COMMIT, OBJECTS, page
+from benchmarks.load.report import COMMIT, OBJECTS, tabulate
 from shared.observe.metrics import Metrics
 
 
@@ -95,25 +95,33 @@ def test_what_waits_is_read_from_a_workers_figures():
 
 
 def test_the_page_shows_every_scenario():
-    """Totals stand there without their details; memory has a list of its own."""
+    """Totals stand there without their details; only a process that grew is named."""
     level = asdict(slope([(0, 1), (1, 1), (2, 1)], 1))
+    rising = asdict(slope([(second, 5.0 * second + second % 2) for second in range(20)], 1))
     found = {
-        "uploads": {"sent": 12, "lost": 0, "receipt p99": 0.8125, OBJECTS: "SeaweedFS"},
+        "uploads": {
+            "sent": 12,
+            "sent a second": 3.0,
+            "lost": 0,
+            "receipt p50": 0.5,
+            "receipt p99": 0.8125,
+            OBJECTS: "SeaweedFS",
+        },
         "cost": {"CPU seconds": 0.2, "CPU seconds, proxy": 0.1, OBJECTS: "a folder"},
         "soak": {
-            "slopes": {"intake web": level},
-            "lows": {"intake web": [8e7, 7e7, 81e6]},
+            "slopes": {"intake web": level, "redaction work": rising},
+            "lows": {"intake web": [8e7, 7e7, 81e6], "redaction work": [8e7, 85e6, 9e7]},
             "failed": 0,
             OBJECTS: "a folder",
         },
     }
-    written = page({name: one | {COMMIT: "0123abcd"} for name, one in found.items()})
-    assert "`uploads` ran on commit 0123abcd, with files in SeaweedFS." in written
+    written = tabulate({name: figures | {COMMIT: "0123abcd"} for name, figures in found.items()})
     rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in written.splitlines()]
-    assert ["wait for the signed receipt, 99th percentile", "0.81 s"] in rows
-    assert ["CPU time for one file", "0.20 s"] in rows
-    assert "proxy" not in written
-    assert ["intake web", "80.0 MB", "81.0 MB", "no"] in rows
+    cost, uploads, soak = rows[2:]
+    assert cost == ["`cost`", "One file took 0.20 s of CPU.", "", "", "a folder", "0123abcd"]
+    assert "0.81 s (99th percentile)" in uploads[1]
+    assert uploads[2:] == ["", "0", "SeaweedFS", "0123abcd"]
+    assert soak[1] == "`redaction work` grew from 80.0 MB to 90.0 MB. No other process grew."
 
 
 def test_people_open_pages_while_a_scenario_is_prepared():
