@@ -3,7 +3,7 @@
 # Each service has an API and a worker container from one image. Only the proxy publishes ports, on
 # 127.0.0.1 unless told otherwise. Each network below is one allowed flow. `prepare` makes keys,
 # passwords and certificates once, into one volume for each part, mounted read-only where it runs.
-# Settings and images may be set in a file: see docs/guides/containers.md.
+# Settings and images may be set in a file: see docs/runbooks/deployments.md#settings-for-containers.
 name: lockgate
 
 x-hardened: &hardened
@@ -454,7 +454,7 @@ services:
       - clamd-signatures:/var/lib/clamav
       - ./deploy/compose/antivirus/clamd.conf:/etc/clamav/clamd.conf:ro
 
-  openbao:  # must be made ready and opened by people before the rest starts: docs/guides/containers.md
+  openbao:  # must be made ready and opened by people before the rest starts: docs/runbooks/deployments.md#the-root-key-in-openbao
     <<: *hardened
     profiles: [openbao]
     image: ${OPENBAO_IMAGE:-quay.io/openbao/openbao:2.7.3@sha256:ba4b133eb9586630024e71a617e66f37f29cc3534cdd46a6233e098ceded8dc9}

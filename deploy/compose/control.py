@@ -133,7 +133,8 @@ def _refuse_unused_settings() -> None:
     if unused := [name for name, marker in markers.items() if marker not in passed_on]:
         raise SystemExit(
             f"No container would get {', '.join(unused)}. It is misspelt, or has its value from "
-            "elsewhere: see 'Settings' in docs/guides/containers.md. Nothing was changed."
+            "elsewhere: see docs/runbooks/deployments.md#settings-for-containers. "
+            "Nothing was changed."
         )
 
 

@@ -84,7 +84,12 @@ def _text_of(data: bytes) -> str:
 @click.command()
 @_register_option
 @click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL, PUBLIC, FAMILY:<label>.")
-@click.option("--out", type=click.Path(path_type=Path, file_okay=False), required=True)
+@click.option(
+    "--out",
+    type=click.Path(path_type=Path, file_okay=False),
+    required=True,
+    help="The folder that the copies are written to.",
+)
 @click.option("--no-ocr", is_flag=True, help="Do not read pictures of text.")
 @_password_file_option
 @click.option(
@@ -103,7 +108,7 @@ def redact(
     password_file: Path | None = None,
     jobs: int | None = None,
 ) -> None:
-    """Rebuild files without what identifies somebody, and prove it. Takes all that is proposed."""
+    """Make redacted copies of files, and verify them. Every suggestion is accepted."""
     with collector_paused():  # modules and word lists stay to the end, so searching them is waste
         from services.redaction.commands.progress_bar import ProgressBar
         from services.redaction.commands.redact import redact as rebuild
@@ -172,7 +177,9 @@ def _offline(
     if password_file and not any(passwords):
         raise Invalid("password-file-empty", "The password file is empty. Put one on each line.")
     if not landlock.version():
-        click.echo("This kernel has no Landlock: docs/runbooks/sandbox-unavailable.md", err=True)
+        click.echo(
+            "This kernel has no Landlock: docs/runbooks/alerts.md#without-landlock", err=True
+        )
     jobs = jobs or count_cores()
     return Run(
         sandbox=_sandbox(),

@@ -6,7 +6,6 @@ import json
 import re
 import secrets
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
 from minio import Minio
@@ -21,13 +20,13 @@ from services.storage.maintenance.key_jobs import KeyJobs
 from shared.adapters.blobs import s3 as blobs_s3
 from shared.runtime import compose
 from shared.settings import load_settings
+from tests.builders.project import section
 from tests.builders.storage.room import ACTOR, READER, Room, context, sqlite_url
 from tests.server_processes.ceph import Ceph
 from tests.servers import started
 
 pytestmark = pytest.mark.server
 
-GUIDE = Path(__file__).resolve().parents[2] / "docs" / "guides" / "object-store.md"
 PART = context(kind="upload-part")
 OLD = (
     "<NoncurrentVersionExpiration><NoncurrentDays>90</NoncurrentDays></NoncurrentVersionExpiration>"
@@ -276,7 +275,8 @@ def test_a_probe_that_may_not_touch_versions_is_no_fault(bucket, guest):
 @pytest.mark.parametrize(("kind", "said"), [("lockable", ATTENTION), ("COMPLIANCE", OK)])
 def test_the_rights_in_the_guide_are_enough(bucket, guest, kind, said):
     """For every check, and to erase a key with its versions."""
-    rights = re.findall(r"`s3:(\w+)`", GUIDE.read_text(encoding="utf-8").partition("Never")[0])
+    granted = section("runbooks/deployments.md", "Rights").partition("Never")[0]
+    rights = re.findall(r"`s3:(\w+)`", granted)
     made, keys = bucket(kind), bucket("versioned")
     made.rule(UNFINISHED + OLD + MARKERS)
     for one in (made, keys):

@@ -28,7 +28,7 @@ from tests.installations import PROJECT, Apart
 from tests.server_processes.rabbitmq import RabbitMQ
 from tests.servers import started
 
-PAGE = "broker-lost.md"
+PAGE, SECTION = "alerts.md", "RabbitMQ is down"
 WORDS = {name: f"the password of {name}" for name in (*SERVICES, OPERATOR)}
 
 pytestmark = [
@@ -127,7 +127,7 @@ def test_a_lost_broker_is_mended_by_its_page(
     node.wipe()
     node.start()
 
-    looking, mending, over = (commands(block) for block in blocks(PAGE, "console"))
+    looking, mending, over = (commands(block) for block in blocks(PAGE, "console", SECTION))
     code, said = typed(looking[0], installation, node, tmp_path)
     assert code != 0
     assert "bus-unknown-user" in said, said

@@ -1,8 +1,9 @@
 """Each runbook followed literally: its commands, in its order, on an installation made for it.
 
-Blocks of `sh` are run as they stand, in one shell a page, and each command must end well. Blocks of
-`console` need a machine of their own and are only read. What brings a person to the page is arranged
-before (`ARRANGED`), and what must hold afterwards is asked for (`OVER`).
+Blocks of `sh` are run as they stand, in one shell a runbook, and each command must end well. A runbook
+is a page, or one fault's section of the page of alerts. Blocks of `console` need a machine of their
+own and are only read. What brings a person to the runbook is arranged before (`ARRANGED`), and what
+must hold afterwards is asked for.
 
 LOCKGATE_TEST_RUNBOOKS=all follows every page (`make runbooks`); otherwise only a few.
 """
@@ -28,12 +29,12 @@ from shared.contracts.events import QUEUES
 from shared.ports.bus import Message, Outcome, Received, Verdict
 from shared.runtime.compose import open_bus, open_keys
 from shared.settings import Settings
-from tests.builders.project import resolve_command
+from tests.builders.project import resolve_command, section_at
 from tests.builders.runbooks import EVERY, PAGES, blocks
 from tests.environment import clear_settings
 from tests.installations import PROJECT, Lockgate, fresh_settings
 
-IN_THE_GATE = {"dead-letters.md"}
+IN_THE_GATE = {"Dead letters"}
 _PATIENCE = 300
 
 
@@ -59,15 +60,23 @@ class Place:
         }
 
 
-def pages() -> list[str]:
-    """Every page that has commands to be followed."""
-    return sorted(path.name for path in PAGES.glob("*.md") if blocks(path.name))
+def list_runbooks() -> dict[str, list[str]]:
+    """The blocks of each runbook that has any, by the name of its page or its fault's heading."""
+    # The blocks of the other deployments need Docker or a machine that has no site yet.
+    pages = {path.name for path in PAGES.glob("*.md")} - {"alerts.md", "deployments.md"}
+    faults = re.findall(r"(?m)^## (.+)", (PAGES / "alerts.md").read_text(encoding="utf-8"))
+    runbooks = {page: blocks(page) for page in sorted(pages)}
+    runbooks |= {fault: blocks("alerts.md", heading=fault) for fault in faults}
+    return {name: commands for name, commands in runbooks.items() if commands}
 
 
-def follow(page: str, place: Place) -> str:
-    """Run a page's blocks in one shell; every command must end well. Answers what was said."""
+RUNBOOKS = list_runbooks()
+
+
+def follow(runbook: str, place: Place) -> str:
+    """Run a runbook's blocks in one shell; every command must end well. Answers what was said."""
     # On the restore's page, the checks stand before the restore by hand that they follow.
-    in_order = reversed(blocks(page)) if page == "restore.md" else blocks(page)
+    in_order = reversed(RUNBOOKS[runbook]) if runbook == "restore.md" else RUNBOOKS[runbook]
     script = "\n".join(["set -euo pipefail", *in_order])
     script = resolve_command(script)
     done = subprocess.run(
@@ -75,7 +84,7 @@ def follow(page: str, place: Place) -> str:
         check=False, timeout=_PATIENCE,
     )  # fmt: skip
     assert done.returncode == 0, (
-        f"{page} ended with {done.returncode}\n{done.stdout}\n{done.stderr}"
+        f"{runbook} ended with {done.returncode}\n{done.stdout}\n{done.stderr}"
     )
     return done.stdout
 
@@ -175,10 +184,10 @@ def unchanged(place: Place) -> Place:
 
 
 ARRANGED: dict[str, Callable[[Place], Place]] = {
-    "dead-letters.md": a_dead_letter,
-    "disk-full.md": old_logs,
+    "Dead letters": a_dead_letter,
+    "The disk is full": old_logs,
     "restore.md": a_lost_machine,
-    "sandbox-unavailable.md": a_dead_letter,
+    "The sandbox is unavailable": a_dead_letter,
 }
 
 
@@ -207,34 +216,39 @@ def test_every_command_is_written_as_bash_reads_it() -> None:
     assert found > 25
 
 
-def test_every_page_says_what_a_person_asks() -> None:
+def test_every_runbook_that_is_arranged_for_is_followed() -> None:
+    """A heading that is reworded would otherwise leave its commands untried, or tried on nothing."""
+    assert {*ARRANGED, *IN_THE_GATE, "install.md", "keys.md"} <= RUNBOOKS.keys()
+
+
+def test_every_section_says_what_a_person_asks() -> None:
     """How one notices, what is safe, and when it is over, in each that an alert leads to."""
     alerts = (PROJECT / "deploy/observability/prometheus/alerts.yml").read_text(encoding="utf-8")
-    led_to = set(re.findall(r"runbook: docs/runbooks/(\S+)", alerts))
+    led_to = set(re.findall(r"runbook: (docs/runbooks/\S+)", alerts))
     assert len(led_to) > 10
     for name in led_to:
-        text = (PAGES / name).read_text(encoding="utf-8").lower()
+        text = section_at(name).lower()
         for wanted in ("how you notice", "what is safe"):
             assert f"**{wanted}" in text, f"{name}: {wanted}"
         assert "is over** when" in text or "is it over?" in text, name
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("page", [name for name in pages() if EVERY or name in IN_THE_GATE])
+@pytest.mark.parametrize("runbook", [name for name in RUNBOOKS if EVERY or name in IN_THE_GATE])
 @pytest.mark.long
-def test_a_runbook_can_be_followed(page: str, place: Place) -> None:
+def test_a_runbook_can_be_followed(runbook: str, place: Place) -> None:
     """Every command ends well, in the order of the page, and leaves what it promises."""
-    made = ARRANGED.get(page, unchanged)(place)
+    made = ARRANGED.get(runbook, unchanged)(place)
     before = root_id(made)
-    said = follow(page, made)
+    said = follow(runbook, made)
     assert dead(made) == 0
-    if page == "install.md":
+    if runbook == "install.md":
         assert "broken" not in said
-    elif page == "key-rotation.md":
+    elif runbook == "keys.md":
         assert root_id(made) != before
     else:
         assert cases(made) == 1
-    if page == "disk-full.md":
+    if runbook == "The disk is full":
         assert not made.settings.under_data("logs", "lockgate.log.1").exists()
 
 

@@ -47,7 +47,7 @@ ANSWERS = (
 )
 SET_UP = typed("runbooks/install.md", "2.")
 UPGRADE = typed("runbooks/upgrade.md", "On one machine")
-UPGRADE_0_5_0 = typed("runbooks/upgrade.md", "From 0.5.0")
+UPGRADE_0_5_0 = typed("../CHANGELOG.md", "From 0.5.0")
 GO_BACK = typed("runbooks/upgrade.md", "Going back")
 RESTORE = typed("runbooks/restore.md", "On one machine")
 MOUNT_SHARE = typed("runbooks/install.md", "The keyring's mirror")

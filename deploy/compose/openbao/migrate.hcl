@@ -1,5 +1,5 @@
 # Copies the data of OpenBao 2.5, still sealed, into the storage of openbao.hcl: see 'Upgrade' in
-# docs/guides/containers.md. OpenBao 2.7 is the last version that can read the old format.
+# CHANGELOG.md#upgrading. OpenBao 2.7 is the last version that can read the old format.
 storage_source "file" {
   path = "/old"
 }

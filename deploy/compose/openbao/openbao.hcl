@@ -1,5 +1,5 @@
 # The key server on a network that only storage is on. It must be made ready and opened by people:
-# see docs/guides/containers.md.
+# see docs/runbooks/deployments.md#the-root-key-in-openbao.
 storage "pebbledb" {
   path = "/openbao/file/pebbledb"
 }

@@ -10,7 +10,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A statutory clock is overdue and no reason is given."
-          runbook: docs/runbooks/clock-at-risk.md
+          runbook: docs/runbooks/alerts.md#a-statutory-deadline-is-near
       - alert: LockgateClockDue
         expr: >-
           max by (code) (lockgate_clocks{code!~"C4|C7|C9|C16",state=~"one-day|due"}) > 0
@@ -18,7 +18,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A statutory clock ends today or on the next working day."
-          runbook: docs/runbooks/clock-at-risk.md
+          runbook: docs/runbooks/alerts.md#a-statutory-deadline-is-near
       - alert: LockgateSignedPackLate
         expr: >-
           max(lockgate_signed_packs_late) > 0
@@ -26,7 +26,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Every partner has signed a pack, and it has not gone to the Panel."
-          runbook: docs/runbooks/pack-late.md
+          runbook: docs/runbooks/alerts.md#a-signed-pack-has-not-left
       - alert: LockgateSearchLate
         expr: >-
           max(lockgate_searches_late) > 0
@@ -34,7 +34,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A case has not been searched for its new register, so its copies wait."
-          runbook: docs/runbooks/search-late.md
+          runbook: docs/runbooks/alerts.md#a-case-is-still-being-searched
       - alert: LockgateDeliveryParked
         expr: >-
           max by (kind) (lockgate_deliveries{state="parked"}) > 0
@@ -42,7 +42,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "An email or a pack was given up and waits for a person."
-          runbook: docs/runbooks/delivery-parked.md
+          runbook: docs/runbooks/alerts.md#a-delivery-is-parked
       - alert: LockgateDeadLetters
         expr: >-
           max by (queue) (lockgate_dead_letters) > 0
@@ -50,7 +50,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A message between services was given up and waits for a person."
-          runbook: docs/runbooks/dead-letters.md
+          runbook: docs/runbooks/alerts.md#dead-letters
       - alert: LockgateUploadsWait
         expr: >-
           max(lockgate_uploads{state="waiting"}) > 0
@@ -58,7 +58,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Uploads wait for the antivirus check."
-          runbook: docs/runbooks/antivirus-down.md
+          runbook: docs/runbooks/alerts.md#the-antivirus-is-down
   - name: lockgate-integrity
     rules:
       - alert: LockgateIntegrity
@@ -68,7 +68,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Something read was not what was written."
-          runbook: docs/runbooks/fsck-findings.md
+          runbook: docs/runbooks/alerts.md#fsck-reports-a-problem
       - alert: LockgateStoreFaults
         expr: >-
           max by (reason) (lockgate_scrub_findings{reason!="orphan"}) > 0
@@ -76,7 +76,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The background check found stored objects that are lost or altered."
-          runbook: docs/runbooks/fsck-findings.md
+          runbook: docs/runbooks/alerts.md#fsck-reports-a-problem
       - alert: LockgateLogNotPublished
         expr: >-
           max(lockgate_log_entries) > max(lockgate_log_published_entries) and max(lockgate_log_checkpoint_age_seconds) > 300
@@ -84,7 +84,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The public log has been behind the log for ten minutes."
-          runbook: docs/runbooks/log-verification-fails.md
+          runbook: docs/runbooks/alerts.md#the-log-does-not-verify
       - alert: LockgateWitness
         expr: >-
           max by (state) (lockgate_log_witnesses{state=~"refused|unusable|ahead|differs"}) > 0
@@ -92,7 +92,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A witness does not go on from the log that it knows."
-          runbook: docs/runbooks/log-verification-fails.md
+          runbook: docs/runbooks/alerts.md#the-log-does-not-verify
       - alert: LockgateKeyringCopyAway
         expr: >-
           max(lockgate_keyring_copies{state="away"}) > 0
@@ -100,7 +100,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A copy of the keyring does not answer: no new case can be opened, although deadlines run, and no destruction is certified."
-          runbook: docs/runbooks/key-rotation.md
+          runbook: docs/runbooks/alerts.md#a-copy-of-the-keyring-does-not-answer
       - alert: LockgateSandbox
         expr: >-
           sum by (program) (increase(lockgate_sandbox_runs_total{reason="sandbox-unavailable"}[15m])) > 0
@@ -108,7 +108,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Files are not read because they could not be isolated."
-          runbook: docs/runbooks/sandbox-unavailable.md
+          runbook: docs/runbooks/alerts.md#the-sandbox-is-unavailable
   - name: lockgate-running
     rules:
       - alert: LockgateDown
@@ -118,7 +118,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A process does not answer."
-          runbook: docs/runbooks/does-not-start.md
+          runbook: docs/runbooks/alerts.md#lockgate-does-not-start
       - alert: LockgateLoopWaits
         expr: >-
           max by (service) (lockgate_loops{state="waiting"}) > 0
@@ -126,7 +126,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A loop of a worker died and does not come back."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateRestarts
         expr: >-
           sum by (service, job, reason) (increase(lockgate_restarts_total[15m])) > 3
@@ -134,7 +134,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A loop of a worker keeps dying."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateTimerFails
         expr: >-
           sum by (service, job, reason) (increase(lockgate_ticks_total{reason!="done"}[15m])) > 3
@@ -142,7 +142,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A timer keeps failing."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateErrors
         expr: >-
           sum by (service) (rate(lockgate_http_requests_total{status=~"5.."}[5m])) / sum by (service) (rate(lockgate_http_requests_total[5m])) > 0.02
@@ -150,7 +150,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "More than two of a hundred requests fail."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateSlow
         expr: >-
           histogram_quantile(0.95, sum by (service, le) (rate(lockgate_http_seconds_bucket[5m]))) > 1
@@ -158,7 +158,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Answers take longer than a second."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateQueueLong
         expr: >-
           max by (queue) (lockgate_queue_depth) > 1000
@@ -166,7 +166,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Work arrives faster than it is done."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateFiguresFail
         expr: >-
           sum by (service, reason) (increase(lockgate_figures_failed_total[15m])) > 3
@@ -174,7 +174,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Figures cannot be looked up, so other alerts may be blind."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - alert: LockgateMemory
         expr: >-
           process_resident_memory_bytes{job="lockgate"} > 2e9
@@ -182,7 +182,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A process holds more than two gigabytes."
-          runbook: docs/runbooks/slow-or-failing.md
+          runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
   - name: lockgate-servers
     rules:
       - alert: LockgateEventsNotSent
@@ -192,7 +192,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Events are not sent: the broker is away, full or refuses them."
-          runbook: docs/runbooks/broker-lost.md
+          runbook: docs/runbooks/alerts.md#rabbitmq-is-down
       - alert: LockgateBrokerDown
         expr: >-
           up{job="broker"} == 0
@@ -200,7 +200,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The broker does not answer."
-          runbook: docs/runbooks/broker-lost.md
+          runbook: docs/runbooks/alerts.md#rabbitmq-is-down
       - alert: LockgateBrokerAlarm
         expr: >-
           max(rabbitmq_alarms_free_disk_space_watermark) > 0 or max(rabbitmq_alarms_memory_used_watermark) > 0
@@ -208,7 +208,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "The broker takes nothing: it is short of disk or memory."
-          runbook: docs/runbooks/broker-lost.md
+          runbook: docs/runbooks/alerts.md#rabbitmq-is-down
       - alert: LockgateDiskFilling
         expr: >-
           min by (instance) (lockgate_disk_free_bytes{place="data"} / lockgate_disk_size_bytes{place="data"}) < 0.1
@@ -216,7 +216,7 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "Less than a tenth of a data disk is free."
-          runbook: docs/runbooks/disk-full.md
+          runbook: docs/runbooks/alerts.md#the-disk-is-full
       - alert: LockgateLogLinesLost
         expr: >-
           sum by (service) (increase(lockgate_log_lines_lost_total[15m])) > 0
@@ -224,7 +224,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "Log lines had no room."
-          runbook: docs/runbooks/disk-full.md
+          runbook: docs/runbooks/alerts.md#the-disk-is-full
       - alert: LockgateClockWrong
         expr: >-
           max by (instance) (abs(lockgate_time_seconds - timestamp(lockgate_time_seconds))) > 5
@@ -232,4 +232,4 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "A machine's clock is more than five seconds off."
-          runbook: docs/runbooks/clock-wrong.md
+          runbook: docs/runbooks/alerts.md#a-machines-clock-is-wrong

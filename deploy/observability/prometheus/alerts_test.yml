@@ -26,7 +26,7 @@ tests:
           - exp_labels: {severity: page, service: intake}
             exp_annotations:
               summary: "Events are not sent: the broker is away, full or refuses them."
-              runbook: docs/runbooks/broker-lost.md
+              runbook: docs/runbooks/alerts.md#rabbitmq-is-down
       - {eval_time: 3m, alertname: LockgateEventsNotSent, exp_alerts: []}
       - eval_time: 7m
         alertname: LockgateDeadLetters
@@ -34,14 +34,14 @@ tests:
           - exp_labels: {severity: page, queue: redaction.work}
             exp_annotations:
               summary: "A message between services was given up and waits for a person."
-              runbook: docs/runbooks/dead-letters.md
+              runbook: docs/runbooks/alerts.md#dead-letters
       - eval_time: 3m
         alertname: LockgateClockOverdue
         exp_alerts:
           - exp_labels: {severity: page, code: C5}
             exp_annotations:
               summary: "A statutory clock is overdue and no reason is given."
-              runbook: docs/runbooks/clock-at-risk.md
+              runbook: docs/runbooks/alerts.md#a-statutory-deadline-is-near
       - {eval_time: 1m, alertname: LockgateClockOverdue, exp_alerts: []}
       - {eval_time: 8m, alertname: LockgateDeliveryParked, exp_alerts: []}
       - {eval_time: 20m, alertname: LockgateLogNotPublished, exp_alerts: []}
@@ -51,28 +51,28 @@ tests:
           - exp_labels: {severity: page, service: intake}
             exp_annotations:
               summary: "More than two of a hundred requests fail."
-              runbook: docs/runbooks/slow-or-failing.md
+              runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - eval_time: 20m
         alertname: LockgateSlow
         exp_alerts:
           - exp_labels: {severity: ticket, service: intake}
             exp_annotations:
               summary: "Answers take longer than a second."
-              runbook: docs/runbooks/slow-or-failing.md
+              runbook: docs/runbooks/alerts.md#requests-are-slow-or-fail
       - eval_time: 12m
         alertname: LockgateDiskFilling
         exp_alerts:
           - exp_labels: {severity: page, instance: a}
             exp_annotations:
               summary: "Less than a tenth of a data disk is free."
-              runbook: docs/runbooks/disk-full.md
+              runbook: docs/runbooks/alerts.md#the-disk-is-full
       - eval_time: 4m
         alertname: LockgateDown
         exp_alerts:
           - exp_labels: {severity: page, job: lockgate, instance: a}
             exp_annotations:
               summary: "A process does not answer."
-              runbook: docs/runbooks/does-not-start.md
+              runbook: docs/runbooks/alerts.md#lockgate-does-not-start
   - interval: 1m
     input_series:  # the worker is lost, and the web process goes on reporting
       - {series: 'lockgate_signed_packs_late{instance="worker"}', values: "0 0 stale"}
@@ -85,7 +85,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "Every partner has signed a pack, and it has not gone to the Panel."
-              runbook: docs/runbooks/pack-late.md
+              runbook: docs/runbooks/alerts.md#a-signed-pack-has-not-left
       - {eval_time: 12m, alertname: LockgateSignedPackLate, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -98,5 +98,5 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: "A case has not been searched for its new register, so its copies wait."
-              runbook: docs/runbooks/search-late.md
+              runbook: docs/runbooks/alerts.md#a-case-is-still-being-searched
       - {eval_time: 13m, alertname: LockgateSearchLate, exp_alerts: []}

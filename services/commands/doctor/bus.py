@@ -9,7 +9,7 @@ from shared.adapters.clock_system import SystemClock
 from shared.runtime import compose
 from shared.settings import Settings
 
-MEND = "docs/runbooks/broker-lost.md"
+MEND = "docs/runbooks/alerts.md#rabbitmq-is-down"
 _MANY = 3
 
 
@@ -23,7 +23,7 @@ def answers(settings: Settings, queues: Sequence[str]) -> Check:
     dead = sum(bus.dead_count(queue) for queue in queues)
     found = f"{sum(bus.depth(queue) for queue in queues)} waiting, {dead} dead letters"
     if dead:
-        return Check("bus", ATTENTION, found, "docs/runbooks/dead-letters.md")
+        return Check("bus", ATTENTION, found, "docs/runbooks/alerts.md#dead-letters")
     return Check("bus", OK, found)
 
 
@@ -32,12 +32,17 @@ def may_do_only_its_own(settings: Settings, service: str) -> Check:
     name = f"bus rights of {service}"
     found = compose.bus_rights(settings, service)
     if found is None:
-        return Check(name, ATTENTION, "queue tables have no users", "docs/guides/services-apart.md")
+        return Check(
+            name,
+            ATTENTION,
+            "queue tables have no users",
+            "docs/runbooks/deployments.md#separate-services",
+        )
     excess, lack = found
     if lack:
         return Check(name, BROKEN, f"the user may not {_said(lack)}", MEND)
     if excess:
-        do = "one user for each service: docs/guides/services-apart.md"
+        do = "one user for each service: docs/runbooks/deployments.md#separate-services"
         return Check(name, BROKEN, f"the user may {_said(excess)}", do)
     return Check(name, OK, "the user sends and hears what is its own, and nothing else")
 

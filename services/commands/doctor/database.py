@@ -12,7 +12,7 @@ from shared.contracts.events import SERVICES
 from shared.runtime import compose
 from shared.settings import Settings
 
-MEND = "docs/runbooks/does-not-start.md"
+MEND = "docs/runbooks/alerts.md#lockgate-does-not-start"
 _REFUSED, _NOT_THERE = "42501", {"42P01", "3F000"}
 _TOO_MUCH = text(
     "SELECT rolsuper OR rolcreaterole OR rolcreatedb OR rolbypassrls OR rolreplication "
@@ -41,7 +41,12 @@ def sees_only_its_own(settings: Settings, service: str) -> Check:
     name, engine = f"database rights of {service}", compose.open_database(settings, service)
     try:
         if engine.dialect.name != "postgresql":
-            return Check(name, ATTENTION, "a file has no roles", "docs/guides/services-apart.md")
+            return Check(
+                name,
+                ATTENTION,
+                "a file has no roles",
+                "docs/runbooks/deployments.md#separate-services",
+            )
         seen = [other for other in SERVICES if other != service and _sees(engine, other)]
         with reading(engine) as connection:
             if connection.scalar(_TOO_MUCH):
@@ -51,7 +56,10 @@ def sees_only_its_own(settings: Settings, service: str) -> Check:
     if seen:
         found = f"the role can read {', '.join(seen)}"
         return Check(
-            name, BROKEN, found, "one role for each service: docs/guides/services-apart.md"
+            name,
+            BROKEN,
+            found,
+            "one role for each service: docs/runbooks/deployments.md#separate-services",
         )
     return Check(name, OK, "the role reads no other service's schema")
 

@@ -62,15 +62,17 @@ def _reading(settings: Settings, service: str) -> Iterator[Check]:
         yield from machine.sandbox_reach(settings)
     if _of("redaction", service):
         yield tried(
-            "scans", partial(machine.scan_reader, settings), "docs/runbooks/sandbox-unavailable.md"
+            "scans",
+            partial(machine.scan_reader, settings),
+            "docs/runbooks/alerts.md#the-sandbox-is-unavailable",
         )
         yield machine.text_recognition()
         yield machine.older_formats()
         if settings.detectors:
-            do = "docs/guides/recognisers.md"
+            do = "docs/python.md#bring-your-own-recogniser"
             yield tried("detectors", partial(machine.recognisers, settings), do)
         if settings.ner_model:
-            do = "docs/guides/recognisers.md"
+            do = "docs/python.md#text-without-capitals"
             yield tried("NER model", partial(machine.ner_model, settings), do)
     if _of("intake", service):
         yield machine.holidays()
@@ -92,7 +94,8 @@ def _apart(settings: Settings, service: str) -> Iterator[Check]:
     keys = tried(
         "keys of the service",
         partial(outside.own_keys, settings, service),
-        "lockgate prepare, and carry its folder over: docs/guides/services-apart.md",
+        "lockgate prepare, and carry its folder over: "
+        "docs/runbooks/deployments.md#the-services-keys",
     )
     yield keys
     rights = partial(database.sees_only_its_own, settings, service)
@@ -116,11 +119,11 @@ def _of_storage(settings: Settings, service: str) -> Iterator[Check]:
     yield tried("object lifecycle", partial(store.lifecycle, settings), do)
     if key_server.is_used(settings):
         yield tried(key_server.NAME, partial(key_server.token, settings), key_server.MEND)
-    do = "docs/runbooks/lost-root-key.md"
+    do = "docs/runbooks/keys.md#the-root-key-is-lost"
     yield tried("root key", partial(store.root_key, settings), do)
-    do = "docs/runbooks/key-rotation.md"
+    do = "docs/runbooks/keys.md#rotating-keys"
     yield tried("keyring", partial(store.keyring, settings), do)
-    do = "docs/runbooks/log-verification-fails.md"
+    do = "docs/runbooks/alerts.md#the-log-does-not-verify"
     yield tried("log witnesses", partial(store.witnesses, settings), do)
 
 
@@ -128,14 +131,14 @@ def _outside(settings: Settings, service: str) -> Iterator[Check]:
     if settings.proxies and _of("intake", service):
         yield outside.try_public_address(settings)
     if _of("intake", service):
-        do = "docs/runbooks/antivirus-down.md"
+        do = "docs/runbooks/alerts.md#the-antivirus-is-down"
         engine = tried("antivirus", partial(outside.antivirus, settings), do)
         yield engine
         if engine.verdict == OK:
             yield tried("antivirus limits", partial(outside.antivirus_limits, settings), do)
             yield check_signatures(settings)
     if _of("notification", service):
-        do = "docs/runbooks/delivery-parked.md"
+        do = "docs/runbooks/alerts.md#a-delivery-is-parked"
         yield tried("mail", partial(outside.mail, settings), do)
         if settings.mail_url.startswith("smtp") and not settings.panel_mailbox:
             yield tried("mail for packs", partial(outside.try_mail_for_packs, settings), do)

@@ -19,7 +19,7 @@ from shared.adapters.http_client import open_session, unreachable
 from shared.settings import Settings, read_secret
 
 NAME = "identity provider"
-MEND = "check LOCKGATE_OIDC_ISSUER and the way to it: docs/guides/single-sign-on.md"
+MEND = "check LOCKGATE_OIDC_ISSUER and the way to it: docs/guides/administrator.md#single-sign-on"
 _SECONDS = 10
 
 

@@ -71,7 +71,7 @@ def python() -> Check:
 def sandbox() -> Check:
     """Whether untrusted files can be parsed on this machine at all: a real run is made."""
     report = isolation_report()
-    name, runbook = "sandbox", "docs/runbooks/sandbox-unavailable.md"
+    name, runbook = "sandbox", "docs/runbooks/alerts.md#the-sandbox-is-unavailable"
     if not report.get("isolated"):
         return Check(name, BROKEN, f"cannot be isolated at step {report.get('step')}", runbook)
     if report.get("landlock") == 0:
@@ -81,7 +81,7 @@ def sandbox() -> Check:
             "this kernel has no Landlock: a parser that a file has taken over can read all that "
             "Lockgate's user can, keys and documents too",
             "use a kernel with Landlock; until then LOCKGATE_REQUIRE_LANDLOCK=true holds all files "
-            f"back: {runbook}",
+            "back: docs/runbooks/alerts.md#without-landlock",
         )
     return Check(name, OK, "untrusted files are parsed without network, confined")
 
@@ -158,7 +158,7 @@ def heic() -> Check:
         read_document(ProcessSandbox(), BytesSource(_HEIC_PROBE.read_bytes()), ocr=False)
     except LockgateError as error:
         found = f"{library} does not decode a test picture; all are held back ({error.code})"
-        do = "docs/runbooks/sandbox-unavailable.md"
+        do = "docs/runbooks/alerts.md#the-sandbox-is-unavailable"
         if error.code == "heic-unavailable":
             do = "install libheif-plugin-libde265"
         return Check(name, ATTENTION, found, do)
@@ -187,9 +187,9 @@ def room(settings: Settings) -> Check:
     share = disk.free / max(1, disk.total)
     found = f"{disk.free / _GIB:.1f} GiB free, {share:.0%}"
     if share < _LEAST or disk.free < LEAST_ROOM:
-        return Check(name, BROKEN, found, "docs/runbooks/disk-full.md")
+        return Check(name, BROKEN, found, "docs/runbooks/alerts.md#the-disk-is-full")
     if share < _LITTLE:
-        return Check(name, ATTENTION, found, "docs/runbooks/disk-full.md")
+        return Check(name, ATTENTION, found, "docs/runbooks/alerts.md#the-disk-is-full")
     return Check(name, OK, found)
 
 

@@ -114,7 +114,7 @@ def _find_fault(address: str, ca: str | None) -> str:
 
 def antivirus(settings: Settings) -> Check:
     """That the engine calls a harmless line clean and finds the agreed test file."""
-    name, do = "antivirus", "docs/runbooks/antivirus-down.md"
+    name, do = "antivirus", "docs/runbooks/alerts.md#the-antivirus-is-down"
     if not settings.clamd_url:
         found = "no engine is configured; uploads are recorded unscanned"
         return Check(name, ATTENTION, found, "set LOCKGATE_CLAMD_URL")
@@ -130,11 +130,13 @@ def antivirus(settings: Settings) -> Check:
 
 def antivirus_limits(settings: Settings) -> Check:
     """That the engine says so when a limit keeps it from looking at all of a file."""
-    name, do = "antivirus limits", "docs/runbooks/antivirus-down.md#large-files"
+    name, do = "antivirus limits", "docs/runbooks/alerts.md#large-files"
     scanner = compose.open_scanner(settings)
     reports = scanner.reports_skips() if isinstance(scanner, SkippingScanner) else None
     if reports is None:
-        return Check(name, BROKEN, "gives no clear answer", "docs/runbooks/antivirus-down.md")
+        return Check(
+            name, BROKEN, "gives no clear answer", "docs/runbooks/alerts.md#the-antivirus-is-down"
+        )
     if not reports:
         found = (
             "calls clean what it has not looked at: AlertExceedsMax is off, or MaxFileSize is "

@@ -32,7 +32,7 @@ def check_mirrors(settings: Settings) -> Check:
 def check_recovery_key(settings: Settings) -> Check:
     """Whether a recovery key is set. One that cannot be read is broken: it stops every backup."""
     name, file = "backup recovery key", settings.backup_recovery_key_file
-    do = "set LOCKGATE_BACKUP_RECOVERY_KEY_FILE: docs/guides/key-ceremony.md#the-recovery-key"
+    do = "set LOCKGATE_BACKUP_RECOVERY_KEY_FILE: docs/runbooks/keys.md#the-recovery-key"
     if file is None:
         found = "none is set; backups are lost when the root key is lost or rotated"
         return Check(name, ATTENTION, found, do)

@@ -18,7 +18,7 @@ from shared.runtime import compose
 from shared.settings import Settings
 
 NAME = "register searches"
-MEND = "docs/runbooks/search-late.md"
+MEND = "docs/runbooks/alerts.md#a-case-is-still-being-searched"
 
 
 def check_searches(settings: Settings, service: str = "") -> Check:

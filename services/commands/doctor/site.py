@@ -21,7 +21,7 @@ _OLDEST_SIGNATURES = 2
 
 def check_signatures(settings: Settings) -> Check:
     """Return how old clamd's signatures are. It finds the test file with any of them."""
-    name, do = "antivirus signatures", "docs/runbooks/antivirus-down.md#old-signatures"
+    name, do = "antivirus signatures", "docs/runbooks/alerts.md#old-signatures"
     built = ClamdScanner(clamd_address(settings.clamd_url)).read_signature_date()
     if built is None:
         return Check(name, ATTENTION, "clamd names no daily signatures", do)
@@ -85,7 +85,7 @@ def _check_running(units: Sequence[str], systemctl: Sequence[str]) -> Check:
     found = ", ".join(f"{unit} ({states[unit]})" for unit in stopped)
     advice = f"as root, see why: systemctl status {' '.join(stopped)}"
     if machine.SIGNATURE_UPDATER in stopped:
-        advice += "; then docs/runbooks/antivirus-down.md#old-signatures"
+        advice += "; then docs/runbooks/alerts.md#old-signatures"
     return Check(name, ATTENTION, f"not running: {found}", advice)
 
 

@@ -22,7 +22,7 @@ from shared.runtime import compose
 from shared.settings import Settings
 
 _PROBE = "doctor/probe"
-_GUIDE = "docs/guides/object-store.md"
+_GUIDE = "docs/runbooks/deployments.md#s3"
 _LOCKS = {
     Lock.ENFORCED: "enforced: the store kept a probe that we tried to destroy",
     Lock.IGNORED: "ignored: the store took a retention and let the probe be destroyed all the same",
@@ -96,7 +96,7 @@ def root_key(settings: Settings) -> Check:
     if path is None or path.exists():
         return Check("root key", OK, str(compose.open_keys(settings).root_id))
     if compose.is_root_key_lost(settings, path.exists):
-        do = "docs/runbooks/lost-root-key.md, before anything is started"
+        do = "docs/runbooks/keys.md#the-root-key-is-lost, before anything is started"
         return Check("root key", BROKEN, "the file is gone, and the site has had cases", do)
     return Check("root key", ATTENTION, "there is none yet", "it is made at the first start")
 
@@ -110,7 +110,7 @@ def keyring(settings: Settings) -> Check:
             BROKEN,
             " ".join(f"{name}: cannot accept a key. {_explain(away[name])}" for name in away),
             "no new case can be opened until it can: "
-            "docs/runbooks/key-rotation.md#a-copy-of-the-keyring-does-not-answer",
+            "docs/runbooks/alerts.md#a-copy-of-the-keyring-does-not-answer",
         )
     copies = zip(found.copies, compose.keyring_stores(settings), strict=True)
     faults = {name: _fault(one) for name, one in copies}
@@ -167,4 +167,4 @@ def witnesses(settings: Settings) -> Check:
         return Check("log witnesses", OK, said)
     if states <= {WitnessState.COSIGNED, *_WAITING}:
         return Check("log witnesses", ATTENTION, said, "see that the witness runs and is reached")
-    return Check("log witnesses", BROKEN, said, "docs/runbooks/log-verification-fails.md")
+    return Check("log witnesses", BROKEN, said, "docs/runbooks/alerts.md#the-log-does-not-verify")

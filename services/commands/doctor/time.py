@@ -29,7 +29,7 @@ _PLACES = (
     "front_desk_url", "panel_url", "otlp_url",
 )  # fmt: skip
 _FILES = ("bus_ca_file", "inner_ca_file")
-MEND = "docs/runbooks/clock-wrong.md"
+MEND = "docs/runbooks/alerts.md#a-machines-clock-is-wrong"
 
 
 def clock(settings: Settings, service: str) -> Check:
@@ -115,7 +115,7 @@ def _read(path: Path) -> datetime | None:
 
 
 def _judged(name: str, end: datetime | None) -> Check:
-    do = "renew it: docs/runbooks/does-not-start.md"
+    do = "renew it: docs/runbooks/alerts.md#certificates"
     if end is None:
         return Check(
             name, BROKEN, "none is shown", "see that the server runs and the file is there"

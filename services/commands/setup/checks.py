@@ -108,7 +108,8 @@ def check_pilot_is_empty() -> None:
             "pilot-has-cases",
             f"The pilot still holds {count} case{'s' if count > 1 else ''}. Before you go live, "
             "have its manager destroy each under Retention, with a second person to confirm: "
-            "docs/runbooks/destroying-a-case.md\nOr, if its pages no longer show them all, destroy "
+            "docs/guides/manager.md#retention-and-destruction\n"
+            "Or, if its pages no longer show them all, destroy "
             f"the whole pilot: systemctl stop lockgate; rm -r /var/lib/{PILOT} /srv/{PILOT}-*",
         )
 

@@ -12,7 +12,7 @@ from shared.domain.errors import LockgateError
 from shared.runtime import compose
 from shared.settings import Settings
 
-_RUNBOOK = "docs/runbooks/key-rotation.md#replacing-a-lost-copy-or-adding-a-mirror"
+_RUNBOOK = "docs/runbooks/keys.md#replacing-a-copy-of-the-keyring"
 
 
 def prepare_stores(settings: Settings, warn: Callable[[str], None]) -> int:

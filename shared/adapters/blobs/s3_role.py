@@ -41,6 +41,7 @@ class RoleCredentials(Provider):
         except (*FAILURES, KeyError, AttributeError, TypeError) as error:  # JSON of another shape
             raise Unavailable(
                 "blob-role",
-                "The AWS role gave no credentials. See docs/guides/object-store.md.",
+                "The AWS role gave no credentials. "
+                "See docs/runbooks/deployments.md#access-key-or-role.",
                 cause=type(error).__name__,
             ) from None  # its text holds the address that was asked, and that the identity token

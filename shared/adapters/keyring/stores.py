@@ -3,7 +3,7 @@
 A folder overwrites the bytes of a file in place before it unlinks it, also those of a file that was
 replaced. A bucket overwrites the object and then removes every version of it; versions that were
 replaced go when the copies are reconciled. What a disk or a provider keeps below that (spare blocks
-of an SSD, snapshots) is out of reach: see docs/runbooks/key-rotation.md.
+of an SSD, snapshots) is out of reach: see docs/runbooks/keys.md#rotating-keys.
 """
 
 from __future__ import annotations

@@ -23,7 +23,7 @@ def list_key_findings(site: Installation, *options: str) -> list[tuple[str, str]
 
 def follow_runbook(site: Installation, case: str) -> None:
     """Type the runbook's commands, and do what the next start does with the keyring."""
-    script = resolve_command(typed("runbooks/fsck-findings.md", "Keys that have no case", "sh"))
+    script = resolve_command(typed("runbooks/alerts.md", "Keys that have no case", "sh"))
     script = script.replace("case-example", case)
     environment = {"PATH": "/usr/bin:/bin", **site.environment}
     subprocess.run(["bash", "-c", script], cwd=PROJECT, env=environment, check=True)

@@ -22,7 +22,7 @@ def milliseconds(text: str) -> int:
 
 def test_the_guide_for_other_brokers_gives_the_shipped_timeout():
     """Whoever brings a broker sets the same."""
-    guide = PROJECT / "docs" / "guides" / "services-apart.md"
+    guide = PROJECT / "docs" / "runbooks" / "deployments.md"
     assert milliseconds(guide.read_text()) == milliseconds(SHIPPED.read_text())
 
 

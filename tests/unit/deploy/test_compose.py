@@ -24,6 +24,7 @@ from shared.contracts.events import SERVICES
 from shared.crypto.keys import new_signing_key, public_key_to_pem
 from shared.settings import Settings, variable
 from tests.builders.deploy.compose import CONTAINERS, FILE, PROJECT
+from tests.builders.project import section
 
 pytestmark = pytest.mark.slow
 
@@ -309,7 +310,7 @@ def test_the_broker_knows_how_much_memory_it_has():
 
 def test_the_key_server_can_be_spoken_to():
     """The address that the guide gives is one that Lockgate takes, under the name certified."""
-    guide = (PROJECT / "docs" / "guides" / "containers.md").read_text(encoding="utf-8")
+    guide = section("runbooks/deployments.md", "Containers")
     [url] = set(re.findall(r"vault\+[^`\s]+", guide))
     place = TransitPlace.parse(url)
     assert place.server == "https://openbao:8200"
@@ -331,8 +332,7 @@ def test_the_key_server_reads_the_storage_that_old_keys_are_converted_to():
 
 def test_the_volumes_to_keep_include_each_that_can_hold_the_root_key():
     """With OpenBao it is in that server's database, and no backup of Lockgate's has it."""
-    guide = (PROJECT / "docs" / "guides" / "containers.md").read_text(encoding="utf-8")
-    to_keep = guide.partition("## Keys, passwords and backups")[2].partition("**Do not")[0]
+    to_keep = section("runbooks/deployments.md", "Backing up containers").partition("**Do not")[0]
     written = [name for name, mount in mounts("openbao").items() if not mount["read_only"]]
     for volume in ("root-key", *written):
         assert f"`lockgate_{volume}`" in to_keep

@@ -22,6 +22,8 @@ from shared.settings import Settings, load_settings
 from tests.builders.deploy.layers import SETUP, run
 from tests.builders.project import PROJECT, resolve_command, typed
 
+PAGE = "runbooks/deployments.md"
+
 
 def only(commands: str, *begins: str) -> str:
     """Those commands that begin so, with the lines that continue them."""
@@ -34,15 +36,12 @@ OWN = ("panel.json", "mail.password", "key-server.token", "servers.pem")
 """What `lockgate prepare` cannot know."""
 
 
-@pytest.mark.parametrize(
-    ("page", "heading"),
-    [("guides/two-machines.md", "Keys and passwords"), ("guides/kubernetes.md", "Keys")],
-)
-def test_archives_hold_what_each_part_needs(page: str, heading: str, tmp_path: Path) -> None:
+@pytest.mark.parametrize("heading", ["Keys for two machines", "Keys for Kubernetes"])
+def test_archives_hold_what_each_part_needs(heading: str, tmp_path: Path) -> None:
     """Packs are for the Panel whose file was given; the operator has storage's keys."""
     for name in OWN:
         (tmp_path / name).write_text(f"own {name}\n")
-    run(resolve_command(typed(page, heading, "sh")), tmp_path)
+    run(resolve_command(typed(PAGE, heading, "sh")), tmp_path)
     prepared, held = tmp_path / "prepared", {}
     for name in ("intake", "storage", "notification", "operator"):
         run(
@@ -56,7 +55,7 @@ def test_archives_hold_what_each_part_needs(page: str, heading: str, tmp_path: P
     }
     assert held["operator"] == held["storage"] | own
     assert held["storage"]["database.password"] != own["database.password"]
-    if "kubernetes" in page:
+    if "Kubernetes" in heading:
         assert held["notification"]["mail.password"] == b"own mail.password\n"
         assert held["storage"]["key-server.token"] == b"own key-server.token\n"
         assert all(one["ca.pem"].endswith(b"own servers.pem\n") for one in held.values())
@@ -73,8 +72,7 @@ def test_nginx_takes_what_is_filled_in(headings: tuple[str, ...], tmp_path: Path
     now = SystemClock().now()
     certify(authority(tmp_path, now), tmp_path, ["data.lockgate.example"], now)
     script = "\n".join(
-        only(typed("guides/two-machines.md", heading), "export", "DATA=", "FRONT=", "envsubst")
-        for heading in headings
+        only(typed(PAGE, heading), "export", "DATA=", "FRONT=", "envsubst") for heading in headings
     )
     run(script.replace("/etc/nginx/conf.d", str(tmp_path)), PROJECT)
     files = sorted(tmp_path.glob("*.conf"))
@@ -100,7 +98,7 @@ def test_nginx_takes_what_is_filled_in(headings: tuple[str, ...], tmp_path: Path
 
 def test_the_broker_finds_its_files_on_the_data_machine(tmp_path: Path) -> None:
     """The settings of the containers, with nothing left of their paths."""
-    script = only(typed("guides/two-machines.md", "The data machine"), "sed ")
+    script = only(typed(PAGE, "The data machine"), "sed ")
     run(script.replace("> /etc/rabbitmq", f"> {tmp_path}"), PROJECT)
     text = (tmp_path / "rabbitmq.conf").read_text()
     given = dict(re.findall(r"^([\w.]+) = (.+)$", text, re.MULTILINE))
@@ -113,7 +111,7 @@ def test_the_broker_finds_its_files_on_the_data_machine(tmp_path: Path) -> None:
 
 def test_two_machines_start_their_services_again_by_themselves() -> None:
     """Services are wanted by a target, which nothing starts unless it is enabled, too."""
-    script = typed("guides/two-machines.md", "Once, on both machines")
+    script = typed(PAGE, "Once, on both machines")
     assert "systemctl enable --now lockgate.target" in script
 
 
@@ -126,7 +124,7 @@ def test_two_machines_start_their_services_again_by_themselves() -> None:
 )
 def test_two_machines_enable_the_servers_that_they_need(heading: str, servers: set[str]) -> None:
     """Not every Debian package enables its own service."""
-    enabling = only(typed("guides/two-machines.md", heading), "systemctl enable ")
+    enabling = only(typed(PAGE, heading), "systemctl enable ")
     assert servers <= set(enabling.split())
 
 
@@ -198,7 +196,7 @@ def test_following_the_runbook_again_keeps_the_secrets(
 @pytest.mark.long
 def test_an_overwritten_passphrase_is_put_back(made: str, root: Callable[[str], str]) -> None:
     """From the copy that systemd holds for the running service, which a folder stands for here."""
-    mended = typed("runbooks/lost-root-key.md", "The passphrase file was overwritten")
+    mended = typed("runbooks/keys.md", "The passphrase file was overwritten")
     said = root(f"""{made}
         mount -t tmpfs run /run
         install -D -t /run/credentials/lockgate.service /etc/lockgate/root.passphrase
@@ -227,8 +225,8 @@ def test_the_operator_has_a_shell_on_the_data_machine(
     root: Callable[[str], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Storage's settings and keys with the operator's own entries; the keys are gone with it."""
-    made = only(typed("guides/two-machines.md", "Once, on both machines"), "for ", "install ")
-    made += "\n" + only(typed("guides/two-machines.md", "The data machine"), "install -d")
+    made = only(typed(PAGE, "Once, on both machines"), "for ", "install ")
+    made += "\n" + only(typed(PAGE, "The data machine"), "install -d")
     looked = """
         id -un; env; cat "$LOCKGATE_DATABASE_PASSWORD_FILE"
         touch "${LOCKGATE_KEYRING_MIRRORS#file://}/x" "$BACKUPS/x"

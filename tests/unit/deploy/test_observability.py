@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.builders.project import section_at
 from tests.servers import absent
 from tests.watched import FOREIGN, HERE, PROJECT, expressions, named, panels, registry, rules
 
@@ -71,13 +72,15 @@ def test_the_check_of_expressions_can_find() -> None:
 
 @pytest.mark.parametrize("rule", rules(), ids=lambda rule: rule["alert"])
 def test_alerts_lead_to_a_page_that_knows_them(rule: dict[str, Any]) -> None:
-    """The runbook is there and says by which alert one comes to it."""
+    """The section says by which alert one comes to it, and the page's table leads there too."""
     assert rule["labels"]["severity"] in {"page", "ticket"}
     assert rule["annotations"]["summary"].endswith(".")
-    page = PROJECT / rule["annotations"]["runbook"]
-    assert f"`{rule['alert']}`" in page.read_text(encoding="utf-8")
-    table = (PROJECT / "docs" / "runbooks" / "README.md").read_text(encoding="utf-8")
-    assert f"]({page.name})" in table
+    address, alert = rule["annotations"]["runbook"], f"`{rule['alert']}`"
+    assert alert in section_at(address)
+    page, anchor = address.split("#")
+    table = (PROJECT / page).read_text(encoding="utf-8").partition("\n## ")[0]
+    [row] = [line for line in table.splitlines() if alert in line]
+    assert f"](#{anchor})" in row
 
 
 def test_runbooks_name_alerts_that_there_are() -> None:

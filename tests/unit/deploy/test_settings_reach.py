@@ -119,7 +119,7 @@ def test_the_guide_puts_each_file_of_the_example_where_it_is_read() -> None:
     """And the example names only settings that are passed on."""
     example = PROJECT / "deploy/compose/production.env"
     assert find_settings(example) <= DOCUMENTED - WIRING
-    guide = (PROJECT / "docs/guides/containers.md").read_text(encoding="utf-8")
+    guide = (PROJECT / "docs/runbooks/deployments.md").read_text(encoding="utf-8")
     files = re.findall(r"(\w+)=/run/secrets/(\S+)", example.read_text())
     assert files
     for name, file in files:

@@ -36,6 +36,7 @@ from shared.crypto.notes import NoteVerifier, SignatureType
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.runtime import compose
 from shared.settings import Settings, load_settings
+from tests.builders.project import section_at
 from tests.platform_kit import START
 from tests.simulators.clamd import FakeClamd
 
@@ -69,12 +70,14 @@ def test_a_fresh_machine_has_nothing_broken(settings: Settings) -> None:
 
 
 def test_every_finding_that_is_not_fine_says_what_to_do(settings: Settings) -> None:
-    """And a page that it names is there."""
+    """And a page or section that it names is there."""
     for check in examine(settings):
         assert bool(check.do) == (check.verdict != OK), check
     for path in (PROJECT / "services" / "commands" / "doctor").glob("*.py"):
         for page in re.findall(r"docs/[\w/.-]+\.md", path.read_text(encoding="utf-8")):
             assert (PROJECT / page).exists(), page
+        for address in re.findall(r"docs/[\w/.-]+\.md#[\w-]+", path.read_text(encoding="utf-8")):
+            assert section_at(address)
 
 
 def test_an_installation_in_use_is_fine(settings: Settings) -> None:
@@ -136,7 +139,7 @@ def test_the_command_ends_with_one_when_anything_is_broken(
     answer = CliRunner().invoke(cli, ["doctor"])
     assert answer.exit_code == 1
     assert "broken    antivirus: gives no clear answer [unreachable]" in answer.output
-    assert "→ docs/runbooks/antivirus-down.md" in answer.output
+    assert "→ docs/runbooks/alerts.md#the-antivirus-is-down" in answer.output
     said = CliRunner().invoke(cli, ["doctor", "--json"])
     assert said.exit_code == 1
     [found] = [one for one in json.loads(said.output) if one["name"] == "antivirus"]

@@ -67,4 +67,4 @@ def test_a_unit_that_does_not_run_is_named(nginx, updater, verdict, finding):
     script = f'case "$1 $2" in "is-active nginx") echo {nginx};; is-active*) echo {updater};; esac'
     check = _check_running(["nginx", "clamav-freshclam"], ("sh", "-c", script, "systemctl"))
     assert (check.verdict, check.finding) == (verdict, finding)
-    assert ("antivirus-down.md" in check.do) == (updater == "failed")
+    assert ("alerts.md#old-signatures" in check.do) == (updater == "failed")

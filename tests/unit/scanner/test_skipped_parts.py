@@ -47,7 +47,7 @@ def documented(page: str) -> str:
 
 
 COMPOSE = documented("deploy/compose/antivirus/clamd.conf")
-RUNBOOK = documented("docs/runbooks/antivirus-down.md")
+RUNBOOK = documented("docs/runbooks/alerts.md")
 
 
 def running(limits: str) -> AbstractContextManager[Clamd]:

@@ -111,7 +111,7 @@ def test_the_administrator_is_warned_while_a_mirror_does_not_answer(room: Room):
     room.copies[1].away = True
     warned = administrator.get("/keys").text
     assert "does not answer: mirror-1. No new case can be opened" in warned
-    assert "docs/runbooks/key-rotation.md" in warned
+    assert "docs/runbooks/alerts.md" in warned
     assert "What to do" not in warned
     room.copies[1].away = False
     mended = administrator.get("/keys").text
