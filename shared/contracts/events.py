@@ -415,7 +415,8 @@ _event(
     contact=_id(),
     revision=_count(),
 )
-# A guest stored by 0.2.0 was moved to the case's key; their contact details are to follow.
+# A guest who was stored under the directory's key was moved to the case's key. Their contact
+# details are to follow.
 _event("guest.resealed", "intake", ("notification.work",), person=_id(), revision=_count())
 # Whether parallel proceedings keep anything new from the relatives' releases.
 _event("family-hold.changed", "intake", ("storage.facts",), held=_flag())
@@ -541,7 +542,7 @@ _SCHEDULE: dict[str, fields.Field[Any]] = {
     "wholly_withheld": fields.List(_id(), required=True),
     "left_out": fields.List(_id(), required=True),
 }
-# The same without the ways, from a worker of 0.3.0.
+# An older form of `schedule.listed`, without `taken_out`. Only an earlier release sends it.
 _event("schedule.prepared", "redaction", ("intake.work",), **_SCHEDULE)
 # The copies that answer an information request, the documents that are withheld or left out, and
 # each `document.way` in which a copy differs from its original.

@@ -18,7 +18,8 @@ def read_parts() -> dict[str, object]:
     newest = [spec for spec in events.specs() if spec.version == events.latest_version(spec.type)]
     tables = {}
     for service in events.SERVICES:
-        sent = sorted((spec for spec in newest if spec.producer == service), key=lambda s: s.type)
+        # In the order of the source, where a comment may speak of the event before it.
+        sent = [spec for spec in newest if spec.producer == service]
         rows = [
             (
                 f"`{spec.type}`",
