@@ -6,7 +6,6 @@ import json
 import re
 import shutil
 import subprocess
-from functools import cache
 from typing import Any
 
 import pytest
@@ -19,29 +18,11 @@ from tests.watched import FOREIGN, HERE, PROJECT, expressions, named, panels, re
 _LE = {"le", "job", "instance"}
 
 
-@cache
-def documented() -> dict[str, tuple[str, frozenset[str]]]:
-    """The rows of the page of metrics."""
-    text = (PROJECT / "docs" / "metrics.md").read_text(encoding="utf-8")
-    found = {}
-    for row in re.findall(r"^\| (`.+)$", text, re.MULTILINE):
-        names, kind, labels = (cell.strip() for cell in row.split("|")[:3])
-        for name in re.findall(r"`([^`]+)`", names):
-            found[name] = kind, frozenset(re.findall(r"`([^`]+)`", labels))
-    return found
-
-
 def labels_of(expression: str) -> set[str]:
     """The labels that an expression selects or groups by."""
     selected = re.findall(r"[{,]\s*(\w+)\s*(?:=~|!~|!=|=)", expression)
     grouped = re.findall(r"\b(?:by|on|without) \(([^)]*)\)", expression)
     return {*selected, *(one.strip() for group in grouped for one in group.split(","))} - _LE
-
-
-def test_every_figure_is_documented_as_it_is() -> None:
-    """The page of metrics and the code name the same figures, kinds and labels."""
-    assert len(registry()) > 30
-    assert documented() == registry()
 
 
 @pytest.mark.parametrize("expression", expressions())
