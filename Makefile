@@ -127,7 +127,7 @@ pictures: dev assets models $(AXE) ## Make the pictures of the README and the gu
 load: dev assets ## Load and growth on PostgreSQL and RabbitMQ (QUICK=1: shorter; an hour)
 	@$(BIN)/python -m benchmarks.load $(if $(QUICK),--quick)
 
-faults: dev assets ## Put in every fault, hundreds of times, and write docs/faults.md (30 to 90 minutes)
+faults: dev assets ## Put in every fault, hundreds of times, and update docs/measurements.md (30 to 90 minutes)
 	@$(BIN)/python -m tests.faults --fresh
 
 runbooks: dev assets ## Follow every runbook literally, on installations made for it

@@ -136,7 +136,35 @@ def test_every_page_can_be_reached() -> None:
             continue
         reached.add(page)
         waiting += [(page.parent / target.partition("#")[0]).resolve() for target in links(page)]
-    assert set(PAGES) <= reached
+    assert set(PAGES) - list_forwarding_pages() <= reached
+
+
+def list_forwarding_pages() -> set[Path]:
+    """Return the pages that only say where their text is now."""
+    return {page for page in PAGES if prose(page).startswith("# This page has moved")}
+
+
+def test_a_link_that_a_release_gave_still_leads_somewhere() -> None:
+    """Its errors, alerts and pages outlive an upgrade. Only those links get a forwarding page."""
+    released = (PROJECT / "tests/upgrade/manual_links.txt").read_text().split()
+    pages = set()
+    for link in released:
+        name, _, anchor = link.partition("#")
+        page = PROJECT / name
+        assert page.is_file(), link
+        assert not anchor or anchor in anchors(page), link
+        pages.add(page)
+    assert list_forwarding_pages() <= pages
+
+
+def test_no_page_links_to_a_forwarding_page() -> None:
+    """A reader of today's manual is sent straight to the text."""
+    linked = {
+        (page.parent / target.partition("#")[0]).resolve()
+        for page in PAGES
+        for target in links(page)
+    }
+    assert not linked & list_forwarding_pages()
 
 
 def find_machines_and_indexes(page: Path) -> Iterator[str]:

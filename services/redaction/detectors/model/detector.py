@@ -2,7 +2,7 @@
 
 The model adds up weights for a word, its neighbours and the classes they belong to. It looks only
 at words no rule has taken firmly, and answers with spans whose confidence was set on judgments held
-back from training (see docs/model-card.md). A rule's doubtful span that the model agrees with is
+back from training (docs/measurements.md). A rule's doubtful span that the model agrees with is
 repeated with the confidence of both. Nothing a rule found is ever taken back.
 """
 
