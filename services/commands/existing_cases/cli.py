@@ -38,7 +38,7 @@ def bring_in(
 ) -> None:
     """Bring in an existing case, from a FOLDER that keeps each agency's files in subfolders.
 
-    Ends with 3 if anything was not accepted. The dates: docs/guides/pilot.md.
+    Ends with 3 if anything was not accepted. The dates: docs/guides/administrator.md.
     """
     from services.commands.answers_file import read_answers
     from services.commands.existing_cases.bring_in import bring_in as send
