@@ -42,6 +42,7 @@ _CLIENT = "Generate a client"
 _START = "Before you start"
 _FIND = "Find the request"
 _UPLOAD = "Upload a file"
+_WITHDRAW = "Withdraw a file"
 
 
 def list_blocks(heading: str, language: str = "sh") -> list[str]:
@@ -66,10 +67,10 @@ class Site:
         """Where it answers."""
         return self.installation.settings.base_url
 
-    def make_agency_token(self, agency: str) -> str:
-        """A records officer makes a token that may do everything."""
+    def make_agency_token(self, agency: str, scopes: tuple[str, ...] = TOKEN_SCOPES) -> str:
+        """A records officer makes a token, which by default may do everything."""
         page = f"/agencies/{self.story.agencies[agency]}/tokens"
-        form = {"label": "Records system", "scopes": list(TOKEN_SCOPES), "days": 7}
+        form = {"label": "Records system", "scopes": list(scopes), "days": 7}
         return _send_token_form(self.story.players[f"{agency}-officer"], page, form)
 
     def run(
@@ -103,6 +104,10 @@ class Site:
         printed = self.run(folder, *shell, typed=typed, PS1="", PS2="", HISTFILE="")
         assert "The shell is open." in printed
         return printed
+
+    def choose_request(self, agency: str) -> str:
+        """The line with which the guide's reader says which request she is answering."""
+        return f"REQUEST={self.story.requests[agency]}\n"
 
     def read_request_state(self, agency: str) -> str:
         """Whether the partnership still waits for this agency."""
@@ -186,12 +191,14 @@ def check_bundle(file: Path) -> None:
 def follow_agency_journey(site: Site, folder: Path) -> None:
     """The hospital uploads, withdraws, signs a nil return and refers a case."""
     make_folder(folder, site.make_agency_token("hospital"))
-    site.run_blocks(folder, _START, _AGENCY)
+    request = site.story.requests["hospital"]
+    printed = site.run_blocks(folder, _START, _AGENCY, REQUEST=request)
+    assert f"{request}\t{site.story.reference}\topen\t" in printed
     (receipt,) = folder.glob("receipt*.json")
     assert read_json(receipt)["fields"]["sha256"] == hash_file(folder / "report.pdf")
     document = f"/api/v1/documents/{read_json(folder / 'upload.json')['document']}"
     assert site.story.players["manager"].api("GET", document)["state"] != "accepted"
-    assert read_json(folder / "nil-return.json")["request"] == site.story.requests["hospital"]
+    assert read_json(folder / "nil-return.json")["request"] == request
     check_answers(
         site,
         folder,
@@ -239,10 +246,22 @@ def follow_panel_journey(site: Site, folder: Path) -> None:
     check_answers(site, folder, receive_pack="receipt.json")
 
 
+def run_upload_program(site: Site, folder: Path, status: int = 0) -> str:
+    """Answer the school's request with the guide's program. Gives what it printed."""
+    (program,) = list_blocks(_AGENCY, "python")
+    request = site.story.requests["school"]
+    return site.run(folder, sys.executable, "-c", program, status=status, REQUEST=request)
+
+
+def run_download_program(site: Site, folder: Path, status: int = 0) -> str:
+    """Fetch the reviewer's documents with the guide's program. Gives what it printed."""
+    (program,) = list_blocks(_REVIEWER, "python")
+    return site.run(folder, sys.executable, "-c", program, status=status)
+
+
 def upload_with_client(site: Site, folder: Path) -> str:
     """The school's file arrives through the guide's program. Gives the document's id."""
-    program, _ = list_blocks(_CLIENT, "python")
-    document = site.run(folder, sys.executable, "-c", program).strip()
+    document = run_upload_program(site, folder).strip()
     accepted = site.story.players["school-officer"].api("GET", f"/api/v1/documents/{document}")
     assert (accepted["state"], accepted["sha256"]) == ("accepted", hash_file(folder / "report.pdf"))
     return document
@@ -256,7 +275,7 @@ def use_generated_client(site: Site, folder: Path) -> str:
     document = upload_with_client(site, folder)
 
     make_folder(folder, site.reviewer_token)
-    site.run(folder, sys.executable, "-c", list_blocks(_CLIENT, "python")[1])
+    run_download_program(site, folder)
     check_bundle(folder / "bundle.zip")
     return document
 
@@ -289,22 +308,19 @@ def test_each_journey_works_with_curl_as_written(site, tmp_path, follow):
 def test_a_generated_client_uploads_and_downloads(site, tmp_path):
     """It needs the site's address and one token, and each run is a new sending or says why not."""
     document = use_generated_client(site, tmp_path)
-    upload, download = (
-        (sys.executable, "-c", program) for program in list_blocks(_CLIENT, "python")
-    )
     with stop_downloads(site):
-        assert "download-not-allowed" in site.run(tmp_path, *download, status=1)
+        assert "download-not-allowed" in run_download_program(site, tmp_path, status=1)
     check_bundle(tmp_path / "bundle.zip")
 
     make_folder(tmp_path, site.make_agency_token("school"))
-    assert "No request is waiting" in site.run(tmp_path, *upload, status=1)
+    assert "is not waiting" in run_upload_program(site, tmp_path, status=1)
     site.withdraw("school", document)
     report = tmp_path / "report.pdf"
     original = report.read_bytes()
     report.write_bytes(b"")
-    assert "file-empty" in site.run(tmp_path, *upload, status=1)
+    assert "file-empty" in run_upload_program(site, tmp_path, status=1)
     report.write_bytes(original[:200])
-    assert "refused" in site.run(tmp_path, *upload, status=1)
+    assert "refused" in run_upload_program(site, tmp_path, status=1)
     same_size = original.replace(b"Imran Shah", b"Imran Shaw")
     assert same_size != original
     report.write_bytes(same_size)
@@ -314,7 +330,7 @@ def test_a_generated_client_uploads_and_downloads(site, tmp_path):
 def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_path):
     """Only a new sending gets a receipt: a retry of the old one says what became of it."""
     make_folder(tmp_path, site.make_agency_token("housing"))
-    find, steps = list_blocks(_FIND), list_blocks(_UPLOAD)
+    find, steps = [site.choose_request("housing"), *list_blocks(_FIND)], list_blocks(_UPLOAD)
     *up_to_announcing, _send, _complete, _receipt = steps
     cancel = 'api "$SITE/api/v1/uploads/$UPLOAD" --request DELETE\n'
     site.paste(tmp_path, *find, *up_to_announcing, cancel, *steps)
@@ -322,7 +338,7 @@ def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_
 
     site.withdraw("housing", read_json(tmp_path / "upload.json")["document"])
     assert site.read_request_state("housing") == "open"
-    withdraw = list_blocks("Withdraw a file")[0].replace("wrong-child", "wrong-document")
+    (withdraw,) = list_blocks(_WITHDRAW)
     retry = steps[1:]
     printed = site.paste(tmp_path, *find, *steps, withdraw, "rm receipt*\n", *retry)
     assert '"document_state": "withdrawn"' in printed
@@ -334,19 +350,50 @@ def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_
 
 
 def test_a_step_that_fails_says_why_and_the_later_steps_send_nothing(site, tmp_path):
-    """The police have answered their only request, and then choose it to send an empty file."""
+    """The police first choose no request, and then send an empty file."""
     make_folder(tmp_path, site.make_agency_token("police"))
     steps = list_blocks(_UPLOAD)
     without_request = site.paste(tmp_path, *list_blocks(_FIND), *steps)
-    assert "No request is waiting" in without_request
+    assert "Choose a request" in without_request
+    assert list(tmp_path.glob("receipt*")) == []
 
-    choose = f"REQUEST={site.story.requests['police']}\n"
+    choose = site.choose_request("police")
     empty_it = ": > report.pdf; rm receipt*\n"
     printed = site.paste(tmp_path, choose, *steps, empty_it, *steps)
     assert "file-empty" in printed
     assert printed.count('"state": "accepted"') == 1, "the first file's answer was shown again"
     assert list(tmp_path.glob("receipt*")) == []
     assert "Page not found" not in without_request + printed
+
+
+def test_a_corrected_version_replaces_the_document_and_calls_can_be_repeated(site, tmp_path):
+    """A second `complete` or withdrawal is answered like the first."""
+    make_folder(tmp_path, site.make_agency_token("police"))
+    choose = site.choose_request("police")
+    choose_file, announce, send, complete, receipt = list_blocks(_UPLOAD)
+    site.paste(tmp_path, choose, choose_file, announce, send, complete)
+    earlier = read_json(tmp_path / "upload.json")["document"]
+
+    report = tmp_path / "report.pdf"
+    report.write_bytes(report.read_bytes().replace(b"Imran Shah", b"Imran Shaw"))
+    correct = announce.replace("jq -n", f"jq -n --arg replaces {earlier}")
+    (withdraw,) = list_blocks(_WITHDRAW)
+    steps = (choose_file, correct, send, complete, complete, receipt, withdraw, withdraw)
+    printed = site.paste(tmp_path, choose, *steps)
+    assert printed.count('"state": "accepted"') == 2
+    assert "urn:lockgate:problem" not in printed
+    manager = site.story.players["manager"]
+    assert manager.api("GET", f"/api/v1/documents/{earlier}")["state"] == "replaced"
+
+
+def test_a_token_can_list_its_scopes_and_gets_404_without_one(site):
+    """The guide's table also has every scope that a token can be given."""
+    assert [scope for scope in TOKEN_SCOPES if f"| `{scope}` |" not in GUIDE] == []
+    headers = {"Authorization": f"Bearer {site.make_agency_token('police', ('upload.see',))}"}
+    caller = requests.get(f"{site.address}/api/v1/me", headers=headers, timeout=60)
+    assert caller.json()["scopes"] == ["upload.see"]
+    request = f"{site.address}/api/v1/requests/{site.story.requests['police']}"
+    assert requests.get(request, headers=headers, timeout=60).status_code == 404
 
 
 def test_a_download_that_fails_leaves_the_earlier_copies(site, tmp_path):
