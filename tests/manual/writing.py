@@ -34,13 +34,12 @@ def write_page(name: str) -> str:
         if isinstance(part, Entries) and part.unplaced:
             raise LookupError(f"Name these in tests/manual/pages/{name}: {list(part.unplaced)}")
 
-    title, _, body = text.partition("\n\n")
     notice = (
         f"*`make docs` generates this page from {generator.SOURCE} and from "
         f"`tests/manual/pages/{name}`. Edit those, and not this page.*"
     )
-    body = body.replace(_CONTENTS, _list_contents(body))
-    return f"{title}\n\n{notice}\n\n{body.strip()}\n"
+    text = text.replace(_CONTENTS, _list_contents(text))
+    return f"{text.strip()}\n\n---\n\n{notice}\n"
 
 
 def _list_contents(body: str) -> str:
