@@ -33,9 +33,12 @@ _ABOUT_OTHERS = frozenset({"at", "by", "for", "from", "in", "of", "see", "to", "
 _ASIDE = re.compile(r"(?<!\S)[(\[]([^()\[\]]*)[)\]](?!\w)")
 _QUOTED = re.compile(r"(?<!\S)(?:[\"“]([^\"“”]+)[\"”]|['‘]([^'‘’ ]+)['’])(?![^\s,;])")  # noqa: RUF001
 # With a capital "Nee", "Aka" and "Alias" are names.
-_FORMER = r"(?i:née|formerly|previously|(?:maiden|married|birth) name)|nee(?= )"
+_FORMER_NAME = r"(?i:née|(?:maiden|married|birth) name)|nee(?= )"
+_FORMER = rf"(?i:formerly|previously)|{_FORMER_NAME}"
 _ALIAS = r"(?i:a\.k\.a\.?|a/k/a|(?:also )?known as|goes by|nickname)|(?:aka|AKA|alias)(?=:? )"
 _OTHER_NAME = re.compile(rf"(?<![\w-])(?:({_FORMER})|{_ALIAS})(?![\w-]):?")
+# In a sentence, "formerly" and "previously" seldom lead to a name.
+_LEAD_IN = re.compile(rf"[^.!?]*(?<![\w-])(?:{_FORMER_NAME}|{_ALIAS})[\s:\"'\u2018\u201c]*")
 _NAMES_APART = re.compile(r";| or |(?<=\w\w) ?/ ?(?=\w\w)| [-\u2013] ")
 _APART = re.compile(r"[,;] | or | and ")
 _WORD = re.compile(r"[^\W_]+(?:['\u2019-][^\W_]+)*")
@@ -205,3 +208,8 @@ def _is_code(text: str) -> bool:
 
 def _figures(text: str) -> int:
     return sum(map(str.isdigit, text))
+
+
+def leads_to_other_name(words: str) -> bool:
+    """Return whether words within one sentence end as "known as" or "née" does."""
+    return bool(_LEAD_IN.fullmatch(re.sub(r"\s+", " ", words)))

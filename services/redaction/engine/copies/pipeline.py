@@ -19,6 +19,7 @@ from services.redaction.domain.copies.guesses import (
     UNCLEAR,
     list_replacements,
 )
+from services.redaction.domain.copies.other_names import mark_other_names
 from services.redaction.domain.copies.page_changes import PageChanges
 from services.redaction.domain.detection.sender_marks import HIDDEN
 from services.redaction.domain.names.labels import Labeller
@@ -410,7 +411,8 @@ def _reword(reading: Reading, wanted: Wanted, labeller: Labeller) -> Reworded:
     """A record has the policy's labels. A paper has plain words for some of them."""
     labels = list_replacements(reading, wanted.spans, wanted.audience, wanted.register, labeller)
     if wanted.wordings is None:
-        return Reworded(labels, set())
+        # Only here, and not where copies are compared: one that repeats the label may stay open.
+        return Reworded(mark_other_names(reading.text, labels), set())
     typed = {(wording.start, wording.end): wording.text for wording in wanted.wordings}
     return reword(
         reading, labels, wanted.spans, typed, wanted.audience, wanted.register, wanted.agencies
