@@ -187,6 +187,7 @@ class Segmenter:
             split.append(self._split(words, walls[-1]))
         stops = self._stops(split + recognised, _SAME_STOP[page.source])
         lines = self._cut_typed(page, split, walls, stops)
+        self._join_labels_to_endings(lines)
         lines = self._under_watermarks(page, [w for line in typed for w in line], lines, rules)
         lines += [[self._cut_recognised(page, run) for run in line] for line in recognised]
         boxes = [region for region in self._regions if region.page == page.number]
@@ -357,6 +358,22 @@ class Segmenter:
         for number in touched:
             cut[number] = self._cut_touched(page, lines[number], columns, stops, walls[number])
         return cut
+
+    def _join_labels_to_endings(self, lines: list[list[Segment]]) -> None:
+        """Move the label of a value on two lines down, if its full stop or its "'s" is there."""
+        for upper_line, lower_line in pairwise(lines):
+            upper, lower = upper_line[-1], lower_line[0]
+            if not upper.items or not lower.items or upper.fixed or lower.fixed:
+                continue
+            *staying, label = upper.items
+            ending, begins = lower.items[0], lower.words[0].start
+            is_ending = ending.glued and not ending.label and ending.word is None
+            # A line that lost its only label would not show that anything stood there.
+            if not (is_ending and label.label and not label.glued and staying):
+                continue
+            if self.touching(label.at, label.at + 1) == self.touching(begins, begins + 1):
+                upper_line[-1] = replace(upper, items=tuple(staying))
+                lower_line[0] = replace(lower, items=(label._replace(at=begins), *lower.items))
 
     def _list_runs_before(self, page: Page) -> list[Run]:
         """Return the runs of the page before another.

@@ -354,3 +354,20 @@ def test_a_longer_label_does_not_run_into_the_next_column():
     copy = source.build(source.want("Jo", "Social Worker 2"))
     assert list_ways(copy) == ["type"]
     assert locate(copy, "home")[2] < 212
+
+
+@pytest.mark.parametrize("ending", [". She came.", "'s bag was there.", ", who came."])
+def test_no_line_begins_with_what_ended_a_name_that_ran_on(ending):
+    """The label of a name on two lines stands with its full stop, comma or apostrophe."""
+
+    def note(page):
+        page.drawString(40, 180, "The nurse went to the house and spoke there with Siobhan")
+        page.drawString(40, 166, f"Gallagher{ending}")
+
+    source = Source.read(type_pages(note))
+    copy = source.build(source.want("Siobhan Gallagher"))
+    assert list_ways(copy) == ["type"]
+    assert extract_strings(copy).count("[Child A]") == 1
+    _, label_top, _, _ = locate(copy, "[Child A]")
+    _, rest_top, _, _ = locate(copy, ending.split()[-1])
+    assert label_top == pytest.approx(rest_top, abs=3)
