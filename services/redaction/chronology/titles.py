@@ -16,16 +16,24 @@ from services.redaction.chronology.tables import Table, is_phase, is_section_nam
 _CAPTION, _BAND, _PHASE = 100, 101, 102  # deeper than any heading
 _MOST_WORDS = 14
 _WHOSE = re.compile(r"(?i)(?:name of )?(?:child|pupil|patient|subject|name)(?:.?s)?(?: name)?\W*")
+_CHRONOLOGY = re.compile(
+    r"(?i)\b(?:chronology|timeline)(?: of (?:significant )?events)?(?: (?:for|of))?\b"
+)
 
 
 def says_only_whose(title: str, names: Sequence[str]) -> bool:
-    """Return whether a title is one of these names, alone or after words such as "Child's name"."""
-    title = title.rstrip(" :.")
+    """Return whether a title says no more than that a table is the chronology of one of these.
+
+    It is the name alone, after words such as "Child's name", or beside the word "chronology".
+    """
     for name in names:
-        if title.casefold().endswith(name.casefold()):
-            caption = title[: -len(name)]
-            if not caption or (_WHOSE.fullmatch(caption) and not caption[-1].isalpha()):
-                return True
+        found = re.search(rf"(?<!\w){re.escape(name)}(?:['\u2019]s)?(?!\w)", title, re.IGNORECASE)
+        if not found:
+            continue
+        rest = _CHRONOLOGY.sub("", f"{title[: found.start()]} {title[found.end() :]}")
+        rest = rest.strip(" :.|-\u2013")
+        if not rest or _WHOSE.fullmatch(rest):
+            return True
     return False
 
 

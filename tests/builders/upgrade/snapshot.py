@@ -86,7 +86,9 @@ def _read_copies_pages(single_pdf: bytes) -> dict[str, Any]:
     }
 
 
-_ONLY_CHILD = re.compile(r"Under: Child's name \| (?:\[Child A\]|Tilly Doyle)(?:; |$)")
+_ONLY_CHILD = re.compile(
+    r"Under: (?:Child's name \| (?:\[Child A\]|Tilly Doyle)|\[Child A\] chronology)(?:; |$)"
+)
 
 
 def _lost_only_the_childs_name(before: Any, after: Any, place: str) -> bool:

@@ -9,6 +9,7 @@ import lxml.html
 import pytest
 from openpyxl import load_workbook
 
+from services.redaction.chronology.titles import says_only_whose
 from tests.builders.chronologies import REGISTER, as_docx
 from tests.builders.notification.mailbox import pages
 from tests.builders.redaction.chronology import API, HEADINGS, HEALTH, HERE, MOTHER, REVIEWER, Case
@@ -194,6 +195,23 @@ def test_a_title_is_left_out_only_where_it_names_the_one_child_alone(case, role,
     assert row["notes"] == (f"Under: Child's name | {notes}" if notes else "")
     [with_names] = case.rows(MANAGER, agency="Police")
     assert bool(with_names["notes"]) == bool(notes)
+
+
+@pytest.mark.parametrize(
+    ("title", "is_repeated"),
+    [
+        ("[Child A] chronology", False),
+        ("[Child A]'s chronology of events", False),
+        ("Chronology for [Child A]", False),
+        ("Timeline - [Child A]", False),
+        ("[Child A] missed appointments", True),
+        ("Chronology for [Child A]'s brother", True),
+        ("Chronology", True),
+    ],
+)
+def test_a_title_that_only_calls_a_table_the_childs_chronology_is_not_repeated(title, is_repeated):
+    """Any other word may say something of the rows."""
+    assert says_only_whose(title, ["[Child A]"]) is not is_repeated
 
 
 def test_a_long_list_is_folded_under_its_counts(case):
