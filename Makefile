@@ -5,7 +5,9 @@ VENV := .venv
 DIST := dist
 AXE := tests/browser/node_modules/axe-core/axe.min.js
 BIN := $(VENV)/bin
-PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
+# Runs a command, and shows its progress if it takes long: $(STEP) "What it does" COMMAND
+STEP := $(BIN)/python -m deploy.step
+PIP := $(STEP) "Installing" $(BIN)/python -m pip --disable-pip-version-check
 # One more than there are cores: a third of the time is spent waiting for servers.
 WORKERS ?= $(shell echo $$(($$(nproc) + 1)))
 # A file's tests stay together (--dist), so that what they share is set up once. The tests start
@@ -29,14 +31,15 @@ $(VENV)/.made:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
 	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ... $(IN_DOCKER)"; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
-	@$(PYTHON) -m venv $(VENV) || { echo "Install python3-venv. $(IN_DOCKER)"; exit 1; }
+	@$(PYTHON) -m deploy.step "Making it" $(PYTHON) -m venv $(VENV) || { echo "Install python3-venv. $(IN_DOCKER)"; exit 1; }
 	@touch $@
 
 $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
 	@echo "Installing the locked, hashed requirements (about a minute the first time)"
 	@$(PIP) install --no-compile --require-hashes -r requirements/base.txt
 	@# On every core, which pip does not do. Like pip, go on if a package ships a file for another Python.
-	@$(BIN)/python -c 'import compileall; compileall.compile_dir("$(VENV)/lib", quiet=2, workers=0)'
+	@$(STEP) "Compiling the requirements" \
+	  $(BIN)/python -c 'import compileall; compileall.compile_dir("$(VENV)/lib", quiet=2, workers=0)'
 	@$(BIN)/python deploy/launcher.py
 	@touch $@
 
@@ -58,12 +61,12 @@ $(VENV)/.bench: $(VENV)/.dev requirements/bench.txt
 
 # Compiled here: neither the sandbox nor a service's user may write bytecode beside the source.
 venv: $(VENV)/.base assets ## Make the virtual environment, the fonts and the lockgate command
-	@$(BIN)/python -m compileall -q -j 0 services shared
+	@$(STEP) "Compiling Lockgate" $(BIN)/python -m compileall -q -j 0 services shared
 
 dev: venv $(VENV)/.dev ## Add what checking and testing needs
 
 assets: $(VENV)/.base ## Build the front-end assets and fonts
-	@$(BIN)/python deploy/assets/build.py
+	@$(STEP) "Building the styles, fonts and word lists" $(BIN)/python deploy/assets/build.py
 
 models: venv ## Fetch the model that finds names (438 MB; FROM=folder: without internet)
 	@$(BIN)/lockgate models fetch $(if $(FROM),"$(FROM)")

@@ -2,39 +2,40 @@
 
 from __future__ import annotations
 
-import sys
-from contextlib import closing
 from pathlib import Path
 
 import click
 
 from services.redaction.ner.published import DEFAULT, MODELS
 from shared.domain.errors import LockgateError
+from shared.system.progress import Progress
 
-_WIDTH, _LINES = 30, 10
+_WIDTH = 30
+_CHECKING = "Checking and installing the name model"
 
 
 class _DownloadBar:
-    """Appears with the first byte: in place on a terminal, else as a line for each tenth."""
+    """Names the download when its first byte comes, and then shows how much of it is there."""
 
-    def __init__(self, label: str, size: int) -> None:
-        self._label, self._size = label, size
-        self._in_place = sys.stderr.isatty()
-        self._step: int | None = None
+    def __init__(self, label: str, size: int, progress: Progress) -> None:
+        self._label, self._size, self._progress = label, size, progress
+        self._has_begun = False
 
     def show_count(self, count: int) -> None:
-        step = count * (100 if self._in_place else _LINES) // self._size
-        if self._step is None:
-            click.echo(self._label, err=True)
-        if step != self._step:
-            share = count / self._size
-            bar = f"[{'#' * int(_WIDTH * share):-<{_WIDTH}}] {share:4.0%}"
-            click.echo("\r" * self._in_place + bar, nl=not self._in_place, err=True)
-        self._step = step
+        share = count / self._size
+        bar = f"[{'#' * int(_WIDTH * share):-<{_WIDTH}}] {share:4.0%}"
+        if not self._has_begun:
+            self._has_begun = True
+            self._say(self._label)
+        if count < self._size:
+            self._progress.doing = bar
+        else:
+            self._say(bar)
+            self._progress.doing = _CHECKING
 
-    def close(self) -> None:
-        if self._in_place and self._step is not None:
-            click.echo(err=True)
+    def _say(self, line: str) -> None:
+        with self._progress.making_way():
+            click.echo(line, err=True)
 
 
 @click.group()
@@ -82,7 +83,8 @@ def fetch(name: str, hub: str, folder: Path | None, *, optional: bool) -> None:
     size = sum(one.size for one in model.files.values())
     label = f"Fetching {name} ({size / 1e6:.0f} MB, {model.licence} licence)"
     try:
-        with closing(_DownloadBar(label, size)) as bar:
+        with Progress(_CHECKING if folder else "Looking for the name model") as progress:
+            bar = _DownloadBar(label, size, progress)
             fresh = fetch_model(model, folder or hub, settings.models_dir, bar.show_count)
     except LockgateError as error:
         if not optional:
