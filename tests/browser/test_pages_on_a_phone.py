@@ -13,7 +13,14 @@ from tests.builders.typeset import typeset
 pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
 FATHER = "family-two"
-# The story's officer chooses for him the sentences that speak of the hospital and the school.
+HIS = (
+    "to hospital by ambulance",
+    "not consistent",
+    "without a coat",
+    "was absent",
+    "Attendance for",
+)
+"""The officer chooses for him the sentences that speak of the hospital and the school."""
 REPORT = """
 = Record of visits
 Tilly Doyle was taken to hospital by ambulance, and a nurse stayed with her until the morning.
@@ -37,7 +44,8 @@ _SMALLEST_TYPE = """() => Math.min(...[...document.querySelectorAll('.reader-wor
 
 def test_the_chosen_passages_are_text_that_fits_the_screen(lockgate, browser):
     """The page does not scroll sideways, and says where something was left out."""
-    story = Story(lockgate.players(), lambda _: None, audiences=(READERS[FATHER],))
+    audience = READERS[FATHER]
+    story = Story(lockgate.players(), lambda _: None, audiences=(audience,), theirs={audience: HIS})
     for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
         step()
     story.documents = [story._send("police", "report.pdf", typeset(REPORT))]

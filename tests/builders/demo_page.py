@@ -29,7 +29,7 @@ class DemoPage:
         return self.read_each("//*[@class='demo-promise']/h3/strong")
 
     def list_amounts(self, record: int) -> list[str]:
-        """Return how much of a record the reviewer, Father A, Father B and the Panel got."""
+        """Return how much of a record each recipient got, in the page's order."""
         return self.read_each(f"{_find_record(record)}//*[@class='demo-share']/h4/strong")
 
     def read_shares(self, record: int) -> list[str]:

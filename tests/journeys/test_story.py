@@ -63,15 +63,25 @@ def assert_the_page_shows_the_run(page: DemoPage, story: Story) -> None:
     assert set(page.list_outcomes()) <= {"Kept", "Partly checked"}
 
     scan_amount = "Withheld" if story.unread else "Redacted"
-    assert [page.list_amounts(record) for record in range(1, 8)] == [
-        ["Redacted", "A part", "A part", "Redacted"],
+    not_for_fathers = ["Redacted", "Nothing", "Nothing", "Redacted"]
+    # The reviewer, Father A, Father B and the Panel. The last record leads with the fathers.
+    assert [page.list_amounts(record) for record in range(1, 9)] == [
+        ["Redacted", "A part", "Nothing", "Redacted"],
         [scan_amount, "Nothing", "Nothing", scan_amount],
-        ["Redacted", "Nothing", "A part", "Redacted"],
-        ["Redacted", "Nothing", "A part", "Redacted"],
-        ["Redacted", "Nothing", "A part", "Redacted"],
-        ["Redacted", "A part", "A part", "Redacted"],
-        ["Redacted", "Nothing", "A part", "Redacted"],
+        *[not_for_fathers] * 5,
+        ["A part", "A part", "Redacted", "Redacted"],
     ]
+    assert page.read_each("//main/h2")[:2] == [
+        "The Panel\u2019s rapid review",
+        "The reviewer\u2019s copies",
+    ]
+    assert "Child A was taken to hospital" in page.read("//*[@class='demo-pack']")
+    letter_a, letter_b = page.read_each("//*[@class='demo-letter']")
+    assert ("Dear Mr Mensah" in letter_a, "Dear Mr Doyle" in letter_b) == (True, True)
+    contacts_a, contacts_b, *_ = page.read_shares(8)
+    assert ("Kofi" in contacts_a, "Tilly" in contacts_a) == (True, False)
+    assert ("Kofi" in contacts_b, "Tilly" in contacts_b) == (False, True)
+    assert "left alone" not in contacts_a + contacts_b
     assert "Tilly was taken to hospital" in page.read_source(1)
     reviewer, father_a, father_b, _panel = page.read_shares(1)
     assert "[Child A] was taken to hospital" in reviewer

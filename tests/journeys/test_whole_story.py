@@ -23,6 +23,8 @@ def test_the_whole_story_publishes_two_reviews_that_name_nobody(
         read = " ".join(pages(report))
         assert "was often hungry" in read
         assert not any(name in read for name in ("Tilly", "Doyle", "Rebecca", "Ashworth"))
+    for father in ("family-one", "family-two"):
+        assert "was often hungry" in " ".join(pages(story.single_pdfs[father]["bundle.pdf"]))
     installation.gather()
     out, settings = tmp_path / "received", installation.settings
     write_received(story, settings, out)

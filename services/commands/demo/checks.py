@@ -18,7 +18,7 @@ import pypdfium2
 from services.commands.demo.pack import arrivals
 from services.commands.demo.stories import cast
 from services.commands.demo.stories.files import CUSTODY, POLICE
-from services.commands.demo.stories.passages import SECRETS, THEIRS
+from services.commands.demo.stories.passages import FOR_PROFESSIONALS, SECRETS, THEIRS
 from services.commands.demo.stories.story import READERS, UPLOADS, Story
 from services.redaction.proof.verify import verify_files
 from shared.adapters.mail.none import NO_MAIL
@@ -77,9 +77,10 @@ def check_promises(
     account: Account | None = None,
 ) -> list[Verdict]:
     """Every promise that can be seen from outside, in order."""
-    told("Checking what came out")
+    leaks = _nothing_leaks(out, told)
+    told("Checking the other promises")
     return [
-        _nothing_leaks(out),
+        leaks,
         _fathers_apart(out),
         _only_chosen(story),
         _nothing_at_rest(settings),
@@ -90,7 +91,7 @@ def check_promises(
     ]
 
 
-def _nothing_leaks(out: Path) -> Verdict:
+def _nothing_leaks(out: Path, told: Callable[[str], None] = lambda _line: None) -> Verdict:
     """P1 in what the recipients hold: the verifier, with the register of the story."""
     found, looked = 0, 0
     empty_folders = []
@@ -102,9 +103,9 @@ def _nothing_leaks(out: Path) -> Verdict:
                 empty_folders.append(key)
             continue
         looked += len(files)
-        report = verify_files(
-            cast.register_json(), [(path.name, path) for path in files], audience=audience
-        )
+        told(f"Searching {format_count(len(files), 'file')} in the folder {key} for names")
+        named_files = [(path.name, path) for path in files]
+        report = verify_files(cast.dump_register_with_names(), named_files, audience=audience)
         found += len(report.findings)
         read_pixels = read_pixels or "ocr" in report.checks
 
@@ -119,7 +120,7 @@ def _nothing_leaks(out: Path) -> Verdict:
         " ".join([finding, *gaps]),
         "The verifier, which shares no code with the redaction, searched every PDF and "
         "spreadsheet that went out for the names, addresses and numbers on the case's register. "
-        "A father may read his own details.",
+        "A father may read his own details, and his own child's name.",
         coverage if looked else Coverage.NONE,
     )
 
@@ -155,14 +156,14 @@ def _fathers_apart(out: Path) -> Verdict:
 
 def _only_chosen(story: Story) -> Verdict:
     """P1 for relatives: a father's bundle has his passages, and not the other's or a secret."""
-    every_phrase = {phrase for phrases in THEIRS.values() for phrase in phrases}.union(SECRETS)
+    every_phrase = {phrase for phrases in THEIRS.values() for phrase in phrases}
+    every_phrase.update(SECRETS, FOR_PROFESSIONALS)
     found = []
     has_own = []
     for key, audience in READERS.items():
         if audience in THEIRS:
-            with pypdfium2.PdfDocument(story.single_pdfs[key]["bundle.pdf"]) as bundle:
-                pages = [page.get_textpage().get_text_bounded() for page in bundle]
-            text = " ".join(" ".join(pages).split())
+            pdfs = story.single_pdfs[key] | story.chronologies.get(key, {})
+            text = " ".join(map(_read_pdf, pdfs.values()))
             found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
             has_own.append(any(phrase in text for phrase in THEIRS[audience]))
     return Verdict(
@@ -171,8 +172,15 @@ def _only_chosen(story: Story) -> Verdict:
         f"{sum(has_own)} of {len(has_own)} fathers got passages that were chosen for them. "
         f"They got {format_count(len(found), 'phrase')} that they should not have.",
         "Each father's copies were searched for phrases from his own passages, from the other "
-        "father's, and from what is secret from both, such as who rang the police.",
+        "father's, and from what neither may read: who rang the police and the school, what a "
+        "child disclosed, police intelligence, the custody note and the paediatrician's opinion.",
     )
+
+
+def _read_pdf(pdf: bytes) -> str:
+    with pypdfium2.PdfDocument(pdf) as document:
+        pages = [page.get_textpage().get_text_bounded() for page in document]
+    return " ".join(" ".join(pages).split())
 
 
 def needles_at_rest() -> list[bytes]:

@@ -27,12 +27,14 @@ from services.commands.demo.checks import Verdict, check_promises
 from services.commands.demo.free_port import free_port
 from services.commands.demo.pack import arrivals, unzipped
 from services.commands.demo.page import PAGE, write_page, write_unfinished_page
+from services.commands.demo.stories import cast
 from services.commands.demo.stories.client import Player, StoryError
 from services.commands.demo.stories.people import PLAYERS, sign_ins
-from services.commands.demo.stories.story import Story
+from services.commands.demo.stories.story import Story, Told
 from services.commands.demo.stories.whole_story import STORIES
 from shared.adapters.http_client import open_session
 from shared.settings import Settings, load_settings
+from shared.system.progress import Progress
 
 _PROJECT = Path(__file__).resolve().parents[3]
 START_SECONDS = 300.0
@@ -41,32 +43,42 @@ _COLOURS = {"Kept": "green", "Broken": "red"}
 
 def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> int:
     """Play the story of this name and check it; returns the exit status."""
-    console = Console()
+    console = Console(highlight=False)
     settings = load_settings()
-    with _site(url, data, settings, console) as known:
-        # An earlier run's page must not outlive this run's files, however this run ends.
-        write_unfinished_page(out, [])
-        started = time.monotonic()
-        steps: list[str] = []
+    steps: list[str] = []
+    progress = Progress("Starting Lockgate")
 
-        def told(line: str) -> None:
-            steps.append(line)
-            console.print(
-                f"[dim]{time.monotonic() - started:6.1f} s[/dim]  {line}", highlight=False
-            )
+    def say(line: str) -> None:
+        with progress.making_way():
+            console.print(f"[dim]{progress.seconds:6.1f} s[/dim] ", Text(line), soft_wrap=True)
 
-        story = STORIES[name](players(known), told)
-        try:
-            story.play()
-        except StoryError as error:
-            console.print(f"[red]The story stopped:[/red] {error}", highlight=False)
-            write_unfinished_page(out, steps, str(error))
-            _print_address(console, out)
-            return 1
-        write_received(story, known, out)
-        verdicts = check_promises(story, known, out, told)
-    _print_verdicts(console, verdicts)
-    write_page(story, verdicts, steps, known, out)
+    def told(line: str) -> None:
+        steps.append(line)
+        say(line)
+
+    def begin_check(line: str) -> None:
+        progress.doing = line
+
+    with progress:
+        with _site(url, data, settings, say) as known:
+            # An earlier run's page must not outlive this run's files, however this run ends.
+            write_unfinished_page(out, [])
+            progress.doing = "Playing the next step"
+            story = STORIES[name](players(known), told)
+            try:
+                story.play()
+            except StoryError as error:
+                write_unfinished_page(out, steps, str(error))
+                with progress.making_way():
+                    console.print("[red]The story stopped:[/red]", Text(str(error)))
+                    _print_address(console, out)
+                return 1
+            write_received(story, known, out)
+            verdicts = check_promises(story, known, out, begin_check)
+            progress.doing = "Drawing the copies for the page"
+        with progress.making_way():
+            _print_verdicts(console, verdicts)
+        write_page(story, verdicts, steps, known, out)
     _print_address(console, out)
     return 0 if all(verdict.kept for verdict in verdicts) else 1
 
@@ -83,21 +95,21 @@ def players(settings: Settings) -> dict[str, Player]:
 
 
 @contextmanager
-def _site(url: str, data: Path | None, settings: Settings, console: Console) -> Iterator[Settings]:
+def _site(url: str, data: Path | None, settings: Settings, say: Told) -> Iterator[Settings]:
     """The running site that was named or is found at the usual place, or one of our own."""
     at_hand = data.resolve() if data else settings.data_dir
     usual = replace(settings, base_url=url.rstrip("/") or settings.base_url, data_dir=at_hand)
     has_people = usual.under_data("keys", "demo-sign-ins.json").exists()
     if has_people and answers(usual.base_url):
-        console.print(f"Playing on the Lockgate that runs at {usual.base_url}", highlight=False)
+        say(f"Playing on the Lockgate that runs at {usual.base_url}")
         yield usual
         return
     if url:
         raise SystemExit(f"No Lockgate with demo people answers at {url}; give --data as well.")
     folder = Path(tempfile.mkdtemp(prefix="lockgate-demo-"))
     own = replace(settings, data_dir=folder, base_url=f"http://127.0.0.1:{free_port()}")
-    console.print(f"Starting a Lockgate of our own in {folder}", highlight=False)
-    process = start(own)
+    say(f"Starting a Lockgate of our own in {folder}")
+    process = start(own, LOCKGATE_PARTNERSHIP_NAME=cast.PARTNERSHIP)
     try:
         wait_until_up(own, process)
         yield own

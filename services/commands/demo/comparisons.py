@@ -61,13 +61,36 @@ def compare_records(story: Story, exhibitor: Exhibitor) -> list[Comparison]:
 
 
 def compare_report(story: Story, exhibitor: Exhibitor) -> Comparison | None:
-    """Return the reviewer's report beside the published one, if the story went that far."""
+    """Return the reviewer's report beside its copies, if the story went that far."""
     if not story.published:
         return None
     sent = next(file for file in story.sent_files.values() if file.sender == "reviewer")
     published = exhibitor.open_copy(exhibitor.out / "public" / "review-1.pdf")
-    share = Share("The public", "Redacted", "Anybody can download this file.", (published,))
-    return Comparison(sent.sender, _save_source(sent, exhibitor), (share,))
+    shares = [Share("The public", "Redacted", "Anybody can download this file.", (published,))]
+    for father, report in open_family_papers(story, "report", exhibitor).items():
+        if report:
+            shares.append(
+                Share(father, "Redacted", "He gets it before it is published.", (report,))
+            )
+        else:
+            shares.append(Share(father, "Missing", "This run did not find his copy."))
+    return Comparison(sent.sender, _save_source(sent, exhibitor), tuple(shares))
+
+
+def open_family_papers(story: Story, kind: str, exhibitor: Exhibitor) -> dict[str, Exhibit | None]:
+    """Return each father's "letter" or "report" by his name, or None if his folder lacks it."""
+    opened: dict[str, Exhibit | None] = {}
+    for key, audience in READERS.items():
+        if not audience.startswith("FAMILY"):
+            continue
+        document = story.family_papers.get(audience, {}).get(kind)
+        manifest = exhibitor.out / key / "manifest.json"
+        listed = json.loads(manifest.read_bytes())["files"] if manifest.exists() else []
+        paths = [
+            manifest.with_name(file["name"]) for file in listed if file["document"] == document
+        ]
+        opened[RECIPIENTS[key]] = exhibitor.open_copy(paths[0]) if paths else None
+    return opened
 
 
 def _save_source(sent: SentFile, exhibitor: Exhibitor) -> Exhibit:
@@ -96,7 +119,7 @@ def _explain_share(
     if not copies:
         if is_meant_for_them:
             return "Missing", "A copy was approved, but this run did not find it."
-        return "Nothing", "He gets only passages that are chosen for him, and none here was chosen."
+        return "Nothing", "No passage of this record was chosen for him."
     if not is_meant_for_them:
         return "Sent in error", "No passage was chosen for him, but he got a copy."
     return _explain_copies(copies, audience, is_unread=document in story.unread)
@@ -112,10 +135,7 @@ def _explain_copies(
     if audience.startswith("FAMILY"):
         has_gaps = any(copy.holds(_GAP) for copy in copies)
         amount = "A part" if has_gaps else "Redacted"
-        return amount, "He gets only the passages chosen for him, about himself or his own child."
+        return amount, "He gets only the passages about his own contact with this service."
     if audience == "PANEL":
-        return (
-            "Redacted",
-            "The Panel gets labels for names, and dates counted from the incident.",
-        )
+        return "Redacted", "It is an annex of the pack, with labels for names and the real dates."
     return "Redacted", "The reviewer gets labels for names, and the real dates of events."

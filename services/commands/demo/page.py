@@ -16,6 +16,7 @@ from services.commands.demo.comparisons import (
     SOURCES,
     compare_records,
     compare_report,
+    open_family_papers,
 )
 from services.commands.demo.exhibits import Exhibit, Exhibitor
 from services.commands.demo.stories import cast, files
@@ -53,6 +54,7 @@ def write_page(
             register=cast.REGISTER["entries"],
             recipients=RECIPIENTS,
             records=compare_records(story, exhibitor),
+            letters=open_family_papers(story, "letter", exhibitor),
             report=compare_report(story, exhibitor),
             rapid_review=_open_if_there(out / "panel" / "rapid-review.pdf", exhibitor),
             pack_pdfs=_list_files(out / "panel", exhibitor, "*.pdf"),

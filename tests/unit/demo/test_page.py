@@ -16,7 +16,7 @@ from services.commands.demo.checks import Verdict
 from services.commands.demo.exhibits import cut_blank_space
 from services.commands.demo.page import write_page
 from services.commands.demo.stories.client import StoryError
-from services.commands.demo.stories.story import SentFile, Story
+from services.commands.demo.stories.story import UPLOADS, SentFile, Story
 from shared.adapters.mail.none import NO_MAIL
 from shared.settings import Settings, load_settings
 from tests.builders.demo_page import DemoPage
@@ -93,7 +93,9 @@ def test_a_check_that_was_not_made_is_not_shown_as_kept(settings, out):
 def test_the_report_of_fsck_decides_two_promises(status, is_whole, outcome):
     """They are those about lost files and about the log."""
     report = json.dumps({"log": {"ok": is_whole, "size": 12}}).encode()
-    verdicts = checks._record(lambda: (status, report), make_story(documents=["doc"] * 7))
+    verdicts = checks._record(
+        lambda: (status, report), make_story(documents=["doc"] * len(UPLOADS))
+    )
     assert [verdict.outcome for verdict in verdicts] == [outcome, outcome]
 
 

@@ -16,6 +16,7 @@ from typing import Any
 from docx import Document
 from docx.oxml import OxmlElement
 from docx.oxml.ns import qn
+from docx.shared import Cm
 from openpyxl import Workbook
 from openpyxl.comments import Comment
 from PIL import Image, ImageDraw, ImageFont
@@ -50,6 +51,36 @@ CUSTODY = [
     "Tilly had fallen on the stairs.",
     "Asks for a call to 07700 900417.",
 ]
+
+CONTACTS = (
+    ("Date", "Source", "Details"),
+    (
+        "15/09/2026",
+        "Telephone",
+        "Liam Doyle asked for his own copy of Tilly's school reports. We agreed to post them.",
+    ),
+    (
+        "06/10/2026",
+        "Parents' evening",
+        "Daniel Mensah asked about the breakfast club for Kofi. Mrs Okoro gave him the form.",
+    ),
+    (
+        "14/10/2026",
+        "Telephone",
+        "Margaret Ashworth rang about the children being left alone. She does not want the "
+        "parents to know.",
+    ),
+    (
+        "03/11/2026",
+        "School gate",
+        "Liam Doyle collected Tilly, and asked how to claim free school meals.",
+    ),
+    (
+        "19/11/2026",
+        "Telephone",
+        "Daniel Mensah told us that Kofi is staying with him. His number is 07700 900682.",
+    ),
+)
 
 
 def _a4(out: io.BytesIO) -> Any:
@@ -203,6 +234,21 @@ def hospital_chronology() -> bytes:
             for cell, text in zip(table.add_row().cells, row, strict=True):
                 cell.text = text
         document.add_paragraph()
+    out = io.BytesIO()
+    document.save(out)
+    return out.getvalue()
+
+
+def school_contacts() -> bytes:
+    """A Word table of the school's talks with the family: both fathers, and an informant."""
+    document = Document()
+    document.add_heading("Record of contact with families", level=1)
+    table = document.add_table(0, len(CONTACTS[0]), style="Table Grid")
+    for column, width in zip(table.columns, (2.6, 3.4, 9.2), strict=True):
+        column.width = Cm(width)
+    for row in CONTACTS:
+        for cell, text in zip(table.add_row().cells, row, strict=True):
+            cell.text = text
     out = io.BytesIO()
     document.save(out)
     return out.getvalue()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from typing import Any
 from urllib.parse import urlencode
 
@@ -11,21 +11,12 @@ import lxml.html
 from services.commands.demo.stories.client import NotNow, Player
 
 THEIRS = {
-    "FAMILY:Father A": ("taken to stay", "safe and well", "saw both children"),
-    "FAMILY:Father B": (
-        "to hospital by ambulance",
-        "skull fracture",
-        "not consistent",
-        "without a coat",
-        "was absent",
-        "Attendance for",
-        "not brought",
-        "on the ward",
-        "visited the ward",
-        "saw both children",
-    ),
+    "FAMILY:Father A": ("taken to stay", "safe and well", "breakfast club", "staying with him"),
+    "FAMILY:Father B": ("school reports", "free school meals"),
 }
-"""Words of the sentences that tell a father of himself or of his own child's care."""
+"""Words of the sentences that record a father's own contact with a service."""
+FOR_PROFESSIONALS = ("Intelligence note", "not consistent", "skull fracture", "on the stairs")
+"""Words of police intelligence, a medical opinion and a suspect's account. No parent gets them."""
 SECRETS = {"a call from": "informant", "rang about": "informant", "looks after": "disclosure"}
 """Words of what no relative may read, and no report may retell, each with its reason."""
 
@@ -77,7 +68,9 @@ def make_address(document: str, page: str, relative: str) -> str:
     return f"/redaction/documents/{document}/{page}?{urlencode({'audience': relative})}"
 
 
-def choose_passages(officer: Player, document: str, relative: str) -> bool:
+def choose_passages(
+    officer: Player, document: str, relative: str, theirs: Mapping[str, Collection[str]] = THEIRS
+) -> bool:
     """Mark a record's secrets, show a father what is his, and send that to the second reader.
 
     Return whether anything is his. It can be begun again after an interruption.
@@ -90,7 +83,7 @@ def choose_passages(officer: Player, document: str, relative: str) -> bool:
     while True:
         later = screen.find("//a[@data-key='PageDown']/@href")
         for link in screen.find("//a[@data-passage][contains(@class, 'is-undecided')]"):
-            _decide_passage(screen, link, THEIRS.get(relative, ()))
+            _decide_passage(screen, link, theirs.get(relative, ()))
         if not later:
             break
         screen.open(later[0])

@@ -107,6 +107,9 @@ class ReviewStory(Story):
         body = {"stage": "final", "holds": ["improvements", "reasons"], "file": paper["id"]}
         self.record("reviewer", "draft", body)
         self.pass_for(paper["id"], *audiences)
+        for audience in audiences:
+            if audience.startswith("FAMILY"):
+                self.family_papers.setdefault(audience, {})["report"] = paper["id"]
         self.told("The report is handed in, redacted, approved and proved for each of its readers")
 
     def check_facts(self) -> None:

@@ -10,17 +10,17 @@ import hashlib
 import io
 import secrets
 import zipfile
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
 from functools import partial
 from itertools import product
 from typing import Any
 
-from services.commands.demo.stories import cast, files
+from services.commands.demo.stories import cast, files, papers
 from services.commands.demo.stories.client import Player, StoryError, ensure, wait_for
 from services.commands.demo.stories.judgement import decide_page, say_who_is_meant
-from services.commands.demo.stories.passages import choose_passages
+from services.commands.demo.stories.passages import THEIRS, choose_passages
 from services.commands.demo.stories.people import AGENCIES, PLAYERS
 from shared.web.pages.layout import format_count
 
@@ -34,11 +34,13 @@ UPLOADS: tuple[tuple[str, str, Callable[[], bytes]], ...] = (
     ("school", "Tilly attendance.eml", files.school_email),
     ("police", "incidents.csv", files.police_chronology),
     ("hospital", "Doyle events.docx", files.hospital_chronology),
+    ("school", "family contacts.docx", files.school_contacts),
 )
 WRONG = ("hospital", "note.txt", files.wrong_child)
 AUDIENCES = ("REVIEWER", "PANEL", "FAMILY:Father A", "FAMILY:Father B")
 READERS = {"reviewer": "REVIEWER", "family-one": "FAMILY:Father A", "family-two": "FAMILY:Father B"}
 SEATS = {"la-partner": "la", "icb-partner": "icb", "police-partner": "police"}
+_SEAT_NAMES = {"la": "council", "icb": "health service", "police": "police"}
 PIECE = 1 << 20
 
 DECISION: dict[str, Any] = {
@@ -63,6 +65,10 @@ DECISION: dict[str, Any] = {
         {"criterion": "panel-concluded", "met": False, "reason": "The Panel has not yet replied."},
     ],
 }
+
+
+def _name_reader(key: str) -> str:
+    return "The reviewer" if key == "reviewer" else READERS[key].removeprefix("FAMILY:")
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,6 +114,12 @@ class Story:
     """The documents with a page that was withheld because no machine could read it."""
     refusal_help: str = ""
     """What Lockgate told the agency that sent the broken file."""
+    theirs: Mapping[str, Collection[str]] = field(default_factory=THEIRS.copy, kw_only=True)
+    """For each relative, words of the passages that the officer chooses."""
+    rapid_review: str = field(default="", kw_only=True)
+    """The document, once it is written. Without one, the decision has a short text of its own."""
+    family_papers: dict[str, dict[str, str]] = field(default_factory=dict, kw_only=True)
+    """By a relative's audience, the documents that are their "letter" and their "report"."""
 
     def play(self) -> None:
         """The whole story."""
@@ -115,6 +127,7 @@ class Story:
             self.open_case,
             self.invite,
             self.fill_register,
+            self.choose_names,
             self.ask_agencies,
             self.upload,
             self.refuse_bad_file,
@@ -124,12 +137,14 @@ class Story:
             self.try_own_approval,
             self.decide_paragraphs,
             self.approve,
-            self.read_bundles,
             self.confirm_columns,
-            self.read_chronologies,
+            self.write_rapid_review,
             self.write_decision,
             self.sign_decision,
             self.wait_for_receipt,
+            self.tell_the_family,
+            self.read_bundles,
+            self.read_chronologies,
         ):
             step()
 
@@ -242,6 +257,12 @@ class Story:
             lambda: officer.api("PUT", path, json=body),
         )
         self.told(f"The identity register holds {len(register['entries'])} entries")
+
+    def choose_names(self) -> None:
+        """The manager lets each father read his own child's name in place of a label."""
+        for father, child in cast.OWN_CHILD.items():
+            papers.tick_name(self.players["manager"], self.case, father, child)
+        self.told("The manager let each father read his own child's name")
 
     def _redaction(self, rest: str) -> str:
         return f"/redaction/api/v1/cases/{self.case}/{rest}"
@@ -435,7 +456,8 @@ class Story:
         self.told("The second reader confirmed each page as that father will read it")
 
     def _choose(self, document: str, relative: str) -> bool:
-        if not choose_passages(self.players["redaction-officer"], document, relative):
+        officer = self.players["redaction-officer"]
+        if not choose_passages(officer, document, relative, self.theirs):
             self.not_given.add((document, relative))
         return True
 
@@ -501,6 +523,7 @@ class Story:
     def _read_bundle(self, key: str) -> None:
         reader, audience = self.players[key], READERS[key]
         wanted = {doc for doc in self.documents if (doc, audience) not in self.not_given}
+        wanted.update(self.family_papers.get(audience, {}).values())
         wait_for(f"release to {key}", lambda: {i["document"] for i in self._items(key)} >= wanted)
         releases = wait_for("releases", lambda: reader.api("GET", "/library/api/v1/releases"))
         release = next(one["id"] for one in releases if one["case"] == self.case)
@@ -508,7 +531,7 @@ class Story:
         self.bundles[key] = wait_for("bundle", lambda: reader.call("GET", path)).content
         self.single_pdfs[key] = {"bundle.pdf": reader.call("GET", f"{path}.pdf").content}
         with zipfile.ZipFile(io.BytesIO(self.bundles[key])) as archive:
-            self.told(f"{key} downloaded {len(archive.namelist())} files")
+            self.told(f"{_name_reader(key)} downloaded {len(archive.namelist())} files")
 
     # --- the chronology -----------------------------------------------------------------------
     def confirm_columns(self) -> None:
@@ -524,7 +547,7 @@ class Story:
                     body = {"item": file["item"], "tables": told}
                     put = partial(manager.call, "PUT", f"{place}/columns", json=body)
                     wait_for("the columns to be confirmed", put)
-        self.told(f"{found} agencies sent a chronology; the manager confirmed their columns")
+        self.told(f"{found} files hold a table of events; the manager confirmed their columns")
 
     def read_chronologies(self) -> None:
         """The reviewer and two relatives download the integrated chronology, each their own."""
@@ -542,7 +565,27 @@ class Story:
                 f"chronology.{kind}": reader.call("GET", place, params={"type": kind}).content
                 for kind in kinds
             }
-            self.told(f"{key} downloaded the integrated chronology of {format_count(rows, 'row')}")
+            self.told(f"{_name_reader(key)} downloaded a chronology of {format_count(rows, 'row')}")
+
+    # --- the partnership's own papers ---------------------------------------------------------
+    def write_rapid_review(self) -> None:
+        """The manager writes with real names, and the officer puts labels in their place."""
+        self.rapid_review = papers.write_rapid_review(self.players["manager"], self.case)
+        self._check_paper(self.rapid_review, "PANEL")
+        self.told("The rapid review is written, checked for names, and approved for the Panel")
+
+    def tell_the_family(self) -> None:
+        """Each father gets a letter of his own, with the decision and the reasons for it."""
+        for father in cast.GREETINGS:
+            audience = f"FAMILY:{father}"
+            letter = papers.write_letter(self.players["manager"], self.case, father)
+            self._check_paper(letter, audience)
+            self.family_papers[audience] = {"letter": letter}
+            self.told(f"The letter to {father} is written, checked and approved")
+
+    def _check_paper(self, document: str, *audiences: str) -> None:
+        papers.answer_warnings(self.players["redaction-officer"], document)
+        replace(self, documents=[document], audiences=audiences, told=lambda _: None).approve()
 
     # --- the decision -------------------------------------------------------------------------
     def write_decision(self) -> None:
@@ -554,6 +597,8 @@ class Story:
             return answer.json() if answer.ok else None
 
         body = {**DECISION, "annexes": self.documents, "based_on": 0}
+        if self.rapid_review:
+            body |= {"rapid_review": "", "review_document": self.rapid_review}
         made = ensure("decision", current, lambda: manager.attempt("PUT", path, json=body))
         self.decision = made["id"]
 
@@ -589,7 +634,7 @@ class Story:
                 return False
 
             wait_for(f"signature of {key}", signed)
-            self.told(f"Signed for {seat.upper()}")
+            self.told(f"The partner for the {_SEAT_NAMES[seat]} signed")
 
     def wait_for_receipt(self) -> None:
         """The pack leaves by itself; the mail server's answer, or a receipt, stops the clock."""

@@ -1,0 +1,159 @@
+"""What the story's partnership writes, and how it is checked, on the pages that people use.
+
+Each function can be begun again after an interruption.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from typing import Any
+
+import lxml.html
+
+from services.commands.demo.stories import cast
+from services.commands.demo.stories.client import NotNow, Player, ensure, wait_for
+from services.commands.demo.stories.people import PLAYERS
+from services.intake.domain.family_letters import TELEPHONE
+
+RAPID_REVIEW = {
+    "safety": (
+        "Both children were made safe on the day. Tilly was admitted to hospital, and Kofi went to "
+        "stay with his father, Daniel Mensah. A strategy discussion was held the next morning."
+    ),
+    "child": "Tilly Doyle is a White British girl, who was 5 at the time. She has no disability.",
+    "family": (
+        "Tilly lived with her mother, Rebecca Ashworth, and her half-brother Kofi, who was 11. Her "
+        "father, Liam Doyle, has his own address but was often at the home."
+    ),
+    "incident": (
+        "On 18 November 2026 Tilly was taken to hospital with a skull fracture. Her father says "
+        "that he was told that she fell on the stairs. In the paediatrician's opinion, the "
+        "injuries are not consistent with that account."
+    ),
+    "agencies": (
+        "The police, the hospital and the school sent records. The housing service holds none."
+    ),
+    "practice": (
+        "The health visitor raised concerns about neglect in March 2026, and Tilly was later not "
+        "brought to a review. In the autumn the school recorded several worries, and saw a bruise "
+        "six days before the injury. No record shows that these were brought together."
+    ),
+    "voice": "No record gives Tilly's own words. Nobody seems to have asked her about the bruise.",
+    "equality": (
+        "Both fathers asked the school about help with food. The records do not show that anybody "
+        "asked whether the family was short of money."
+    ),
+    "learning": (
+        "Schools and health services need one way to share worries about neglect. The designated "
+        "nurse will propose one to the partners' next meeting."
+    ),
+    "parallel": "The police are investigating how Tilly was injured.",
+}
+"""The sections by key. The manager uses real names, as she may."""
+CONTACT, CONTACT_NUMBER = "Helen Whitaker", "01632 960555"
+"""Whom the letters ask a relative to ring."""
+
+_DOCUMENT = re.compile(r"/redaction/documents/([\w-]+)/read")
+_SENT = ".//p[strong[contains(@class, 'govuk-tag')]]"
+"""The line that says how far a paper has come. It is there as soon as the paper is sent."""
+
+
+def _open(person: Player, address: str, path: str) -> Any:
+    """Return a page's first element at an XPath. Raises NotNow if the page has none."""
+    found = lxml.html.fromstring(person.open_page(address) or "<p>").xpath(path)
+    if not found:
+        raise NotNow(f"{address} did not open")
+    return found[0]
+
+
+def _send(person: Player, form: Any, address: str, **fields: str | list[str]) -> None:
+    """Send a form with what it holds, and these fields. Raises NotNow if the page refuses."""
+    held = defaultdict(list)
+    for name, value in form.form_values():
+        held[name].append(value)
+    answer = person.send_form("", form.action or address, {**held, **fields})
+    problems = lxml.html.fromstring(answer or "<p>").find_class("govuk-error-summary")
+    if problems:
+        raise NotNow(" ".join(problems[0].text_content().split()))
+
+
+def _find_document(part_of_page: Any) -> str:
+    found = _DOCUMENT.search(" ".join(part_of_page.xpath(".//a/@href")))
+    return found[1] if found else ""
+
+
+def tick_name(manager: Player, case: str, relative: str, label: str) -> None:
+    """Let a relative read the name of the person with this label."""
+    address = f"/redaction/cases/{case}/register/names?relative={relative}"
+
+    def open_form() -> Any:
+        return _open(manager, address, "//form[.//input[@name='shown']]")
+
+    ensure(
+        f"the names that {relative} reads",
+        lambda: ("shown", label) in open_form().form_values(),
+        lambda: _send(manager, open_form(), address, shown=label),
+    )
+
+
+def write_rapid_review(manager: Player, case: str) -> str:
+    """Write the sections, and send them for redaction. Return the document's id."""
+    address = f"/cases/{case}/rapid-review"
+
+    def open_review() -> Any:
+        return _open(manager, address, "//main[.//*[@id='send']]")
+
+    def write() -> None:
+        sections = f"{address}/sections"
+        form = _open(manager, sections, "//form[.//input[@name='section-1']]")
+        texts = {
+            name.replace("section", "text"): RAPID_REVIEW.get(key, "")
+            for name, key in form.form_values()
+            if name.startswith("section-")
+        }
+        _send(manager, form, sections, then="send", **texts)
+
+    ensure("the rapid review", lambda: open_review().xpath(".//h2[.='Status']"), write)
+    return wait_for("the rapid review as a document", lambda: _find_document(open_review()))
+
+
+def write_letter(manager: Player, case: str, relative: str) -> str:
+    """Finish the suggested letter to a relative, and send it for redaction. Return its id."""
+
+    def open_card() -> Any:
+        card = f"//*[@class='govuk-summary-card'][contains(.//h2, '({relative})')]"
+        return _open(manager, f"/cases/{case}/family", card)
+
+    def write() -> None:
+        [address] = open_card().xpath(".//a[contains(., 'the letter to')]/@href")
+        form = _open(manager, f"{address}?anew=yes", "//form[.//textarea[@name='text']]")
+        # The suggestion has the names of the accounts, and the demo's are named for their jobs.
+        jobs = {player.key: player.job for player in PLAYERS}
+        letter = form.fields["text"].strip().replace(TELEPHONE, CONTACT_NUMBER)
+        letter = letter.replace(jobs["manager"], CONTACT)
+        letter = letter.replace(jobs["family-one"], cast.GREETINGS[relative])
+        _send(manager, form, address, text=letter, then="send")
+
+    ensure(f"the letter to {relative}", lambda: open_card().xpath(_SENT), write)
+    return wait_for("the letter as a document", lambda: _find_document(open_card()))
+
+
+def answer_warnings(officer: Player, document: str) -> None:
+    """Keep whom to ring, take every other suggestion, and send a paper to the second reader."""
+    address = f"/redaction/documents/{document}/check"
+
+    def is_submitted() -> bool:
+        answer = officer.attempt("GET", f"/redaction/api/v1/documents/{document}")
+        return answer.ok and answer.json()["review"]["state"] == "submitted"
+
+    def answer() -> None:
+        form = _open(officer, address, "//form[@id='paper'][.//button[@value='submit']]")
+        answers = {}
+        for warning in form.xpath(".//*[@data-line]"):
+            is_kept = warning.find("h3").text.strip() in {CONTACT, CONTACT_NUMBER}
+            name = warning.xpath(".//input[@type='radio']/@name")[0]
+            answers[name] = "pass" if is_kept else "offer"
+        _send(officer, form, address, do="submit", **answers)
+
+    ensure("the officer's answers", is_submitted, answer)
