@@ -28,5 +28,7 @@ def test_the_whole_story_publishes_two_reviews_that_name_nobody(
     installation.gather()
     out, settings = tmp_path / "received", installation.settings
     write_received(story, settings, out)
+    rapid_review = " ".join(pages((out / "panel" / "rapid-review.pdf").read_bytes()))
+    assert "On 18 November 2026" in rapid_review
     verdicts = check_promises(story, settings, out, lambda _line: None, installation.account)
     assert [verdict for verdict in verdicts if not verdict.kept] == []

@@ -165,11 +165,11 @@ def _only_chosen(story: Story) -> Verdict:
             pdfs = story.single_pdfs[key] | story.chronologies.get(key, {})
             text = " ".join(map(_read_pdf, pdfs.values()))
             found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
-            has_own.append(any(phrase in text for phrase in THEIRS[audience]))
+            has_own.append(all(phrase in text for phrase in THEIRS[audience]))
     return Verdict(
         "P1c Each father reads only what was chosen for him",
         all(has_own) and not found,
-        f"{sum(has_own)} of {len(has_own)} fathers got passages that were chosen for them. "
+        f"{sum(has_own)} of {len(has_own)} fathers got the passages that were chosen for them. "
         f"They got {format_count(len(found), 'phrase')} that they should not have.",
         "Each father's copies were searched for phrases from his own passages, from the other "
         "father's, and from what neither may read: who rang the police and the school, what a "

@@ -69,9 +69,7 @@ def compare_report(story: Story, exhibitor: Exhibitor) -> Comparison | None:
     shares = [Share("The public", "Redacted", "Anybody can download this file.", (published,))]
     for father, report in open_family_papers(story, "report", exhibitor).items():
         if report:
-            shares.append(
-                Share(father, "Redacted", "He gets it before it is published.", (report,))
-            )
+            shares.append(Share(father, "Redacted", "He gets it before the public.", (report,)))
         else:
             shares.append(Share(father, "Missing", "This run did not find his copy."))
     return Comparison(sent.sender, _save_source(sent, exhibitor), tuple(shares))
@@ -86,10 +84,8 @@ def open_family_papers(story: Story, kind: str, exhibitor: Exhibitor) -> dict[st
         document = story.family_papers.get(audience, {}).get(kind)
         manifest = exhibitor.out / key / "manifest.json"
         listed = json.loads(manifest.read_bytes())["files"] if manifest.exists() else []
-        paths = [
-            manifest.with_name(file["name"]) for file in listed if file["document"] == document
-        ]
-        opened[RECIPIENTS[key]] = exhibitor.open_copy(paths[0]) if paths else None
+        name = next((file["name"] for file in listed if file["document"] == document), "")
+        opened[RECIPIENTS[key]] = exhibitor.open_copy(manifest.with_name(name)) if name else None
     return opened
 
 

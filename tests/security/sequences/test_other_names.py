@@ -13,7 +13,7 @@ __all__ = ["case", "exchange"]
     ("written", "read"),
     [
         ("Tamsin Vosper, known as Tammy, rang.", "[Aunt], known as [another name], rang."),
-        ("Tamsin Vosper (née Trelawny) rang.", "[Aunt] (née [another name]) rang."),
+        ("Tamsin Vosper (maiden name Trelawny) rang.", "[Aunt] (maiden name [another name]) rang."),
         ("Tamsin Vosper aka 'Tammy' rang.", "[Aunt] aka '[another name]' rang."),
         ("Tamsin Vosper rang. Previously Tammy wrote.", "[Aunt] rang. Previously [Aunt] wrote."),
         ("A caller known as Tammy rang.", "A caller known as [Aunt] rang."),

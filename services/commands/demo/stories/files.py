@@ -53,7 +53,7 @@ CUSTODY = [
 ]
 
 CONTACTS = (
-    ("Date", "Source", "Details"),
+    ("Date", "Source", "Details of contact"),
     (
         "15/09/2026",
         "Telephone",
@@ -67,8 +67,7 @@ CONTACTS = (
     (
         "14/10/2026",
         "Telephone",
-        "Margaret Ashworth rang about the children being left alone. She does not want the "
-        "parents to know.",
+        "Margaret Ashworth rang about the children being left alone. The parents must not know.",
     ),
     (
         "03/11/2026",

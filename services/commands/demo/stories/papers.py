@@ -44,13 +44,18 @@ RAPID_REVIEW = {
         "Both fathers asked the school about help with food. The records do not show that anybody "
         "asked whether the family was short of money."
     ),
+    "strengths": "The school kept in touch with both fathers, and wrote down what it saw.",
     "learning": (
         "Schools and health services need one way to share worries about neglect. The designated "
         "nurse will propose one to the partners' next meeting."
     ),
     "parallel": "The police are investigating how Tilly was injured.",
+    "family-views": "The parents will be told of this decision by letter, and asked to take part.",
+    "scrutiny": "The independent scrutineer has read the agencies' records, and agrees.",
 }
 """The sections by key. The manager uses real names, as she may."""
+OWN_WORDS = {"mother, Rebecca Ashworth,": "mother"}
+"""What the officer rewords herself, because the suggestion would read "her mother, Mother"."""
 CONTACT, CONTACT_NUMBER = "Helen Whitaker", "01632 960555"
 """Whom the letters ask a relative to ring."""
 
@@ -140,17 +145,30 @@ def write_letter(manager: Player, case: str, relative: str) -> str:
 
 
 def answer_warnings(officer: Player, document: str) -> None:
-    """Keep whom to ring, take every other suggestion, and send a paper to the second reader."""
+    """Answer a paper's warnings, and send it to the second reader.
+
+    Whom to ring is kept, ``OWN_WORDS`` are typed, and every other suggestion is taken.
+    """
     address = f"/redaction/documents/{document}/check"
 
     def is_submitted() -> bool:
         answer = officer.attempt("GET", f"/redaction/api/v1/documents/{document}")
         return answer.ok and answer.json()["review"]["state"] == "submitted"
 
+    def open_form() -> Any:
+        return _open(officer, address, "//form[@id='paper'][.//button[@value='submit']]")
+
     def answer() -> None:
-        form = _open(officer, address, "//form[@id='paper'][.//button[@value='submit']]")
+        for words, wording in OWN_WORDS.items():
+            form = open_form()
+            has_words = words in form.get_element_by_id("authors-text").text_content()
+            if has_words and not form.xpath(".//mark[contains(., $words)]", words=words):
+                selection = {"selected-words": words, "wording-selected": wording}
+                _send(officer, form, address, do="reword", **selection)
+
+        form = open_form()
         answers = {}
-        for warning in form.xpath(".//*[@data-line]"):
+        for warning in form.xpath(".//*[@data-line][contains(@class, 'is-open')]"):
             is_kept = warning.find("h3").text.strip() in {CONTACT, CONTACT_NUMBER}
             name = warning.xpath(".//input[@type='radio']/@name")[0]
             answers[name] = "pass" if is_kept else "offer"

@@ -10,11 +10,12 @@ import lxml.html
 
 from services.commands.demo.stories.client import NotNow, Player
 
+_HEADINGS = "Details of contact"
 THEIRS = {
-    "FAMILY:Father A": ("taken to stay", "safe and well", "breakfast club", "staying with him"),
-    "FAMILY:Father B": ("school reports", "free school meals"),
+    "FAMILY:Father A": ("taken to stay", "safe and well", _HEADINGS, "breakfast", "staying with"),
+    "FAMILY:Father B": (_HEADINGS, "school reports", "free school meals"),
 }
-"""Words of the sentences that record a father's own contact with a service."""
+"""Words of what records a father's own contact with a service, and of its table's headings."""
 FOR_PROFESSIONALS = ("Intelligence note", "not consistent", "skull fracture", "on the stairs")
 """Words of police intelligence, a medical opinion and a suspect's account. No parent gets them."""
 SECRETS = {"a call from": "informant", "rang about": "informant", "looks after": "disclosure"}

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import replace
 from datetime import UTC, datetime
 
@@ -42,13 +43,14 @@ class WholeStory(ReviewStory):
         """The hospital refers, and the manager takes the case on and notifies the Panel."""
         hospital, manager = self.players["hospital-officer"], self.players["manager"]
         now = datetime.now(UTC).isoformat()
-        made = wait_for(
-            "the referral",
-            lambda: hospital.api(
-                "POST", "/api/v1/referrals", json=REFERRAL, headers={"Idempotency-Key": now}
-            ),
-        )
-        self.reference = made["reference"]
+
+        def refer() -> re.Match[str] | None:
+            # On the page, as people do. A program's referral gives the Panel counted days.
+            sent = {**REFERRAL, "idempotency_key": now}
+            answer = hospital.send_form(hospital.open_page("/refer"), "/refer", sent)
+            return re.search(r"Its reference is ([\w-]+)", answer)
+
+        self.reference = wait_for("the referral", refer)[1]
         cases = (row["case"] for row in self._board())
         self.case = next(one["id"] for one in cases if one["reference"] == self.reference)
         manager.submit("/cases", f"/cases/{self.case}/take-on")
