@@ -60,7 +60,7 @@ def photograph_workbench(folder: Path) -> None:
 
 
 def main() -> None:
-    """Run those tests, and keep the top of each screenshot in few colours."""
+    """Run those tests, and keep the top of each screenshot in few colours. Then play the demo."""
     tests = sorted({f"{HERE / test}" for test, _ in SHOWN.values()})
     with tempfile.TemporaryDirectory() as folder:
         environment = os.environ | {"BROWSER_PICTURES": folder}

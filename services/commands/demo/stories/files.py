@@ -67,7 +67,7 @@ CONTACTS = (
     (
         "14/10/2026",
         "Telephone",
-        "Margaret Ashworth rang about the children being left alone. The parents must not know.",
+        "Margaret Ashworth rang about the children being left alone. She asked not to be named.",
     ),
     (
         "03/11/2026",
