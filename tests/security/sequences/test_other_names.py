@@ -16,6 +16,7 @@ __all__ = ["case", "exchange"]
         ("Tamsin Vosper (maiden name Trelawny) rang.", "[Aunt] (maiden name [another name]) rang."),
         ("Tamsin Vosper aka 'Tammy' rang.", "[Aunt] aka '[another name]' rang."),
         ("Tamsin Vosper rang. Previously Tammy wrote.", "[Aunt] rang. Previously [Aunt] wrote."),
+        ("Tamsin Vosper left. One known as Tammy rang.", "[Aunt] left. One known as [Aunt] rang."),
         ("A caller known as Tammy rang.", "A caller known as [Aunt] rang."),
     ],
 )

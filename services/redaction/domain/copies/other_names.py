@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from services.redaction.domain.register.typed_values import leads_to_other_name
 from services.redaction.domain.spans import Replacement
+from shared.text.sentences import split_sentences
 
 ANOTHER_NAME = "[another name]"
 
@@ -19,9 +20,16 @@ def mark_other_names(text: str, labels: Sequence[Replacement]) -> list[Replaceme
     """
     marked = list(labels[:1])
     for earlier, label in pairwise(labels):
-        is_repeated = bool(label.text) and label.text == earlier.text
-        if is_repeated and leads_to_other_name(text[earlier.end : label.start]):
+        if _is_other_name(text, earlier, label):
             marked.append(replace(label, text=ANOTHER_NAME))
         else:
             marked.append(label)
     return marked
+
+
+def _is_other_name(text: str, earlier: Replacement, label: Replacement) -> bool:
+    if not label.text or label.text != earlier.text:
+        return False
+    if not leads_to_other_name(text[earlier.end : label.start]):
+        return False
+    return len(list(split_sentences(text, earlier.start, label.end))) == 1

@@ -38,7 +38,7 @@ _FORMER = rf"(?i:formerly|previously)|{_FORMER_NAME}"
 _ALIAS = r"(?i:a\.k\.a\.?|a/k/a|(?:also )?known as|goes by|nickname)|(?:aka|AKA|alias)(?=:? )"
 _OTHER_NAME = re.compile(rf"(?<![\w-])(?:({_FORMER})|{_ALIAS})(?![\w-]):?")
 # In a sentence, "formerly" and "previously" seldom lead to a name.
-_LEAD_IN = re.compile(rf"[^.!?]*(?<![\w-])(?:{_FORMER_NAME}|{_ALIAS})[\s:\"'\u2018\u201c]*")
+_LEAD_IN = re.compile(rf"(?<![\w-])(?:{_FORMER_NAME}|{_ALIAS})[\s:\"'\u2018\u201c]*\Z")
 _NAMES_APART = re.compile(r";| or |(?<=\w\w) ?/ ?(?=\w\w)| [-\u2013] ")
 _APART = re.compile(r"[,;] | or | and ")
 _WORD = re.compile(r"[^\W_]+(?:['\u2019-][^\W_]+)*")
@@ -211,5 +211,5 @@ def _figures(text: str) -> int:
 
 
 def leads_to_other_name(words: str) -> bool:
-    """Return whether words within one sentence end as "known as" or "née" does."""
-    return bool(_LEAD_IN.fullmatch(re.sub(r"\s+", " ", words)))
+    """Return whether words end as "known as" or "née" does."""
+    return bool(_LEAD_IN.search(" ".join(words.split()) + " "))
