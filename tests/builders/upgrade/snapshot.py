@@ -48,12 +48,17 @@ def read_answer(player: Player, path: str) -> Any:
             for name, content in unzipped(answer.content).items()
             if name not in {"log-checkpoint.txt", "manifest.json", "manifest.sig"}
         }
-    if path.endswith("/table"):  # rows are ordered by how much work they need, which can change
-        return {row["id"]: row for row in answer.json()}
-    if re.search("/cases/[^/]+/chronology$", path):
-        return _drop_withheld_entries(answer.json())
     is_json = answer.headers.get("Content-Type") == "application/json"
-    return answer.json() if is_json else sha256(answer.content).hexdigest()
+    return _read_json(path, answer.json()) if is_json else sha256(answer.content).hexdigest()
+
+
+def _read_json(path: str, content: Any) -> Any:
+    """Return an answer in the form in which two releases' answers can be compared."""
+    if path.endswith("/table"):  # rows are ordered by how much work they need, which can change
+        return {row["id"]: row for row in content}
+    if re.search("/cases/[^/]+/chronology$", path):
+        return _drop_withheld_entries(content)
+    return content
 
 
 def _drop_withheld_entries(chronology: dict[str, Any]) -> dict[str, Any]:
