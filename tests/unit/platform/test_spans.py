@@ -56,7 +56,7 @@ def test_a_busy_collector_is_asked_again():
 
 def dropped(reason: str) -> float:
     """How many spans were dropped."""
-    lines = [line for line in METRICS.render().splitlines() if reason in line]
+    lines = [line for line in METRICS.render().splitlines() if f'reason="{reason}"' in line]
     return float(lines[0].rpartition(" ")[2]) if lines else 0.0
 
 
