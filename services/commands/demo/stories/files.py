@@ -128,8 +128,11 @@ def report() -> bytes:
     """A reviewer's report, which still names the child and her mother."""
     document = Document()
     for heading, text in (
-        ("The child's experience", "Tilly Doyle was often hungry, and told her teacher so."),
-        ("Why things happened", "Each agency heard from Rebecca Ashworth alone. None compared."),
+        ("The child's experience", "Her teacher told me that Tilly Doyle was often hungry."),
+        (
+            "Why things happened",
+            "Each agency spoke to Rebecca Ashworth, but none compared what it knew with another.",
+        ),
         ("Improvements", "Schools and health should agree one way to share worries."),
     ):
         document.add_heading(heading, level=1)

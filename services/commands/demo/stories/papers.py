@@ -24,15 +24,17 @@ RAPID_REVIEW = {
     "child": "Tilly Doyle is a White British girl, who was 5 at the time. She has no disability.",
     "family": (
         "Tilly lived with her mother, Rebecca Ashworth, and her half-brother Kofi, who was 11. Her "
-        "father, Liam Doyle, has his own address but was often at the home."
+        "father, Liam Doyle, has his own address."
     ),
     "incident": (
-        "On 18 November 2026 Tilly was taken to hospital with a skull fracture. Her father says "
-        "that he was told that she fell on the stairs. In the paediatrician's opinion, the "
-        "injuries are not consistent with that account."
+        "On 18 November 2026 the police were called to the home, and Tilly was taken to hospital "
+        "with a skull fracture. Her mother said that Tilly's father had left an hour before. He "
+        "said in custody that he had been told of a fall on the stairs. In the paediatrician's "
+        "opinion, the injuries are not consistent with the account that the hospital was given."
     ),
     "agencies": (
-        "The police, the hospital and the school sent records. The housing service holds none."
+        "The police, the hospital and the school sent records. The housing service holds none. "
+        "The local review will also need the records of children's social care."
     ),
     "practice": (
         "The health visitor raised concerns about neglect in March 2026, and Tilly was later not "

@@ -14,8 +14,8 @@ from services.commands.demo.stories.story import SEATS, SentFile, Story
 from shared.adapters.http_client import open_session
 
 TERMS = {
-    "period_from": "2025-11-01",
-    "period_to": "2026-11-01",
+    "period_from": "2025-12-01",
+    "period_to": "2026-11-30",
     "questions": "What was life like for the children, and why were worries not brought together?",
     "methodology": "A systems review, with an event for practitioners.",
     "proportionate": "It looks at three agencies and one year.",
