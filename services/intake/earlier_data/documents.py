@@ -58,12 +58,14 @@ def name_the_rest(units: UnitOfWorkFactory, vault: Vault | None = None) -> None:
     with units() as uow:
         if uow.count(Document) == uow.count(DocumentName):
             return
-        named = uow.tally(DocumentName, ("case",))
-        cases = [k[0] for k, n in uow.tally(Document, ("case",)).items() if n > named.get(k, 0)]
-    for case in cases:
+        names_by_case = uow.tally(DocumentName, ("case",))
+        documents_by_case = uow.tally(Document, ("case",))
+    for (case,), document_count in documents_by_case.items():
+        if document_count <= names_by_case.get((case,), 0):
+            continue
         with units() as uow:
-            done = {one.id for one in uow.find(DocumentName, case=case)}
+            named = {name.id for name in uow.find(DocumentName, case=case)}
             for document in uow.find(Document, case=case, order_by="accepted_at"):
-                if document.id not in done:
+                if document.id not in named:
                     name_document(document, uow, vault)
             uow.commit()

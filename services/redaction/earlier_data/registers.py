@@ -13,7 +13,7 @@ from services.redaction.handlers.documents.register.stored_register import (
 from services.redaction.handlers.reading.register.registers import (
     announce_people,
     open_linked_registers,
-    open_unless_destroyed,
+    open_surviving_register,
 )
 from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -45,7 +45,7 @@ def list_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
         unlisted = uow.find(CaseRegister, listed=None)
     for record in unlisted:
         actor = Actor("redaction", "list-people")
-        opened = open_unless_destroyed(record, vault, actor) if record.version else None
+        opened = open_surviving_register(record, vault, actor) if record.version else None
         with units() as uow:
             current = uow.get(CaseRegister, record.id)
             if current.listed:

@@ -13,6 +13,7 @@ from services.intake.domain.documents.accepted import (
     WithdrawReason,
 )
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
+from services.intake.earlier_data.documents import name_the_rest
 from services.intake.handlers.desk import Viewing
 from services.intake.handlers.documents import withdrawal as documents
 from services.intake.people.records import Agency, AgencyKind
@@ -97,6 +98,18 @@ def test_a_new_version_keeps_its_reference_when_the_agencys_kind_is_corrected(ro
         uow.save(replace(uow.get(Agency, document.agency), kind=AgencyKind.PROBATION))
     new = room.document(document.request, b"new", replaces=document.id)
     assert room.get(DocumentName, new.id).reference == room.get(DocumentName, document.id).reference
+
+
+def test_an_upgrade_names_the_documents_that_an_earlier_release_did_not(room, document):
+    """It is safe to repeat."""
+    with room.unit() as uow:
+        uow.remove(DocumentName, document.id)
+    assert not room.find(DocumentName)
+
+    for _ in range(2):
+        name_the_rest(room.units, room.desk.vault)
+
+    assert [name.id for name in room.find(DocumentName)] == [document.id]
 
 
 def test_the_name_is_opened_only_through_the_vault(room, document):

@@ -231,7 +231,7 @@ def open_linked_registers(review: str, uow: UnitOfWork, vault: Vault) -> dict[st
     """Return the registers of a national review's cases by id, but for destroyed cases."""
     registers = {}
     for link in uow.find(LinkedRegister, review=review):
-        if opened := open_unless_destroyed(uow.get(CaseRegister, link.case), vault, _LINKER):
+        if opened := open_surviving_register(uow.get(CaseRegister, link.case), vault, _LINKER):
             registers[link.case] = opened.register
     return registers
 
@@ -409,7 +409,7 @@ def _open_linking_reviews(
     """Yield the national reviews that link a case, but for destroyed ones."""
     for link in uow.find(LinkedRegister, case=case):
         review = uow.get(CaseRegister, link.review)
-        if opened := open_unless_destroyed(review, vault, _LINKER):
+        if opened := open_surviving_register(review, vault, _LINKER):
             yield review, opened
 
 
@@ -565,7 +565,7 @@ def _log_names(record: CaseRegister, before: Register, after: Register, vault: V
         vault.log(LogEntry(f"{record.object}.{kind}.{digest}", kind, record.id, facts))
 
 
-def open_unless_destroyed(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
+def open_surviving_register(record: CaseRegister, vault: Vault, actor: Actor) -> CaseSecrets | None:
     """Return a case's opened register, or None if the case was destroyed."""
     with ignore_destroyed_key():
         return open_register(record, vault, actor)
