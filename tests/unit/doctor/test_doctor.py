@@ -96,7 +96,7 @@ def test_a_root_key_that_is_gone_is_not_made_anew(settings: Settings) -> None:
     compose.open_keyring(settings).keep("case-1", "key-1", b"wrapped")
     [found] = [check for check in examine(settings) if check.name == "root key"]
     assert found.verdict == BROKEN
-    assert "lost-root-key" in found.do
+    assert "keys.md#the-root-key-is-lost" in found.do
     assert not (settings.data_dir / "keys" / "root.key").exists()
 
 
