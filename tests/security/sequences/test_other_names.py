@@ -14,6 +14,8 @@ __all__ = ["case", "exchange"]
     [
         ("Tamsin Vosper, known as Tammy, rang.", "[Aunt], known as [another name], rang."),
         ("Tamsin Vosper (maiden name Trelawny) rang.", "[Aunt] (maiden name [another name]) rang."),
+        ("Tamsin Vosper (née Trelawny) rang.", "[Aunt] (née [another name]) rang."),
+        ("Tamsin Vosper, nee Trelawny, rang.", "[Aunt], nee [another name], rang."),
         ("Tamsin Vosper aka 'Tammy' rang.", "[Aunt] aka '[another name]' rang."),
         ("Tamsin Vosper rang. Previously Tammy wrote.", "[Aunt] rang. Previously [Aunt] wrote."),
         ("Tamsin Vosper left. One known as Tammy rang.", "[Aunt] left. One known as [Aunt] rang."),

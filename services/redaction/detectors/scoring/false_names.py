@@ -22,6 +22,7 @@ from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.word_names import SURNAMES, WORD_NAMES
 from services.redaction.domain.detection.overlap import PEOPLE, moved
 from services.redaction.domain.names.person_names import PARTICLES
+from services.redaction.domain.register.typed_values import is_lead_in
 from services.redaction.domain.spans import Category, Reason, Span
 from shared.text.date_names import SHORT_MONTH
 from shared.text.folding import fold
@@ -110,7 +111,11 @@ def _is_nobody(text: str, span: Span) -> bool:  # noqa: PLR0911 - one line a rea
         return True
     if _within(_ADDRESS, text, start, start + 1):
         return all(map(_is_plain, value.lower().split()[1:]))
-    if span.confidence >= _DOUBTFUL or _is_somebody(text, start, end):
+    if span.confidence >= _DOUBTFUL:
+        return False
+    if is_lead_in(value):
+        return True
+    if _is_somebody(text, start, end):
         return False
     if _are_options(value.split()) or (value in context.VERBS and value not in _NAMES):
         return True

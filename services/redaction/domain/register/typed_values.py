@@ -210,6 +210,11 @@ def _figures(text: str) -> int:
     return sum(map(str.isdigit, text))
 
 
+def is_lead_in(words: str) -> bool:
+    """Return whether words are "known as", "née" or the like, and nothing more."""
+    return bool(_LEAD_IN.match(f"{words} "))
+
+
 def leads_to_other_name(words: str) -> bool:
     """Return whether words end as "known as" or "née" does."""
     return bool(_LEAD_IN.search(" ".join(words.split()) + " "))
