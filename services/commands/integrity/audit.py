@@ -167,7 +167,8 @@ def _store_blobs(store: BlobStore) -> Blobs:
 def _receivers(settings: Settings) -> Receivers:
     mail = settings.under_data("mail")
     panel = settings.under_data("panel-gateway")
-    # On a site that has gone live, this folder holds only what was rehearsed before.
-    is_in_use = panel.is_dir() and uses_built_in_receiver(settings)
-    packs, digests = panel_folder(panel) if is_in_use else (None, {})
-    return Receivers(mail_folder(mail) if mail.is_dir() else None, packs, digests)
+    # On a site that has gone live, these folders hold only what was rehearsed before.
+    has_all_mail = mail.is_dir() and settings.mail_url in {"", mail.absolute().as_uri()}
+    has_all_packs = panel.is_dir() and uses_built_in_receiver(settings)
+    packs, digests = panel_folder(panel) if has_all_packs else (None, {})
+    return Receivers(mail_folder(mail) if has_all_mail else None, packs, digests)

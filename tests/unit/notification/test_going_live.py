@@ -6,6 +6,7 @@ from dataclasses import replace
 
 import pytest
 
+from services.commands.integrity.audit import _receivers
 from services.hosting.composition import read_panel
 from services.notification.handlers.packing import receipt_context
 from shared.domain.access.policy import Role
@@ -144,3 +145,15 @@ def test_an_unmarked_rehearsal_is_sealed_anew_for_the_real_receiver(room: Room):
     real = room.pack()
     assert (real.state, real.rehearsed, room.gateway.calls) == ("received", False, 2)
     assert real.object != rehearsed.object
+
+
+def test_fsck_looks_for_emails_in_the_folder_only_while_they_go_there(tmp_path):
+    """After a site gets a mail server, the folder holds only what was written before."""
+    (tmp_path / "mail").mkdir()
+    (tmp_path / "mail" / "old.eml").write_text("Message-ID: <mail-1@example.org>\n\nHello")
+    practising = replace(load_settings(), data_dir=tmp_path, mail_url="")
+    live = replace(practising, mail_url="smtp://127.0.0.1:2525")
+
+    assert _receivers(practising).mail == {"mail-1": 1}
+    assert _receivers(replace(live, mail_url=f"file://{tmp_path}/mail")).mail == {"mail-1": 1}
+    assert _receivers(live).mail is None
