@@ -261,6 +261,7 @@ class EditionFact:
     sealed_order: bytes | None = None
     original_pages: int | None = None
     typeset: bool | None = None
+    files_before: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

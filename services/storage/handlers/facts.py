@@ -143,6 +143,7 @@ def on_edition_proved(
         sealed_order=copied.sealed_order,
         original_pages=copied.entry.original_pages,
         typeset=copied.entry.typeset,
+        files_before=copied.entry.files_before,
     )
     if known:
         uow.save(fact)

@@ -58,6 +58,11 @@ def is_attached(file: Item, items: Sequence[Item]) -> bool:
     return any(file.path.startswith(f"{one.path}.") for one in items if one.state == "read")
 
 
+def sort_files(items: Sequence[Item]) -> list[Item]:
+    """Return the files in the order that their document has them: the second before the tenth."""
+    return sorted(items, key=lambda item: [int(part) for part in item.path.split(".")])
+
+
 def make_standard_titles(items: Sequence[Item], reference: str, purpose: str) -> dict[str, str]:
     """By id, for each readable file: ``H-02 Email from the police``, ``Attachment 2 to H-02``.
 
@@ -66,7 +71,7 @@ def make_standard_titles(items: Sequence[Item], reference: str, purpose: str) ->
     files = [one for one in items if one.state == "read"]
     has_several_parts = sum(one.path != "0" for one in items) > 1
     titles = {}
-    for file in sorted(files, key=lambda one: [int(part) for part in one.path.split(".")]):
+    for file in sort_files(files):
         kind = _KINDS.get(file.file_type, "Document")
         number = f" {file.path[2:]}".rstrip() if has_several_parts else ""
         if is_attached(file, files):

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from functools import partial
+from itertools import takewhile
 
 from services.redaction.chronology.dating import Dating
 from services.redaction.chronology.when import find_date
-from services.redaction.domain.copies.file_titles import is_attached
+from services.redaction.domain.copies.file_titles import is_attached, sort_files
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Edition, Item, Review
@@ -60,7 +61,8 @@ def make_entry(
     shown = 0 if is_everything(wanted.withheld) else pages
     is_empty = is_for_relative and wanted.is_chosen and is_everything(wanted.withheld)
     is_typeset = not pipeline.is_paged(reading, wanted)
-    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty)
+    earlier = list(takewhile(lambda item: item.id != edition.item, sort_files(items)))
+    return title, typed, ContentsEntry(order, shown, is_typeset, is_empty, len(earlier))
 
 
 def choose_draft_title(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import datetime
@@ -10,6 +11,7 @@ from services.storage.domain.citations import OriginalPages
 from services.storage.domain.records import (
     CaseFact,
     CaseKey,
+    EditionFact,
     ItemState,
     KeyState,
     Release,
@@ -261,10 +263,29 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         release,
         case[0].reference if case else release.case,
         is_readable(release, now) and not paused,
-        tuple(items),
+        _put_files_in_order(items, uow),
         destroyed=not uow.count(CaseKey, id=release.case, state=KeyState.ACTIVE),
         titles=titles_of({item.document for item in items}, uow),
         downloads=downloads,
         for_advocate=source is not None,
         paused=paused,
     )
+
+
+def _put_files_in_order(items: list[ReleaseItem], uow: UnitOfWork) -> tuple[ReleaseItem, ...]:
+    """Return the items with each document's files in their own order, in the same places.
+
+    Items are numbered as their copies become ready, and an attachment's can be ready before its
+    email's. Copies that were made up to release 0.6.0 keep that order, so their citations hold.
+    """
+    by_document = defaultdict[str, list[ReleaseItem]](list)
+    for item in items:
+        by_document[item.document].append(item)
+    editions = [item.edition for item in items if len(by_document[item.document]) > 1]
+    if not editions:
+        return tuple(items)
+
+    places = {fact.id: fact.files_before or 0 for fact in uow.find(EditionFact, id=editions)}
+    for files in by_document.values():
+        files.sort(key=lambda item: places.get(item.edition, 0))
+    return tuple(by_document[item.document].pop(0) for item in items)

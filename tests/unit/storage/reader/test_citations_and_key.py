@@ -132,6 +132,20 @@ def test_the_contents_are_in_date_order_and_keep_their_references(site: Site):
     assert "The original has no fixed pages" in page
 
 
+def test_a_document_s_files_are_in_their_own_order_whichever_copy_was_ready_first(site: Site):
+    """So "file 2" is the same file to everybody, and the attachment has its email's date."""
+    share(site.room, "P-03", "attachment", ContentsEntry(ATTACHED, 0, files_before=1))
+    share(site.room, "H-01", "later", ContentsEntry("2025-02", 0))
+    share(site.room, "P-03", "email", ContentsEntry("2025-01", 0))
+
+    reviewer = Recipient(site, "per-reviewer")
+    items = reviewer.api("/contents").json["items"]
+
+    assert [item["title"] for item in items] == ["email", "attachment", "later", "P-01 Log"]
+    page = said(reviewer.browser.get(f"{reviewer.bundle}/read/{items[1]['id']}").text)
+    assert "P-03, file 2, page 1 of the copy" in page
+
+
 def test_the_key_has_the_roles_and_places_of_the_labels_in_ones_own_copies(site: Site):
     """On the page, by the API and in the download. Person 1 is not Person 10."""
     room = site.room

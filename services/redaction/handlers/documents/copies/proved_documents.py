@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from services.redaction.domain.copies.file_titles import sort_files
 from services.redaction.domain.records import Edition, EditionState, Review
 from services.redaction.handlers.documents.reviews import current_items
 from shared.ports.unit_of_work import UnitOfWork
@@ -9,7 +10,8 @@ from shared.ports.unit_of_work import UnitOfWork
 
 def announce_if_proved(review: Review, audience: str, uow: UnitOfWork) -> None:
     """Announce the document, if every readable file of it is now proved for this audience."""
-    readable = {item.id for item in current_items(review, uow) if item.state == "read"}
+    files = sort_files(current_items(review, uow))
+    readable = {item.id for item in files if item.state == "read"}
     proved = uow.find(
         Edition,
         document=review.id,
@@ -20,6 +22,8 @@ def announce_if_proved(review: Review, audience: str, uow: UnitOfWork) -> None:
     )
     if readable - {edition.item for edition in proved}:
         return
+    places = {item.id: place for place, item in enumerate(files)}
+    proved.sort(key=lambda edition: places.get(edition.item, len(files)))
     uow.emit(
         "document.proved",
         case=review.case,

@@ -127,6 +127,21 @@ def test_an_email_has_its_subject_and_its_attachment_keeps_its_number(site: Site
     ]
 
 
+def test_eleven_attachments_are_listed_and_packed_in_their_own_order(site: Site):
+    """The tenth does not come before the second, as it would in the order of their ids."""
+    parts = [f"notes {letter}".encode() for letter in "abcdefghijk"]
+    site.read.inside[b"file"] = parts
+    site.read.readings |= {part: lay_out(part.decode(), BODY) for part in parts}
+    send(site, lay_out("Subject\tMissed visits", BODY, file_type="eml"))
+    site.through("doc-1")
+
+    places = {title.partition(" to")[0]: entry.files_before for title, entry in list_entries(site)}
+    assert [places[f"Attachment {number}"] for number in range(1, 12)] == list(range(1, 12))
+    files = {edition.id: edition.item for edition in site.editions("doc-1", EditionState.PROVED)}
+    packed = site.sent("document.proved")[-1]["editions"]
+    assert [files[key].rpartition(".")[2] for key in packed] == [str(at) for at in range(12)]
+
+
 def test_a_typed_title_takes_its_place_and_its_month_decides_the_order(site: Site):
     """So the officer can mend a wrong date."""
     send(site, lay_out(*REPORT))
