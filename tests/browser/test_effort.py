@@ -14,7 +14,9 @@ import pytest
 from docx import Document
 
 from services.redaction.domain.records import EditionState, ReviewState
+from services.redaction.domain.spans import Category, Reason
 from services.redaction.handlers.deciding.marks.page_views import unseen
+from services.redaction.web.desk import Desk
 from tests.browser import approval_steps
 from tests.browser.review_steps import give_all
 from tests.browser.visitor import Visitor
@@ -145,7 +147,8 @@ def test_a_second_reader_turns_to_another_recipient_and_sends_back(served: Serve
     page.locator("#note").press_sequentially("Rd 1: take out the teaching assistant.")
     approval_steps.press(page, "Send back with this note")
     approver.reads("Document 1 was sent back")
-    site.add_words("doc-0", "teaching assistant")
+    post = Category.STAFF, "Teacher 1", Reason.STAFF
+    site.act(Desk.add_words, "doc-0", "teaching assistant", *post, person=OFFICER)
     site.submit("doc-0")
     page.goto("/redaction/documents/doc-0/approval")
     approver.reads("Rd 1: take out the teaching assistant.")
