@@ -77,6 +77,7 @@ def assert_the_page_shows_the_run(page: DemoPage, story: Story) -> None:
     ]
     assert "Child A was taken to hospital" in page.read("//*[@class='demo-pack']")
     letter_a, letter_b = page.read_each("//*[@class='demo-letter']")
+    assert "The police are also looking into what happened" in letter_b
     assert ("Dear Mr Mensah" in letter_a, "Dear Mr Doyle" in letter_b) == (True, True)
     contacts_a, contacts_b, *_ = page.read_shares(8)
     assert ("Kofi" in contacts_a, "Tilly" in contacts_a) == (True, False)

@@ -161,11 +161,11 @@ def _only_chosen(story: Story) -> Verdict:
     found = []
     has_own = []
     for key, audience in READERS.items():
-        if audience in THEIRS:
+        if own := story.theirs.get(audience):
             pdfs = story.single_pdfs[key] | story.chronologies.get(key, {})
             text = " ".join(map(_read_pdf, pdfs.values()))
-            found += [phrase for phrase in every_phrase - {*THEIRS[audience]} if phrase in text]
-            has_own.append(all(phrase in text for phrase in THEIRS[audience]))
+            found += [phrase for phrase in every_phrase - {*own} if phrase in text]
+            has_own.append(all(phrase in text for phrase in own))
     return Verdict(
         "P1c Each father reads only what was chosen for him",
         all(has_own) and not found,

@@ -29,6 +29,7 @@ from services.commands.demo.pack import arrivals, unzipped
 from services.commands.demo.page import PAGE, write_page, write_unfinished_page
 from services.commands.demo.stories import cast
 from services.commands.demo.stories.client import Player, StoryError
+from services.commands.demo.stories.passages import WITH_THE_SCHOOL
 from services.commands.demo.stories.people import PLAYERS, sign_ins
 from services.commands.demo.stories.story import Story, Told
 from services.commands.demo.stories.whole_story import STORIES
@@ -64,7 +65,7 @@ def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> 
             # An earlier run's page must not outlive this run's files, however this run ends.
             write_unfinished_page(out, [])
             progress.doing = "Playing the next step"
-            story = STORIES[name](players(known), told)
+            story = STORIES[name](players(known), told, theirs=WITH_THE_SCHOOL)
             try:
                 story.play()
             except StoryError as error:

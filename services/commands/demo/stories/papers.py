@@ -60,7 +60,13 @@ OWN_WORDS = {"mother, Rebecca Ashworth,": "mother"}
 """What the officer rewords herself, because the suggestion would read "her mother, Mother"."""
 CONTACT, CONTACT_NUMBER = "Helen Whitaker", "01632 960555"
 """Whom the letters ask a relative to ring."""
+POLICE_INVESTIGATION = (
+    "The police are also looking into what happened. Our review is separate from their work. We "
+    "may have to wait for them before we can meet you."
+)
+"""The paragraph that the manager adds to each letter."""
 
+_ON_THE_PANEL = "A national panel of experts"
 _DOCUMENT = re.compile(r"/redaction/documents/([\w-]+)/read")
 _SENT = ".//p[strong[contains(@class, 'govuk-tag')]]"
 """The line that says how far a paper has come. It is there as soon as the paper is sent."""
@@ -140,6 +146,7 @@ def write_letter(manager: Player, case: str, relative: str) -> str:
         letter = form.fields["text"].strip().replace(TELEPHONE, CONTACT_NUMBER)
         letter = letter.replace(jobs["manager"], CONTACT)
         letter = letter.replace(jobs["family-one"], cast.GREETINGS[relative])
+        letter = letter.replace(_ON_THE_PANEL, f"{POLICE_INVESTIGATION}\n\n{_ON_THE_PANEL}")
         _send(manager, form, address, text=letter, then="send")
 
     ensure(f"the letter to {relative}", lambda: open_card().xpath(_SENT), write)

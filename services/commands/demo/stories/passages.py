@@ -11,11 +11,18 @@ import lxml.html
 from services.commands.demo.stories.client import NotNow, Player
 
 _HEADINGS = "Details of contact"
-THEIRS = {
-    "FAMILY:Father A": ("taken to stay", "safe and well", _HEADINGS, "breakfast", "staying with"),
+WITH_THE_SCHOOL = {
+    "FAMILY:Father A": (_HEADINGS, "breakfast", "staying with"),
     "FAMILY:Father B": (_HEADINGS, "school reports", "free school meals"),
 }
-"""Words of what records a father's own contact with a service, and of its table's headings."""
+"""Words of what records a father's own contact with the school, and of its table's headings.
+
+The demo gives him no more. A partnership would share no police record during an investigation.
+"""
+THEIRS = WITH_THE_SCHOOL | {
+    "FAMILY:Father A": ("taken to stay", "safe and well", *WITH_THE_SCHOOL["FAMILY:Father A"])
+}
+"""The same with two sentences of the police's PDF, for a story that is to try more of Lockgate."""
 FOR_PROFESSIONALS = ("Intelligence note", "not consistent", "skull fracture", "on the stairs")
 """Words of police intelligence, a medical opinion and a suspect's account. No parent gets them."""
 SECRETS = {"a call from": "informant", "rang about": "informant", "looks after": "disclosure"}
