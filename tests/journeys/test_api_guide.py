@@ -43,6 +43,8 @@ _START = "Before you start"
 _FIND = "Find the request"
 _UPLOAD = "Upload a file"
 _WITHDRAW = "Withdraw a file"
+_NIL_RETURN = "Say that you hold nothing"
+_STAFF = "Sign in as a member of staff"
 
 
 def list_blocks(heading: str, language: str = "sh") -> list[str]:
@@ -199,6 +201,10 @@ def follow_agency_journey(site: Site, folder: Path) -> None:
     document = f"/api/v1/documents/{read_json(folder / 'upload.json')['document']}"
     assert site.story.players["manager"].api("GET", document)["state"] != "accepted"
     assert read_json(folder / "nil-return.json")["request"] == request
+    again = make_folder(folder / "again", site.make_agency_token("hospital"))
+    repeated = site.paste(again, site.choose_request("hospital"), *list_blocks(_NIL_RETURN))
+    assert '"code": "request-answered"' in repeated
+    assert '"facts": {"state": "nil"}' in repeated
     check_answers(
         site,
         folder,
@@ -324,7 +330,45 @@ def test_a_generated_client_uploads_and_downloads(site, tmp_path):
     same_size = original.replace(b"Imran Shah", b"Imran Shaw")
     assert same_size != original
     report.write_bytes(same_size)
+    site.withdraw("school", upload_with_client(site, tmp_path))
+
+    (program,) = list_blocks(_AGENCY, "python")
+    until_it_waits, _waiting = program.split("while upload.state")
+    request = site.story.requests["school"]
+    officer, documents = (
+        site.story.players["school-officer"],
+        f"/api/v1/requests/{request}/documents",
+    )
+    count_before = len(officer.api("GET", documents))
+    site.run(tmp_path, sys.executable, "-c", until_it_waits, REQUEST=request)
     upload_with_client(site, tmp_path)
+    assert len(officer.api("GET", documents)) == count_before + 1, "the second run sent a second"
+
+
+def test_a_member_of_staff_signs_in_renews_and_signs_out(site, tmp_path):
+    """A wrong password gives no token, and a session that was signed out cannot be renewed."""
+    manager = site.story.players["manager"]
+    functions, sign_in, call, sign_out = list_blocks(_STAFF)
+
+    def run(*blocks: str, typed: str = "", status: int = 0) -> str:
+        script = "".join((*list_blocks(_START), functions, *blocks))
+        shell = ("bash", "-euo", "pipefail", "-c", script)
+        return site.run(tmp_path, *shell, typed=typed, status=status)
+
+    run(sign_in, typed=f"{manager.email}\nwrong\n000000\n", status=22)
+    assert not (tmp_path / "token.txt").exists()
+
+    actor = manager.api("GET", "/api/v1/me")["actor"]
+    run(sign_in, typed=f"{manager.email}\n{manager.password}\n{wait_for('a code', manager.code)}\n")
+    cookies = tmp_path / "cookies.txt"
+    assert cookies.stat().st_mode & 0o077 == 0
+    only_session = re.sub(r".*lockgate-access.*\n", "", cookies.read_text())
+    cookies.write_text(only_session)
+    assert json.loads(run(call))["actor"] == actor
+
+    run(sign_out)
+    cookies.write_text(only_session)
+    assert "You are not signed in" in run(call, status=1)
 
 
 def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_path):
