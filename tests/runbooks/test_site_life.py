@@ -452,7 +452,7 @@ def test_a_lost_machine_is_replaced(folder, image, published, share, monkeypatch
         machine.run(with_share(MOUNT_SHARE, share))
         machine.hand_in(elsewhere, "/root/brought")
         machine.run("cd brought; mv backups /srv/lockgate-backups; mv site.* /etc/ssl; mv * ..")
-        machine.run(f"umask 027; {find_command('restore.md', 'install -D')}")
+        machine.run(f"umask 027; {find_command('restore.md', 'install -D --mode=0644')}")
         trust(machine)
         # It cannot pass a request on, but its log shows who asked.
         machine.run("systemd-run --unit=proxy python3 -m http.server -d /mnt -b 127.0.0.1 3128")
