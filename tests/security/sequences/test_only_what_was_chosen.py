@@ -75,7 +75,7 @@ def _choose_at_random(officer, random):
             left_out |= marks
         elif action == "part" and parts:
             ticked = random.sample(parts, random.randint(1, len(parts) - 1))
-            words = " ".join(box.label.text_content() for box in ticked)
+            words = " ".join(text for box in ticked for text in box.label.itertext())
             officer.press("show-parts", part=[box.get("value") for box in ticked])
             shown |= papers.find_in_text(words)
             if "picture" in words:
