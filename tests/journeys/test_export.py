@@ -24,6 +24,8 @@ pytestmark = [pytest.mark.long, pytest.mark.usefixtures("without_ocr")]
 
 _NOT_KEPT = {
     "idempotency key",
+    "redaction/table/changes.shown_copies",
+    "redaction/table/confirmations.shown_copies",
     "uploads.media_type",
     "second uploads.media_type",
     "token of the reviewer",
