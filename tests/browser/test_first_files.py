@@ -249,7 +249,7 @@ def test_a_partner_confirms_the_earlier_decision(trial):
     partner.press("Partnership business manager")
     _switch(partner, "la-partner")
     partner.page.goto(f"/cases/{story.case}")
-    partner.page.locator("a[href$=earlier-decision]").click()
+    partner.page.get_by_role("link", name="Confirm the earlier decision", exact=True).click()
     partner.page.get_by_label("4 November 2024").check()
     partner.look("earlier decision")
     partner.press("Confirm")
