@@ -66,7 +66,8 @@ def test_a_newcomer_loads_examples_redacts_and_signs(browser, tmp_path: Path):
         second.close()
         new.look("trial loading")
         open_example(new, "redaction")
-        new.reads("Child A")
+        # The stylesheet draws a mark's label, so it is not in the page's text.
+        new.page.locator("#workbench-pages [data-label='Child A']").first.wait_for()
         new.page.goto("about:blank")
         lockgate.kill()
         lockgate.restart()
