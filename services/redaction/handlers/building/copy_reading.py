@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import cached_property
 
 from services.redaction.domain.case_table.terms import derive_id
+from services.redaction.domain.copies.file_titles import sort_files
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Page as PrintedPage
 from services.redaction.domain.recipients.policy import POLICY_VERSION
@@ -205,7 +206,7 @@ def list_copies(document: str, audiences: Sequence[Audience], drafter: Drafter) 
         review = uow.get(Review, document)
         items = [item for item in current_items(review, uow) if item.state == "read"]
         own_files = {item.id for item in items if is_paper_file(item, uow)}
-    items.sort(key=lambda item: [int(number) for number in item.path.split(".")])
+    items = sort_files(items)
 
     copies: dict[tuple[str, str], CopyToRead] = {}
     for audience in audiences:

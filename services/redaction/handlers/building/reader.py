@@ -14,6 +14,7 @@ from enum import StrEnum
 
 from PIL import Image
 
+from services.redaction.domain.copies.file_titles import sort_files
 from services.redaction.domain.copies.guesses import make_quoter
 from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import (
@@ -107,7 +108,7 @@ def offer(document: str, view: View, item: str, uow: UnitOfWork) -> Offer:
         replaced = review is not None and review.state is ReviewState.SUPERSEDED
         newer = uow.find(Review, replaces=document, order_by="received_at") if replaced else []
         return Offer(title, review, names, view, newer=newer[-1].id if newer else "")
-    items = sorted(current_items(review, uow), key=lambda one: [*map(int, one.path.split("."))])
+    items = sort_files(current_items(review, uow))
     chosen = next((one for one in items if one.state == "read" and item in {"", one.id}), None)
     if chosen is None and item:
         raise Invalid("item-missing", "There is no such file in this document.")
