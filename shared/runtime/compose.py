@@ -360,13 +360,19 @@ def _root_path(settings: Settings) -> Path:
     return path
 
 
+def find_mail_folder(settings: Settings) -> Path | None:
+    """Return the folder that emails are written to, or None if they go elsewhere."""
+    if urlsplit(settings.mail_url).scheme not in ("", "file"):
+        return None
+    return _path(settings.mail_url, settings.under_data("mail"))
+
+
 def open_mail(settings: Settings, clock: Clock) -> MailSender:
     """Where e-mail goes: a folder or the next hop."""
-    scheme = urlsplit(settings.mail_url).scheme
-    if scheme in ("", "file"):
-        folder = _path(settings.mail_url, settings.under_data("mail"))
+    folder = find_mail_folder(settings)
+    if folder is not None:
         return FolderMail(folder, settings.mail_from, clock)
-    if scheme in ("smtp", "smtps", "smtp+starttls"):
+    if urlsplit(settings.mail_url).scheme in ("smtp", "smtps", "smtp+starttls"):
         password = read_secret(settings.mail_password_file)
         place = smtp_place(settings.mail_url, password, settings.mail_token_file)
         if settings.mail_token_url:

@@ -25,7 +25,13 @@ from services.storage.transparency import export as exporting
 from shared.crypto.notes import NoteSigner
 from shared.domain.errors import Invalid, LockgateError
 from shared.ports.blobs import Blobs as BlobStore
-from shared.runtime.compose import database_url, open_blobs, open_keyring, uses_built_in_receiver
+from shared.runtime.compose import (
+    database_url,
+    find_mail_folder,
+    open_blobs,
+    open_keyring,
+    uses_built_in_receiver,
+)
 from shared.settings import Settings, load_settings
 
 _UNREADABLE = 2
@@ -168,7 +174,8 @@ def _receivers(settings: Settings) -> Receivers:
     mail = settings.under_data("mail")
     panel = settings.under_data("panel-gateway")
     # On a site that has gone live, these folders hold only what was rehearsed before.
-    has_all_mail = mail.is_dir() and settings.mail_url in {"", mail.absolute().as_uri()}
+    in_use = find_mail_folder(settings)
+    has_all_mail = mail.is_dir() and in_use is not None and in_use.resolve() == mail.resolve()
     has_all_packs = panel.is_dir() and uses_built_in_receiver(settings)
     packs, digests = panel_folder(panel) if has_all_packs else (None, {})
     return Receivers(mail_folder(mail) if has_all_mail else None, packs, digests)

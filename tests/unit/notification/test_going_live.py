@@ -156,4 +156,6 @@ def test_fsck_looks_for_emails_in_the_folder_only_while_they_go_there(tmp_path):
 
     assert _receivers(practising).mail == {"mail-1": 1}
     assert _receivers(replace(live, mail_url=f"file://{tmp_path}/mail")).mail == {"mail-1": 1}
+    assert _receivers(replace(live, mail_url=f"file://{tmp_path}/mail/")).mail == {"mail-1": 1}
+    assert _receivers(replace(live, mail_url=f"file://{tmp_path}/other")).mail is None
     assert _receivers(live).mail is None
