@@ -9,6 +9,7 @@ reportlab is imported where it is used: ``lockgate run`` loads this module witho
 from __future__ import annotations
 
 import io
+from collections.abc import Mapping
 from datetime import UTC, date, datetime
 from email.message import EmailMessage
 from typing import Any
@@ -21,6 +22,7 @@ from openpyxl import Workbook
 from openpyxl.comments import Comment
 from PIL import Image, ImageDraw, ImageFont
 
+from services.commands.demo.stories import reports
 from services.commands.demo.stories.cast import OTHER_CHILD
 
 POLICE = [
@@ -124,17 +126,10 @@ def custody_scan() -> bytes:
     return out.getvalue()
 
 
-def report() -> bytes:
-    """A reviewer's report, which still names the child and her mother."""
+def report(sections: Mapping[str, str] = reports.LOCAL) -> bytes:
+    """A reviewer's report as a Word file, which still names the child and her mother."""
     document = Document()
-    for heading, text in (
-        ("The child's experience", "Her teacher told me that Tilly Doyle was often hungry."),
-        (
-            "Why things happened",
-            "Each agency spoke to Rebecca Ashworth, but none compared what it knew with another.",
-        ),
-        ("Improvements", "Schools and health should agree one way to share worries."),
-    ):
+    for heading, text in sections.items():
         document.add_heading(heading, level=1)
         document.add_paragraph(text)
     out = io.BytesIO()

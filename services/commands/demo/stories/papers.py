@@ -21,16 +21,17 @@ RAPID_REVIEW = {
         "Both children were made safe on the day. Tilly was admitted to hospital, and Kofi went to "
         "stay with his father, Daniel Mensah. A strategy discussion was held the next morning."
     ),
-    "child": "Tilly Doyle is a White British girl, who was 5 at the time. She has no disability.",
+    "child": "Tilly Doyle was 5 at the time. Her attendance at primary school was 88 per cent.",
     "family": (
         "Tilly lived with her mother, Rebecca Ashworth, and her half-brother Kofi, who was 11. Her "
         "father, Liam Doyle, has his own address."
     ),
     "incident": (
         "On 18 November 2026 the police were called to the home, and Tilly was taken to hospital "
-        "with a skull fracture. Her mother said that Tilly's father had left an hour before. He "
-        "said in custody that he had been told of a fall on the stairs. In the paediatrician's "
-        "opinion, the injuries are not consistent with the account that the hospital was given."
+        "with a skull fracture. Her mother said that Tilly's father had left an hour before. The "
+        "police took him into custody. There he said that her mother had told him of a fall on the "
+        "stairs. In the paediatrician's opinion, the injuries are not consistent with the account "
+        "that the hospital was given."
     ),
     "agencies": (
         "The police, the hospital and the school sent records. The housing service holds none. "
@@ -38,15 +39,19 @@ RAPID_REVIEW = {
     ),
     "practice": (
         "The health visitor raised concerns about neglect in March 2026, and Tilly was later not "
-        "brought to a review. In the autumn the school recorded several worries, and saw a bruise "
-        "six days before the injury. No record shows that these were brought together."
+        "brought to a review. The police called at the home and saw both children, probably in "
+        "May. Their note does not say why. In October Kofi told the school that he looked after "
+        "Tilly at night, and a caller told it that the children were being left alone. The school "
+        "saw a bruise six days before the injury. No record shows that these worries were brought "
+        "together, or that any of them was referred to children's social care."
     ),
     "voice": "No record gives Tilly's own words. Nobody seems to have asked her about the bruise.",
     "equality": (
-        "Both fathers asked the school about help with food. The records do not show that anybody "
-        "asked whether the family was short of money."
+        "The records do not give Tilly's ethnicity, or say whether she has a disability. She came "
+        "to school without a coat, and her father asked how to claim free school meals. No record "
+        "shows that anybody asked whether the family was short of money."
     ),
-    "strengths": "The school kept in touch with both fathers, and wrote down what it saw.",
+    "strengths": "The school wrote down what it saw, and what Kofi and both fathers told it.",
     "learning": (
         "Schools and health services need one way to share worries about neglect. The designated "
         "nurse will propose one to the partners' next meeting."
@@ -60,12 +65,18 @@ OWN_WORDS = {"mother, Rebecca Ashworth,": "mother"}
 """What the officer rewords herself, because the suggestion would read "her mother, Mother"."""
 CONTACT, CONTACT_NUMBER = "Helen Whitaker", "01632 960555"
 """Whom the letters ask a relative to ring."""
+OPENINGS = {
+    "Father A": "We are writing to you because Kofi's sister was seriously hurt.",
+    "Father B": "We are writing to you because your daughter Tilly was seriously hurt.",
+}
+"""The sentence with which the manager tells each father which child the letter is about."""
 POLICE_INVESTIGATION = (
     "The police are also looking into what happened. Our review is separate from their work. We "
     "may have to wait for them before we can meet you."
 )
 """The paragraph that the manager adds to each letter."""
 
+_APOLOGY = "We are very sorry"
 _ON_THE_PANEL = "A national panel of experts"
 _DOCUMENT = re.compile(r"/redaction/documents/([\w-]+)/read")
 _SENT = ".//p[strong[contains(@class, 'govuk-tag')]]"
@@ -146,6 +157,7 @@ def write_letter(manager: Player, case: str, relative: str) -> str:
         letter = form.fields["text"].strip().replace(TELEPHONE, CONTACT_NUMBER)
         letter = letter.replace(jobs["manager"], CONTACT)
         letter = letter.replace(jobs["family-one"], cast.GREETINGS[relative])
+        letter = letter.replace(_APOLOGY, f"{OPENINGS[relative]} {_APOLOGY}")
         letter = letter.replace(_ON_THE_PANEL, f"{POLICE_INVESTIGATION}\n\n{_ON_THE_PANEL}")
         _send(manager, form, address, text=letter, then="send")
 

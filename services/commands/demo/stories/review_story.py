@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from typing import Any
 from urllib.parse import urljoin
 
-from services.commands.demo.stories import files
+from services.commands.demo.stories import files, reports
 from services.commands.demo.stories.client import StoryError, ensure, wait_for
 from services.commands.demo.stories.story import SEATS, SentFile, Story
 from shared.adapters.http_client import open_session
@@ -98,10 +99,10 @@ class ReviewStory(Story):
         self._of_case("family-one", "POST", "taking-part/way", json=way)
         self.told("One father takes part and says when it is safe to ring; the other declines")
 
-    def hand_in(self, *audiences: str) -> None:
+    def hand_in(self, *audiences: str, sections: Mapping[str, str] = reports.LOCAL) -> None:
         """The reviewer's report names the child; redaction takes that out."""
         named = {"purpose": "review-report", "name": "report.docx"}
-        report = files.report()
+        report = files.report(sections)
         paper = self._of_case("reviewer", "POST", "papers", params=named, data=report)
         self.sent_files[paper["id"]] = SentFile("reviewer", named["name"], report)
         body = {"stage": "final", "holds": ["improvements", "reasons"], "file": paper["id"]}

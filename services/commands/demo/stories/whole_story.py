@@ -6,6 +6,7 @@ import re
 from dataclasses import replace
 from datetime import UTC, datetime
 
+from services.commands.demo.stories import reports
 from services.commands.demo.stories.client import ensure, wait_for
 from services.commands.demo.stories.review_story import ReviewStory, day
 from services.commands.demo.stories.story import Story
@@ -120,7 +121,7 @@ class WholeStory(ReviewStory):
             replace(self, case=case).agree_nationally(agreed)
         national.send_terms()
         national.appoint_reviewer()
-        national.hand_in("PUBLIC")
+        national.hand_in("PUBLIC", sections=reports.NATIONAL)
         national.publish()
 
     def agree_nationally(self, agreed: dict[str, str]) -> None:
