@@ -34,10 +34,10 @@ POINTS = {
     "pack by email": (MAILED, "handlers.mailing:", "handlers.packing:", "[panel.pack-sent]"),
     "records": (COMMITTED, "case_records:", "handlers.text_checks:", "handlers.deadlines:",
                 "[answer.written]", "[answer.checked]"),
-    "publication": (LOGGED, "case_records:", "handlers.dispatch:", "handlers.notices:",
-                    "handlers.public_reviews:", "[review.published]", "[dispatch.requested]",
+    "publication": (LOGGED, "case_records:", "correspondence.dispatch:", "handlers.notices:",
+                    "publication.public_reviews:", "[review.published]", "[dispatch.requested]",
                     "[dispatch.changed]"),
-    "takedown": (COMMITTED, "case_records:", "handlers.dispatch:", "[case.notice]",
+    "takedown": (COMMITTED, "case_records:", "correspondence.dispatch:", "[case.notice]",
                  "MailSender.send in notification.handlers.notices"),
 }  # fmt: skip
 """Words in the names of each writer's points. A run that is not wide dies at the first only."""
