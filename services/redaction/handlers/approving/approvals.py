@@ -168,7 +168,8 @@ def send_back_with_note(
     review = uow.get(Review, document)
     _require_places(review, places, uow)
     send_back(document, uow=uow)
-    note_reopening(review, Why.SECOND_READER, uow, places)
+    if note or places:  # Otherwise it is merely opened again, as an officer may do herself.
+        note_reopening(review, Why.SECOND_READER, uow, places)
     sealed = vault.seal_value(review.case, NOTE, note.encode()) if note else b""
     sent = SendBack(document, review.case, sealed, person, clock.now())
     if known := uow.find(SendBack, id=document):

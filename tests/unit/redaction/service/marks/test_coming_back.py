@@ -62,6 +62,15 @@ def test_a_second_readers_places_wait_for_a_visit_until_it_is_sent_on(bench):
     assert list_faults(bench) == [("", 0, False)]
 
 
+def test_an_officer_who_opens_a_document_again_is_asked_for_nothing(bench):
+    """No second reader sent it back, so there is no request of hers to read."""
+    site, path = bench.site, "/documents/doc-1"
+    site.decide_all("doc-1")
+    site.submit("doc-1")
+    assert "open for decisions again" in site.browser(OFFICER).post(path, f"{path}/send-back")
+    assert list_faults(bench) == []
+
+
 def test_a_place_in_another_document_cannot_be_named(bench):
     """Nothing of the sending back stands then."""
     other = bench.another("doc-2", "Nothing happened.")
