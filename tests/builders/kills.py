@@ -71,6 +71,7 @@ class Traffic(threading.Thread):
         self.join(900)
         if self.error is not None:
             raise self.error
+        assert not self.is_alive(), "the last lap never came to its end"
 
 
 def kills(world: World, tmp_path: Path, wanted: int, most: int) -> Outcome:

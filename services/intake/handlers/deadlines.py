@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from services.intake.domain.cases import (
@@ -163,7 +163,18 @@ def add_fact(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> None:
         "evidence": fact.evidence,
     }
     log_made_again(fact.id, "clock-fact-recorded", fact.case, facts, desk.vault)
-    uow.add(fact)
+    uow.add(_keep_order(fact, uow, desk))
+
+
+def _keep_order(fact: ClockFact, uow: UnitOfWork, desk: Desk) -> ClockFact:
+    """Return the fact as recorded after the case's others, even if the clock has been set back.
+
+    ``recorded_at`` decides which fact takes over from which.
+    """
+    last = uow.find(ClockFact, case=fact.case, order_by="recorded_at", descending=True, limit=1)
+    if not last or last[0].recorded_at <= desk.clock.now():
+        return fact
+    return replace(fact, recorded_at=last[0].recorded_at + timedelta(microseconds=1))
 
 
 def find_submitted(uow: UnitOfWork, **equals: Any) -> dict[str, date]:

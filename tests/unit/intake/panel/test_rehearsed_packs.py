@@ -86,3 +86,12 @@ def test_a_pack_that_the_manager_sent_herself_still_counts(signed):
     manager.sends("pack-sent", {"way": "email", **boxes("sent_at", manager.now)})
     tell_rehearsed(signed, manager.now.isoformat())
     assert is_with_the_panel(signed)
+
+
+def test_a_receipt_counts_although_the_clock_was_set_back_before_it_came(signed):
+    """By the clock it is recorded before the notification, like the receipt of an earlier one."""
+    received_at = signed.site.clock.now().isoformat()
+    signed.site.clock.move(hours=-1)
+    report(signed, "gateway", received_at)
+    signed.site.clock.move(hours=1)
+    assert is_with_the_panel(signed)
