@@ -27,11 +27,11 @@ RAPID_REVIEW = {
         "father, Liam Doyle, has his own address."
     ),
     "incident": (
-        "On 18 November 2026 the police were called to the home, and Tilly was taken to hospital "
-        "with a skull fracture. Her mother said that Tilly's father had left an hour before. The "
-        "police took him into custody. There he said that her mother had told him of a fall on the "
-        "stairs. In the paediatrician's opinion, the injuries are not consistent with the account "
-        "that the hospital was given."
+        "On 18 November 2026 the police were called about shouting in the home, and Tilly was "
+        "taken to hospital with a skull fracture. Her mother said that Tilly's father had left an "
+        "hour before. The police took him into custody. There he said that her mother had told him "
+        "of a fall on the stairs. In the paediatrician's opinion, the injuries are not consistent "
+        "with the account that the hospital was given."
     ),
     "agencies": (
         "The police, the hospital and the school sent records. The housing service holds none. "
@@ -58,7 +58,7 @@ RAPID_REVIEW = {
     ),
     "parallel": "The police are investigating how Tilly was injured.",
     "family-views": "The parents will be told of this decision by letter, and asked to take part.",
-    "scrutiny": "The independent scrutineer has read the agencies' records, and agrees.",
+    "scrutiny": "The independent scrutineer has read the records, and agrees with this account.",
 }
 """The sections by key. The manager uses real names, as she may."""
 OWN_WORDS = {"mother, Rebecca Ashworth,": "mother"}

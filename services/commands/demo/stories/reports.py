@@ -13,7 +13,8 @@ LOCAL = {
     ),
     "How it was done": (
         "I read the records of the police, the hospital and the school, and met the people who "
-        "worked with the family. One relative chose to speak to me, and I am grateful to him."
+        "worked with the family, from these and other services. The family were invited to take "
+        "part."
     ),
     "The child's experience": (
         "Her teacher told me that Tilly Doyle was often hungry. She once came to school without a "
