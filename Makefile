@@ -1,6 +1,7 @@
 # Everything a person does with Lockgate starts here. `make help` lists it.
 SHELL := /bin/sh
-PYTHON ?= python3
+PYTHON_VERSION := $(shell cat .python-version)
+PYTHON ?= $(if $(shell command -v python$(PYTHON_VERSION)),python$(PYTHON_VERSION),python3)
 VENV := .venv
 DIST := dist
 AXE := tests/browser/node_modules/axe-core/axe.min.js
@@ -26,12 +27,18 @@ help: ## Show this list
 
 IN_DOCKER := With Docker, run: docker compose -f deploy/compose/trial.yml up --build
 
-$(VENV)/.made:
+# No later Python will do, because the locked libraries have no builds for it. An environment of
+# another Python is made again, all but the models in its folder `share`.
+$(VENV)/.made: .python-version
 	@case "$$(uname -s 2>/dev/null)" in Linux|"") ;; *) echo "Lockgate needs Linux. $(IN_DOCKER)"; exit 1 ;; esac
-	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || \
-	  { echo "Lockgate needs Python 3.11 to 3.14; try: make PYTHON=python3.11 ... $(IN_DOCKER)"; exit 1; }
+	@$(PYTHON) -c 'import sys; sys.exit(not sys.version.startswith("$(PYTHON_VERSION)."))' || \
+	  { echo "Lockgate needs Python $(PYTHON_VERSION). Install it, so that python$(PYTHON_VERSION) is on your PATH. $(IN_DOCKER)"; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
-	@$(PYTHON) -m deploy.step "Making it" $(PYTHON) -m venv $(VENV) || { echo "Install python3-venv. $(IN_DOCKER)"; exit 1; }
+	@[ -d "$(VENV)/lib/python$(PYTHON_VERSION)" ] || rm -rf "$(VENV)/bin" "$(VENV)/lib"
+	@# By its real path: a link may lead through root's home, where a site's user cannot follow.
+	@$(PYTHON) -m deploy.step "Making it" \
+	  "$$($(PYTHON) -c 'import os, sys; print(os.path.realpath(sys.executable))')" -m venv $(VENV) || \
+	  { echo "Install Python's module venv, such as the package python$(PYTHON_VERSION)-venv. $(IN_DOCKER)"; exit 1; }
 	@touch $@
 
 $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
@@ -80,7 +87,7 @@ demo: venv $(VENV)/.demo assets ## Play a whole review, from upload to the Panel
 	@$(BIN)/lockgate demo
 
 $(AXE): tests/browser/package-lock.json | assets
-	@PATH="$$PATH:$(abspath $(BIN))" npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund --silent
+	@PATH="$(abspath $(BIN)):$$PATH" npm ci --prefix tests/browser --ignore-scripts --no-audit --no-fund --silent
 	@touch $@
 
 test: dev assets check ## Run the checks, and try each service and guarantee; needs no server
@@ -168,10 +175,10 @@ lint: dev
 	@$(BIN)/ruff check .
 	@$(BIN)/ruff format --check --quiet .
 
-# Node.js is the machine's, or else one in the virtual environment.
+# The virtual environment has a Node.js only if the machine's is missing or too old.
 lint-js: $(AXE)
 	@$(BIN)/python -c 'from deploy.assets.build import npm_command; npm_command()'
-	@PATH="$$PATH:$(abspath $(BIN))" tests/browser/node_modules/.bin/eslint --max-warnings 0 \
+	@PATH="$(abspath $(BIN)):$$PATH" tests/browser/node_modules/.bin/eslint --max-warnings 0 \
 	  --config tests/browser/eslint.config.mjs shared tests/browser
 
 types: dev
@@ -185,7 +192,7 @@ format: dev ## Format the code
 
 lock: dev ## Resolve the requirements again (hashes, no index addresses)
 	@for name in base dev demo bench assets fonts mail; do \
-	  $(BIN)/uv pip compile --quiet --universal --python-version 3.11 --generate-hashes \
+	  $(BIN)/uv pip compile --quiet --universal --python-version $(PYTHON_VERSION) --generate-hashes \
 	    --no-emit-index-url --no-emit-find-links --no-header --no-strip-extras --upgrade \
 	    requirements/$$name.in -o requirements/$$name.txt; done
 

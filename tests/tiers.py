@@ -11,9 +11,7 @@ from tests.long_parts import PARTS, find_part
 from tests.servers import mark_needs
 
 _FILES = {
-    "architecture": (
-        "docs duties house licences one_reading one_word possessive_groups typed_text"
-    ),
+    "architecture": ("docs duties house licences one_reading one_word typed_text"),
     "ports": ("crash"),
     "security": ("leak_vectors vault_tamper"),
     "security/sequences": ("own_papers"),

@@ -17,7 +17,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: debian:12
+      image: python:3.14-slim-bookworm
       # .ci/bare and some tests make mount namespaces; others kill processes, which init reaps.
       options: --privileged --init --shm-size=4g
     steps:

@@ -37,10 +37,9 @@ jobs:
     # 30 for the part, and the rest for installing. site-life is one story, which cannot be divided.
     timeout-minutes: ${{ matrix.part == 'site-life' && 90 || 45 }}
     env:
-      PYTHON: /usr/bin/python3
       PART: ${{ matrix.part }}
     container:
-      image: debian:12
+      image: python:3.14-slim-bookworm
       # Some tests make mount namespaces; others kill processes, which init reaps.
       options: --privileged --init --shm-size=4g
     steps:

@@ -20,7 +20,7 @@ _LOCKED = re.compile(r"^([a-z0-9][a-z0-9.-]*)(?:\[\w+\])?==(\S+)", re.MULTILINE)
 def required(name: str, operator: str) -> list[str]:
     """What ``requirements/NAME.in`` asks for, each compared to the version that is locked.
 
-    Where each Python has a version of its own, that is the oldest.
+    Where each platform has a version of its own, that is the oldest.
     """
     pins = _LOCKED.findall((REQUIREMENTS / f"{name}.txt").read_text(encoding="utf-8"))
     locked = dict(sorted(pins, key=lambda pin: Version(pin[1]), reverse=True))

@@ -4,8 +4,9 @@
 Needs Docker with its Compose plugin, and nothing else but Python. Variables of the compose file may
 be given in the environment, or in ``.env`` or a file named by ``ENV``, and so may these:
 ``PROFILES`` chooses what is started besides the services ("panel" unless told otherwise), ``SCALE``
-how many there are of a container ("redaction-worker=3"), ``EXTRAS``, ``BASE_IMAGE``, ``MODEL``
-and ``HF_ENDPOINT`` what images are built from. The build downloads through ``HTTPS_PROXY``.
+how many there are of a container ("redaction-worker=3"), ``EXTRAS``, ``BASE_IMAGE``,
+``PYTHON_IMAGE``, ``MODEL`` and ``HF_ENDPOINT`` what images are built from. The build downloads
+through ``HTTPS_PROXY``.
 """
 
 from __future__ import annotations
@@ -78,7 +79,8 @@ def build() -> int:
         name = "lockgate" if target == "lockgate" else f"lockgate-{target}"
         extras = _given("EXTRAS", OCR)
         arguments = [f"--build-arg=EXTRAS={extras}"] if target == "lockgate" else []
-        passed = ("BASE_IMAGE", "AUTHORITY", *(("MODEL", "HF_ENDPOINT") if arguments else ()))
+        model = ("MODEL", "HF_ENDPOINT") if arguments else ()
+        passed = ("BASE_IMAGE", "PYTHON_IMAGE", "AUTHORITY", *model)
         arguments += [f"--build-arg={one}={value}" for one in passed if (value := _given(one))]
         # By name alone, so that no list of processes shows the proxy's password.
         arguments += [f"--build-arg={name}" for name in proxy]

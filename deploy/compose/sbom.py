@@ -68,6 +68,8 @@ def _debian(image: str) -> Iterator[Component]:
 
 
 def _python(image: str) -> Iterator[Component]:
+    own = _inside(image, "/opt/venv/bin/python", "--version").split()[1]  # dpkg does not know it
+    yield _component("python", own, PackageURL("generic", None, "python", own), "PSF-2.0")
     known: list[list[Any]] = json.loads(_inside(image, "/opt/venv/bin/python", "-c", _PYTHON))
     for name, licence, version in known:
         url = PackageURL("pypi", None, name.lower().replace("_", "-"), version)

@@ -4,26 +4,36 @@
 #   docker build -f deploy/container/Dockerfile --target proxy -t lockgate-proxy .
 #   docker build -f deploy/container/Dockerfile --target mail -t lockgate-mail .
 #
-# BASE_IMAGE may name a digest. EXTRAS installs further Debian packages: tesseract-ocr reads scans a
-# second time; libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
+# BASE_IMAGE may name a digest. So may PYTHON_IMAGE, whose /usr/local is copied in, because Debian's
+# own Python is too old. It must be made from the same release of Debian as BASE_IMAGE.
+# EXTRAS installs further Debian packages: tesseract-ocr reads scans a second time;
+# libreoffice-writer, -calc and -impress older office files; libheif1 HEIC pictures.
 # The name model comes from HF_ENDPOINT; MODEL=none leaves it out.
 # AUTHORITY is a further certificate authority to trust, as PEM. The target `trial` adds the examples.
 # numpy and OpenCV are not stripped: their OpenBLAS does not load afterwards.
 ARG BASE_IMAGE=debian:trixie-slim
+ARG PYTHON_IMAGE=python:3.14-slim-trixie
+
+FROM ${PYTHON_IMAGE} AS interpreter
+RUN rm -rf /usr/local/include /usr/local/bin/pip* /usr/local/bin/idle* && cd /usr/local/lib/python3.*[0-9]/ \
+ && rm -rf site-packages/pip* test pydoc_data _pyrepl idlelib tkinter turtledemo \
+ && python3 -m compileall -q -j 2 --invalidation-mode unchecked-hash .
 
 FROM ${BASE_IMAGE} AS python
 RUN apt-get update -qq \
- && apt-get install -y -qq --no-install-recommends python3 ca-certificates >/dev/null \
+ && apt-get install -y -qq --no-install-recommends ca-certificates media-types netbase tzdata \
+      libbz2-1.0 libffi8 liblzma5 libsqlite3-0 libuuid1 libzstd1 zlib1g >/dev/null \
  && apt-get clean && rm -rf /var/lib/apt/lists/* /var/log/dpkg.log /var/log/apt /var/cache/apt/*.bin \
-      /var/cache/ldconfig/aux-cache /usr/share/doc/* /usr/share/man/* \
- && for unused in test pydoc_data _pyrepl idlelib turtledemo; do rm -rf /usr/lib/python3.*/"$unused"; done
+      /var/cache/ldconfig/aux-cache /usr/share/doc/* /usr/share/man/*
+COPY --from=interpreter /usr/local /usr/local
+RUN ldconfig && python3 -B -c 'import bz2, compression.zstd, ctypes, lzma, pyexpat, sqlite3, ssl, zlib'
 ARG AUTHORITY=""
 RUN if [ -n "${AUTHORITY}" ]; then echo "${AUTHORITY}" > /usr/local/share/ca-certificates/own.crt \
  && update-ca-certificates; fi
 
 FROM python AS tools
 ENV PIP_CERT=/etc/ssl/certs/ca-certificates.crt
-RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends python3-venv binutils >/dev/null
+RUN apt-get update -qq && apt-get install -y -qq --no-install-recommends binutils >/dev/null
 WORKDIR /opt/lockgate
 
 FROM tools AS requirements

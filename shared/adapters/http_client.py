@@ -5,7 +5,7 @@
 
 1. the CA file that it is given;
 2. ``REQUESTS_CA_BUNDLE`` or ``CURL_CA_BUNDLE``, unless it is ``direct``;
-3. the machine's certificates as OpenSSL finds them, ``SSL_CERT_FILE`` and ``SSL_CERT_DIR`` too;
+3. the machine's certificates, or those that ``SSL_CERT_FILE`` and ``SSL_CERT_DIR`` name;
 4. the bundle of ``requests``.
 """
 
@@ -21,7 +21,7 @@ from typing import Any
 import requests
 from requests.adapters import HTTPAdapter
 
-from shared.adapters.tls import explain_certificate, make_tls_context
+from shared.adapters.tls import explain_certificate, find_machine_authorities, make_tls_context
 from shared.domain.errors import Unavailable
 
 
@@ -53,7 +53,7 @@ class _MachineTrust(HTTPAdapter):
         chosen = self._ca or verify
         super().cert_verify(conn, url, chosen, cert)  # type: ignore[no-untyped-call]
         if chosen is True and _machine_has_certificates():
-            conn.ca_certs = None  # the pool's context has OpenSSL's defaults
+            conn.ca_certs = None  # the pool's context has the machine's
 
     def build_connection_pool_key_attributes(
         self, request: requests.PreparedRequest, verify: Any, cert: Any = None
@@ -73,8 +73,8 @@ class _MachineTrust(HTTPAdapter):
 
 
 def _machine_has_certificates() -> bool:
-    paths = ssl.get_default_verify_paths()
-    return bool(paths.cafile or (paths.capath and any(Path(paths.capath).glob("*.0"))))
+    file, folder = find_machine_authorities()
+    return bool(file or (folder and any(Path(folder).glob("*.0"))))
 
 
 def unreachable(

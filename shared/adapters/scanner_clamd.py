@@ -109,7 +109,7 @@ class ClamdScanner:
             # "ClamAV 1.4.3/27000/Mon Jan  4 09:00:00 2027", in clamd's local time
             date = version.decode("ascii").rpartition("/")[2].strip()
             return datetime.strptime(date, "%a %b %d %H:%M:%S %Y").astimezone(UTC)
-        except (_EngineTrouble, _OverLimit, ValueError):
+        except _EngineTrouble, _OverLimit, ValueError:
             return None
 
     def _first_limit(self) -> str | None:

@@ -119,7 +119,7 @@ def error_from_json(data: bytes) -> LockgateError:
         family = _FAMILIES[shown["family"]]
         facts = {name: value for name, value in shown["facts"].items() if _is_fact(value)}
         return family(str(shown["code"]), str(shown["message"]), **facts)
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         return Unavailable("vault-answer", "The vault's answer cannot be read.")
 
 

@@ -94,6 +94,6 @@ def _read_table(table: Path) -> dict[Path, str]:
 def _read_lines(table: Path) -> list[str]:
     try:
         text = table.read_text(encoding="utf-8", errors="surrogateescape")
-    except (FileNotFoundError, PermissionError):  # a container has no fstab; root may hide its own
+    except FileNotFoundError, PermissionError:  # a container has no fstab; root may hide its own
         return []
     return [line for line in text.split("\n") if line]

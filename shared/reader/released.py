@@ -66,7 +66,7 @@ def released_pages(
     *,
     words: bool = False,
     figures: bool = False,
-) -> Generator[Page, None, None]:
+) -> Generator[Page]:
     """The pages from ``first`` to ``last`` or the end, as they are read; raises as the sandbox."""
     request = {"task": "pages", "type": file_type, "first": first, "last": last, "words": words}
     if figures:

@@ -56,7 +56,7 @@ def _read(file: Path) -> str:
 
 def map_in_order(
     work: Callable[[_Given], _Made], items: Iterable[_Given], jobs: int
-) -> Generator[_Made, None, None]:
+) -> Generator[_Made]:
     """What ``work`` makes of each item, in the items' order, with ``jobs`` at work at a time.
 
     Items are taken in the caller's thread, and only one more than can be begun. Closing the

@@ -48,7 +48,7 @@ def decrypt_file(source: ProgramSource, passwords: Sequence[str]) -> bytes | Non
     tried = dict.fromkeys(form for one in passwords for form in (one, one.strip()) if form)
     try:
         return decrypt(source, list(tried))
-    except (ProgramRefusal, MemoryError):
+    except ProgramRefusal, MemoryError:
         raise
     except Exception as error:  # parsers raise anything on damaged input
         raise ProgramRefusal("file-encrypted") from error
@@ -134,7 +134,7 @@ def _decrypt_member(archive: Any, member: Any, keys: Sequence[bytes]) -> bytes |
             return bytes(archive.read(member, key))
         except NotImplementedError:  # a RuntimeError, but not a wrong password
             raise
-        except (RuntimeError, BadZipFile, zlib.error):
+        except RuntimeError, BadZipFile, zlib.error:
             continue  # one wrong password in 256 passes ZipCrypto's check, and then looks damaged
     return None
 

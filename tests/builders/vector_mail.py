@@ -38,7 +38,7 @@ def message(n: Needles) -> bytes:
         f"Message-ID: <{n['eml-message-id']}@x.example>",
         f"Thread-Topic: {n['eml-thread-topic']}",
         f"From: {n['eml-from']} <head@school.example>",
-        f"To: \"{n['eml-to']}\" <mash@council.example>",
+        f'To: "{n['eml-to']}" <mash@council.example>',
         f"Cc: {n['eml-cc']}@council.example",
         f"Subject: =?utf-8?b?{word}?= {n['eml-subject']}",
         "Date: Mon, 05 Feb 2024 09:30:00 +0000",

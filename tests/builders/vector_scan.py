@@ -79,7 +79,7 @@ def _members(data: bytes) -> Iterator[bytes]:
             for info in packed.infolist():
                 yield info.filename.encode() + b"\n" + info.comment
                 yield packed.read(info)
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError):
+    except zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, ValueError:
         return
 
 

@@ -68,7 +68,7 @@ def _allowed(connection: Any, act: Callable[[Any], None]) -> bool:
     channel = connection.channel()
     try:
         act(channel)
-    except (UnroutableError, NackError):
+    except UnroutableError, NackError:
         pass
     except ChannelClosedByBroker as error:
         if error.reply_code != _REFUSED:

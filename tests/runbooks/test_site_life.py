@@ -28,7 +28,14 @@ import pytest
 from services.commands.demo.stories.client import Player, wait_for
 from services.commands.demo.stories.people import PLAYERS
 from services.commands.demo.stories.story import Story
-from tests.builders.deploy.debian import Machine, boot_copy, build_release, check_out, make_image
+from tests.builders.deploy.debian import (
+    PYTHON,
+    Machine,
+    boot_copy,
+    build_release,
+    check_out,
+    make_image,
+)
 from tests.builders.deploy.file_server import make_share, serving, with_share
 from tests.builders.deploy.layers import make_certificate
 from tests.builders.project import PROJECT, typed
@@ -47,7 +54,9 @@ ANSWERS = (
 )
 SET_UP = typed("runbooks/install.md", "2.")
 UPGRADE = typed("runbooks/upgrade.md", "On one machine")
-UPGRADE_0_5_0 = typed("../CHANGELOG.md", "From 0.5.0")
+_NAME_ARCHIVE, *_BUILD, RUN_SPARE = typed("../CHANGELOG.md", "From 0.5.0").splitlines()
+BUILD_SPARE = "\n".join([_NAME_ARCHIVE, *_BUILD])
+UPGRADE_0_5_0 = f"{_NAME_ARCHIVE}\n{RUN_SPARE}"
 GO_BACK = typed("runbooks/upgrade.md", "Going back")
 RESTORE = typed("runbooks/restore.md", "On one machine")
 MOUNT_SHARE = typed("runbooks/install.md", "The keyring's mirror")
@@ -184,7 +193,8 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 @pytest.fixture(scope="module")
 def image(folder: Path) -> Machine:
     """Debian with the packages that both releases need."""
-    requirements = [source / "requirements/base.txt" for source in (folder / "source", PROJECT)]
+    locked = "requirements/base.txt"
+    requirements = {"python3": folder / "source" / locked, PYTHON: PROJECT / locked}
     return make_image(Path(os.environ.get("LOCKGATE_TEST_DEBIAN", folder / "image")), requirements)
 
 
@@ -248,7 +258,9 @@ def site(folder: Path, image: Machine, published) -> Iterator[Site]:
             machine, folder / "source/docs/runbooks/install.md", folder / "old", published[1], "022"
         )
         machine.hand_in(folder / "new", "/root/new")
-        yield go_live(machine, folder, patch)
+        site = go_live(machine, folder, patch)
+        site.run(BUILD_SPARE)
+        yield site
 
 
 @pytest.fixture
@@ -262,9 +274,7 @@ def test_a_damaged_archive_changes_nothing(site):
     """The command checks it itself, also where the runbook's own check was skipped."""
     damaged = site.archive.replace("/new/", "/damaged/")
     site.run(f"cp -r new damaged; truncate --size=-1000 {damaged}")
-    unpack = "\n".join(line for line in UPGRADE_0_5_0.splitlines() if "cli upgrade" not in line)
-    command = UPGRADE_0_5_0.splitlines()[-1]
-    said = site.machine.refuse(site.with_archive(unpack) + f"\nARCHIVE={damaged}\n{command}")
+    said = site.machine.refuse(f"ARCHIVE={damaged}\n{RUN_SPARE}")
     assert "does not match its checksum" in said
     assert not (site.machine.root / "opt/lockgate-releases").exists()
     site.check(is_upgraded=False)

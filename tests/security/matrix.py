@@ -147,7 +147,7 @@ class Keyring:
         """Whether the service's key made the signature."""
         try:
             self._keys[service].public_key().verify(signature, message)
-        except (KeyError, InvalidSignature):
+        except KeyError, InvalidSignature:
             return False
         return True
 

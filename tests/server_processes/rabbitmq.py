@@ -206,7 +206,7 @@ class Node:
             return False
         try:
             pika.BlockingConnection(pika.URLParameters(self.url)).close()
-        except (pika.exceptions.AMQPError, OSError):
+        except pika.exceptions.AMQPError, OSError:
             return False
         return True
 

@@ -65,7 +65,7 @@ class FakeClamd:
                 connection.settimeout(60)
                 try:
                     self._scan(connection)
-                except (OSError, struct.error):  # the other side hung up
+                except OSError, struct.error:  # the other side hung up
                     continue
 
     def _scan(self, connection: socket.socket) -> None:

@@ -28,7 +28,7 @@ def parameters(thing):
         return None
     try:
         found = inspect.signature(thing).parameters.values()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return " ".join(
         PREFIX.get(one.kind, ":" * (one.kind is one.KEYWORD_ONLY))

@@ -79,5 +79,5 @@ def _fetch_error(
         answer.raise_for_status()
     try:
         return str(answer.json()["error"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return "invalid_client" if answer.status_code == HTTPStatus.UNAUTHORIZED else ""

@@ -109,7 +109,7 @@ def _read(path: Path) -> datetime | None:
     """The earliest end in a file of certificates; None when it holds none."""
     try:
         found = x509.load_pem_x509_certificates(path.read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
     return min(one.not_valid_after_utc for one in found)
 

@@ -192,7 +192,7 @@ def _hold_work_folder(folder: Path, downloads: str) -> Iterator[Path]:
         is_kept = False
         try:
             yield work
-        except (Unavailable, KeyboardInterrupt):
+        except Unavailable, KeyboardInterrupt:
             is_kept = any(one.stat().st_size >= _PIECE for one in (work / downloads).iterdir())
             raise
         finally:

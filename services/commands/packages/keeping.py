@@ -71,7 +71,7 @@ def read_public(path: Path) -> Recipient:
     if text.startswith("{"):
         try:
             text = str(json.loads(text)["recipient"])
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             text = ""
     return Recipient.parse(text)
 

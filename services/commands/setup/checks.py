@@ -5,6 +5,8 @@ from __future__ import annotations
 import ipaddress
 import os
 import ssl
+import stat
+import sys
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import fields, replace
@@ -31,6 +33,28 @@ from shared.settings import Settings, read_secret, variable
 
 _HIDDEN_FROM_UNITS = ("/home", "/root", "/run/user", "/tmp", "/var/tmp")  # noqa: S108 - not used
 """``ProtectHome`` and ``PrivateTmp`` hide these."""
+
+
+def check_python(built: Path) -> None:
+    """Raise Invalid ``setup-machine`` if the site's units could not run this Python.
+
+    ``built`` is the folder that was built with it, and that would be used again unless removed.
+    """
+    folder = Path(sys.base_prefix)
+    places = [folder, folder.resolve()]
+    if any(place.is_relative_to(hidden) for place in places for hidden in _HIDDEN_FROM_UNITS):
+        advice = "Install it in /opt or /usr/local"
+    elif not all(
+        one.stat().st_mode & stat.S_IXOTH for one in (folder / "lib", folder, *folder.parents)
+    ):
+        advice = "Install it so that every user can read it"
+    else:
+        return
+    raise Invalid(
+        "setup-machine",
+        f"The site could not run the Python in {folder}. {advice}. Then remove {built}, "
+        "and build Lockgate again. Nothing has been changed.",
+    )
 
 
 def check_answers(variables: Mapping[str, str], settings: Settings) -> None:

@@ -93,6 +93,7 @@ def _check_machine() -> None:
     ):
         if not holds:
             raise Invalid("setup-machine", advice)
+    checks.check_python(PROGRAM / ".venv")
 
 
 def _read_earlier_answers(site: str) -> dict[str, str]:

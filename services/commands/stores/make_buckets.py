@@ -35,7 +35,7 @@ def _count_waiting_destructions(settings: Settings) -> int | None:
     """Return how many cases wait for a copy to erase keys, or None if the database cannot say."""
     try:
         key_sets = list(open_tables(compose.database_url(settings))(layout.CASE_KEY))
-    except (UnreadableError, LockgateError):
+    except UnreadableError, LockgateError:
         return None  # In containers, this command is given no way to the database.
     if not key_sets:
         return None  # The keyring is in use, so its database is elsewhere or not yet restored.

@@ -1,8 +1,4 @@
-"""Checks a release's archive, and builds it beside the program that runs.
-
-A site of 0.5.0 has no such command. There this module is run from the unpacked archive, by the
-site's own Python, so it may use no package that 0.5.0 lacks.
-"""
+"""Checks a release's archive, and builds it beside the program that runs."""
 
 from __future__ import annotations
 

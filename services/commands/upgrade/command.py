@@ -20,6 +20,7 @@ from services.commands.setup.configuration import PROGRAM, SETTINGS, read_file
 from services.commands.upgrade.building import build_release, check_archive
 from services.commands.upgrade.progress import outlast_terminal
 from services.commands.upgrade.releases import find_site_home
+from services.commands.upgrade.replacing import replace_site
 from shared.domain.errors import Invalid
 
 
@@ -33,9 +34,6 @@ def upgrade_site(archive: Path) -> None:
         program = check_archive(archive, home)
         build_release(archive, program, home, lock, variables)
         if program == PROGRAM:
-            # Not at the top: it needs this release's packages, which the first half may lack.
-            from services.commands.upgrade.replacing import replace_site  # noqa: PLC0415
-
             replace_site(home, variables, archive)
             return
     command = str(program / ".venv/bin/lockgate")

@@ -46,6 +46,7 @@ def replace_site(home: Path, variables: Mapping[str, str], archive: Path) -> Non
 def _check_site(home: Path, variables: Mapping[str, str], settings: Settings) -> None:
     """Find what would stop the upgrade while the site still runs."""
     say("Checking the site, and making a first backup. The site keeps running.")
+    checks.check_python(PROGRAM)
     checks.check_answers(variables, settings)
     checks.check_root_key(variables["SITE"], settings)
     machine.run("nginx", "-t")

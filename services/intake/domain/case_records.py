@@ -143,6 +143,6 @@ def _wrong_time(field: Field, given: str, now: datetime) -> str:
             ahead = date.fromisoformat(given) > local_date(now)
         else:
             ahead = datetime.fromisoformat(given) > now
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return "Enter a real date"
     return "The date and time must be in the past" if ahead and not field.ahead else ""

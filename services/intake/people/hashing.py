@@ -60,7 +60,7 @@ class Passwords:
         with self._place():
             try:
                 return self._hasher.verify(kept or self._nobody, password) and bool(kept)
-            except (argon2.exceptions.VerificationError, argon2.exceptions.InvalidHashError):
+            except argon2.exceptions.VerificationError, argon2.exceptions.InvalidHashError:
                 return False
 
     def is_weak(self, kept: str) -> bool:

@@ -64,7 +64,7 @@ def main(
         failure = {"family": error.family, "code": error.code, "facts": error.facts}
         json.dump({"error": failure}, answers)
         return _BROKEN if isinstance(error, Corrupt) else _UNUSABLE
-    except (ValueError, OSError):
+    except ValueError, OSError:
         # The parser's own message may quote the request, which holds the register.
         json.dump({"error": {"family": "invalid", "code": "request-unreadable"}}, answers)
         return _UNUSABLE

@@ -27,7 +27,7 @@ class Memo:
         """The views under a key, if there are any in the form that ``put`` gives them."""
         try:
             return [View(*one) for one in json.loads(self.earlier[key])]
-        except (KeyError, TypeError, ValueError):
+        except KeyError, TypeError, ValueError:
             return None
 
     def put(self, key: str, found: Iterable[Found | Finding]) -> None:

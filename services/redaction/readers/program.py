@@ -146,7 +146,7 @@ def _adding_slide_pages(
 def _errors_as_damage() -> Iterator[None]:
     try:
         yield
-    except (ProgramRefusal, ProgramStopped, MemoryError, RecursionError, BrokenPipeError):
+    except ProgramRefusal, ProgramStopped, MemoryError, RecursionError, BrokenPipeError:
         raise
     except Exception as error:  # parsers raise anything on damaged input, by design of the border
         raise ProgramRefusal("file-damaged") from error

@@ -53,7 +53,7 @@ def receives(role: str, audience: str) -> bool:
     """Whether a membership of this role receives the audience that it names; nothing odd does."""
     try:
         return _AUDIENCE_OF.get(Role(role)) is Audience.parse(audience).kind
-    except (ValueError, Invalid):
+    except ValueError, Invalid:
         return False
 
 

@@ -199,7 +199,7 @@ class Scrubber:
                 key = self._ring.open(record.case, record.key_id).key
         except Invalid:
             return Fault.MISSING
-        except (Corrupt, Refused):
+        except Corrupt, Refused:
             return Fault.KEY
         try:
             opened = OpenedObject(

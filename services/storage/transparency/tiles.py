@@ -53,7 +53,7 @@ class Folder:
         """A file's bytes, or None; raises Unavailable ``log-files``."""
         try:
             return (self.root / path).read_bytes()
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             return None
         except OSError as error:
             raise _unusable(error) from error

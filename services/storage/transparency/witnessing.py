@@ -177,7 +177,7 @@ def _own_lines(request: Request, witness: Witness, answered: bytes) -> str:
             if one.name == witness.key.name
         )
         verified = verify_note(request.note + kept, [request.log, witness.key])
-    except (Corrupt, UnicodeDecodeError):
+    except Corrupt, UnicodeDecodeError:
         return ""
     return kept if witness.key.name in verified.cosigned_at else ""
 

@@ -28,6 +28,6 @@ def _started(pid: int) -> str:
     """When a process started, in the kernel's ticks; empty when it has ended, reaped or not."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return ""
     return "" if fields[0] == "Z" else fields[19]

@@ -112,7 +112,7 @@ class BlobKeyring:
         for name, store in self._stores.items():
             try:
                 self._erase_in(name, store, case)
-            except (Unavailable, Corrupt):  # a copy that is broken must not save the others
+            except Unavailable, Corrupt:  # a copy that is broken must not save the others
                 outstanding.append(name)
         return tuple(outstanding)
 
@@ -214,7 +214,7 @@ class BlobKeyring:
         try:
             mark = store.read(layout.tombstone_place(case))
             keys = any(store.keys(f"{layout.case_folder(case)}keys/"))
-        except (Unavailable, Invalid):
+        except Unavailable, Invalid:
             return False
         return compare_digest(mark, layout.tombstone(case)) and not keys
 
@@ -322,7 +322,7 @@ def _needing_copy(name: str) -> Iterator[None]:
 def _present(store: ErasableBlobs, place: str) -> bool:
     try:
         store.size(place)
-    except (Invalid, Unavailable):
+    except Invalid, Unavailable:
         return False
     return True
 

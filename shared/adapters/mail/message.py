@@ -57,7 +57,7 @@ def _takes_answers(untrusted: str) -> bool:
     """A wrong address to answer to must not keep a message from leaving."""
     try:
         return is_address(untrusted) and bool(Address(addr_spec=untrusted))
-    except (ValueError, HeaderParseError):
+    except ValueError, HeaderParseError:
         return False
 
 

@@ -111,7 +111,7 @@ def _read_away(body: Any, client: ClientSocket) -> bool:
     client.begin_draining()
     try:
         return any(not body.read(_PIECE) for _ in range(READ_AWAY // _PIECE))
-    except (OSError, ValueError):  # it is slow, broke off, or is no chunked body
+    except OSError, ValueError:  # it is slow, broke off, or is no chunked body
         return False
 
 

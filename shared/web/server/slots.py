@@ -132,7 +132,7 @@ class ClientSocket(socket.socket):
             self.settimeout(max(0.0, min(left, _SLICE, self._slots.deadline - now)))
             try:
                 return call(*arguments)
-            except (TimeoutError, BlockingIOError):
+            except TimeoutError, BlockingIOError:
                 over = left <= 0 and (self._has_slot or not self._find_slot())
                 if over or now >= self._slots.deadline:
                     raise TimeoutError("timed out") from None  # the words that cheroot looks for

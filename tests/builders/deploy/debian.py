@@ -2,24 +2,26 @@
 
 from __future__ import annotations
 
-import ctypes
 import hashlib
 import os
 import shlex
 import shutil
 import subprocess
 import sys
+import sysconfig
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
 from tests.builders.project import PROJECT, typed
+from tests.servers import absent
 
 SCRIPT = Path(__file__).with_name("machine.sh")
-_CLONE_NEWNET = 0x40000000
 _PATIENCE = 1800
-_FOR_A_SHARE = "sshfs socat"
+# For a share; for earlier releases, which use Debian's Python; and what a built Python links to.
+_BESIDES = "sshfs socat python3-venv libffi8 libsqlite3-0"
+PYTHON = f"python{sysconfig.get_python_version()}"
 # The machine has no network. It installs from packages that were fetched while it was made.
 _PIP_OFFLINE = "[global]\nno-index = true\nfind-links = /var/cache/wheels\n"
 
@@ -64,22 +66,20 @@ class Machine:
             Path("/proc/thread-self/ns/net").open() as own,
             Path("/proc", pid, "ns/net").open() as its,
         ):
-            _join(its.fileno())
+            os.setns(its, os.CLONE_NEWNET)
             try:
                 yield
             finally:
-                _join(own.fileno())
+                os.setns(own, os.CLONE_NEWNET)
 
 
-def _join(network: int) -> None:
-    if ctypes.CDLL(None, use_errno=True).setns(network, _CLONE_NEWNET):
-        raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
+def make_image(folder: Path, requirements: dict[str, Path]) -> Machine:
+    """Return a stopped machine with what the install runbook asks for; made once a folder.
 
-
-def make_image(folder: Path, requirements: list[Path]) -> Machine:
-    """Return a stopped machine with the install runbook's Debian packages; made once a folder."""
+    ``requirements`` has each release's locked packages, by the Python that installs them.
+    """
     image, ready = Machine(folder), folder / "ready"
-    lists = [_FOR_A_SHARE.encode(), *(file.read_bytes() for file in requirements)]
+    lists = [_BESIDES.encode(), *(file.read_bytes() for file in requirements.values())]
     wanted = hashlib.sha256(b"".join(lists)).hexdigest()
     if ready.exists() and ready.read_text() == wanted:
         return image
@@ -88,11 +88,12 @@ def make_image(folder: Path, requirements: list[Path]) -> Machine:
     image.control("boot")
     try:
         install = typed("runbooks/install.md", "1.").splitlines()[0]
-        image.control("run", "--net", f"DEBIAN_FRONTEND=noninteractive {install} {_FOR_A_SHARE}")
-        image.run("python3 -m venv /tmp/fetching")
+        image.control("run", "--net", f"DEBIAN_FRONTEND=noninteractive {install} {_BESIDES}")
+        _install_this_python(image)
         download = "/tmp/fetching/bin/pip download --quiet --dest /var/cache/wheels"
-        image.control("run", "--net", f"{download} --isolated setuptools wheel")
-        for file in requirements:
+        for python, file in requirements.items():
+            image.run(f"{python} -m venv --clear /tmp/fetching")
+            image.control("run", "--net", f"{download} --isolated setuptools wheel")
             shutil.copy(file, image.root / "root/wanted.txt")
             image.control("run", "--net", f"{download} --isolated --requirement wanted.txt")
         (image.root / "etc/pip.conf").write_text(_PIP_OFFLINE)
@@ -100,6 +101,18 @@ def make_image(folder: Path, requirements: list[Path]) -> Machine:
         image.control("stop")
     ready.write_text(wanted)
     return image
+
+
+def _install_this_python(machine: Machine) -> None:
+    """Debian has none so new, so the machine gets a copy of the one that runs the tests."""
+    folder = Path(sys.base_prefix).resolve()
+    if folder == Path("/usr") or folder.parts[1] not in ("opt", "usr"):
+        absent("a Python in /opt or /usr/local")
+    if not (machine.root / "usr/local/bin" / PYTHON).is_symlink():
+        shutil.copytree(
+            folder, machine.root / folder.relative_to("/"), symlinks=True, dirs_exist_ok=True
+        )
+        machine.run(f"ldconfig; command -v {PYTHON} || ln -s {folder}/bin/{PYTHON} /usr/local/bin")
 
 
 @contextmanager

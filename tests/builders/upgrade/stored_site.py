@@ -65,7 +65,7 @@ class StoredSite(OldSite):
     def unpack(self, archive: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, str]:
         """Put the site in place, and go back to its time. Return the ``notes`` of ``store``."""
         with tarfile.open(archive) as file:
-            file.extractall(self._folder, **_TRUSTED)
+            file.extractall(self._folder, filter="fully_trusted")
         written = (self._folder / "remembered.json").read_text()
         # Notices give the site's present address, and it is at another port now.
         remembered = json.loads(
@@ -82,10 +82,6 @@ class StoredSite(OldSite):
         """Return the story's people, signed in to the running site."""
         self._story = whole.resume_story(self._settings)
         return self._story
-
-
-# Python 3.11.2 has no filters, and later versions warn unless one is named.
-_TRUSTED = {"filter": "fully_trusted"} if hasattr(tarfile, "fully_trusted_filter") else {}
 
 
 def _without_process_logs(member: tarfile.TarInfo) -> tarfile.TarInfo | None:

@@ -97,11 +97,11 @@ def test_a_destroyed_case_is_not_late(tmp_path):
     settings = replace(load_settings(), data_dir=tmp_path / "data")
     with closing(Exchange(settings.under_data("databases"))) as exchange:
         destroyed, kept = Notes(exchange), Notes(exchange)
-        for case in (destroyed, kept):
-            case.upload("a", "The flat was warm.")
+        for notes in (destroyed, kept):
+            notes.upload("a", "The flat was warm.")
         exchange.lost = "register.changed"
-        for case in (destroyed, kept):
-            case.register(label="Child Z", role="sibling", names=["Zabrowny"])
+        for notes in (destroyed, kept):
+            notes.register(label="Child Z", role="sibling", names=["Zabrowny"])
         exchange.clock.move(seconds=30 * 60)
         assert exchange.read_gauge("lockgate_searches_late") == 2
 

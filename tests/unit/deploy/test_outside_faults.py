@@ -1,12 +1,12 @@
 """A council's proxy, relay and authority, and a machine's limits, as mocks on loopback."""
 
 import os
-import ssl
 import subprocess
 import sys
 import threading
 from dataclasses import replace
 from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 from cryptography import x509
@@ -18,6 +18,7 @@ from deploy.assets import build
 from services.commands.doctor import examination
 from services.commands.prepare import certificates
 from shared.adapters.http_client import open_session
+from shared.adapters.tls import make_tls_context
 from shared.settings import load_settings
 from shared.system import cores
 from tests.builders.deploy import systemd
@@ -90,13 +91,7 @@ def test_the_mail_token_is_fetched_and_a_refusal_is_explained(tmp_path, monkeypa
 def test_an_authority_without_critical_constraints_is_trusted_once_it_is_named(
     tmp_path, monkeypatch
 ):
-    """With the strict default of Python 3.13, whichever Python this is."""
-
-    def make_strict(*given, make=ssl.create_default_context, **named):
-        context = make(*given, **named)
-        context.verify_flags |= ssl.VERIFY_X509_STRICT
-        return context
-
+    """Python's strict default would refuse it."""
     now = datetime.now(UTC)
     key, name = (
         certificates.authority(tmp_path, now).key,
@@ -115,7 +110,6 @@ def test_an_authority_without_critical_constraints_is_trusted_once_it_is_named(
         relay(certificate=both) as server,
         make_server("127.0.0.1", 0, Response(), ssl_context=(both, both)) as web,
     ):
-        monkeypatch.setattr(ssl, "create_default_context", make_strict)
         url = f"smtp+starttls://127.0.0.1:{server.port}"
         assert _examine(tmp_path, mail_url=url)["mail"].verdict == "broken"
         monkeypatch.setenv("SSL_CERT_FILE", str(trusted))
@@ -123,6 +117,29 @@ def test_an_authority_without_critical_constraints_is_trusted_once_it_is_named(
         threading.Thread(target=web.handle_request, daemon=True).start()
         with open_session(direct=True) as session:
             assert session.get(f"https://127.0.0.1:{web.port}", timeout=30).ok
+
+
+def test_the_machines_authorities_are_trusted_whichever_openssl_python_has(monkeypatch):
+    """A Python that is not Debian's may bring an OpenSSL with a list of authorities of its own."""
+    bundle = Path("/etc/ssl/certs/ca-certificates.crt")
+    if not bundle.exists():
+        pytest.skip("this machine keeps its authorities elsewhere")
+    monkeypatch.delenv("SSL_CERT_FILE", raising=False)
+    monkeypatch.delenv("SSL_CERT_DIR", raising=False)
+    trusted = make_tls_context().get_ca_certs(binary_form=True)
+    assert set(trusted) == set(make_tls_context(bundle).get_ca_certs(binary_form=True))
+
+
+@pytest.mark.parametrize(("version", "is_used"), [("v18.20.4", False), ("v26.0.0", True)])
+def test_the_machines_npm_is_used_only_with_a_new_enough_node(
+    tmp_path, monkeypatch, version, is_used
+):
+    """Otherwise the build installs its own. Scripts stand for both programs."""
+    for name in ("node", "npm"):
+        (tmp_path / name).write_text(f"#!/bin/sh\necho {version}")
+        (tmp_path / name).chmod(0o700)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert build.own_npm() == (str(tmp_path / "npm") if is_used else None)
 
 
 def test_npm_gets_the_machines_authorities_and_may_say_what_failed(tmp_path, monkeypatch, capfd):

@@ -10,6 +10,7 @@ import sys
 
 import pytest
 
+from services.commands.setup import checks
 from services.commands.setup import command as set_up
 from services.commands.setup.answers import LIVE, gather_variables
 from shared.domain.errors import Invalid
@@ -67,6 +68,21 @@ def test_a_wrong_answer_changes_nothing(made, root):
         assert words in answer
         assert answer.endswith("refused\n")
     assert after == before
+
+
+@pytest.mark.parametrize(
+    ("folder", "advice"),
+    [("/root/.pyenv/versions/3.14", "in /opt or /usr/local"), ("closed", "every user can read")],
+)
+def test_a_python_that_the_site_could_not_run_is_refused(tmp_path, monkeypatch, folder, advice):
+    """The units hide home folders, and their user has no rights of its own."""
+    (tmp_path / "closed/lib").mkdir(parents=True)
+    (tmp_path / "closed").chmod(0o750)
+    monkeypatch.setattr(checks, "_HIDDEN_FROM_UNITS", ("/root/.pyenv",))  # tmp_path is hidden too
+    monkeypatch.setattr(sys, "base_prefix", str(tmp_path / folder))
+    with pytest.raises(Invalid) as refused:
+        checks.check_python(tmp_path / ".venv")
+    assert advice in refused.value.message
 
 
 def test_earlier_answers_are_offered_and_can_be_changed():

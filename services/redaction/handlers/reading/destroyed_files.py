@@ -225,7 +225,7 @@ def _check_copies(
             continue
         try:
             text = _TEXTS.get(edition.sha256, partial(_read_copy, edition, read, vault))
-        except (Invalid, Corrupt):
+        except Invalid, Corrupt:
             failed[edition.id] = ClosingReason.COPY_UNREADABLE  # nobody can say that it is clean
             continue
         if _shows_hidden(edition, text, rules, units, vault):

@@ -177,7 +177,7 @@ def read_pictures(given: object) -> tuple[Box, ...]:
     """``Evidence.pictures`` as a request has them; in any other form, no picture is proved."""
     try:
         return tuple(map(_read_box, given)) if isinstance(given, list) else ()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return ()
 
 
@@ -202,7 +202,7 @@ def _page(given: Any) -> SourcePage | None:
         width, height, at, size = (given[key] for key in ("width", "height", "at", "size"))
         words = tuple(_word(word) for word in given["words"])
         del given["words"]
-    except (TypeError, KeyError, ValueError):
+    except TypeError, KeyError, ValueError:
         return None
     whole = all(type(number) is int and number >= 0 for number in (width, height, at, size))
     if not whole or not 0 < width * height <= _MOST_PIXELS or len(words) > _MOST_WORDS:

@@ -106,7 +106,7 @@ class TypedProof:
                 continue
             try:
                 yield from self._check_page(number, pages[number - 1], claim)
-            except (_Unexpected, Undecodable, ValueError):
+            except _Unexpected, Undecodable, ValueError:
                 yield Finding(0, PIXELS, ADDED, number)
 
     def _check_page(

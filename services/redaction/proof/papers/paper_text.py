@@ -63,7 +63,7 @@ def find_difference(paper: PaperText, pdf: bytes) -> str | None:
     """Return the words at which the copy first differs, which may be none, or else None."""
     try:
         copy = _read_tagged_text(pdf_bytes(pdf))
-    except (_BrokenTags, Undecodable):
+    except _BrokenTags, Undecodable:
         return ""
     return next(_Comparison(paper, copy).list_differences(), None)
 

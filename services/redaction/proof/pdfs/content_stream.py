@@ -227,7 +227,7 @@ class _Follower:
                 if layered:
                     self._set_word(*found[10:15])
                     continue
-            except (ValueError, IndexError, OverflowError):
+            except ValueError, IndexError, OverflowError:
                 self._each(_OPERATION.findall(saved or layered), rest, others)
                 continue
             self._each([found[15:]], rest, others)
@@ -264,7 +264,7 @@ class _Follower:
             elif operator in steps:
                 try:
                     steps[operator](self, operands)
-                except (ValueError, IndexError, OverflowError):
+                except ValueError, IndexError, OverflowError:
                     rest.add(operands)
             else:
                 others.add(operation)

@@ -34,7 +34,7 @@ def outlines(data: bytes) -> Outlines | None:
     """The glyphs of a compact font; None when it is not of the kind that is understood."""
     try:
         return _outlines(data)
-    except (ValueError, IndexError, KeyError, TypeError):
+    except ValueError, IndexError, KeyError, TypeError:
         return None
 
 

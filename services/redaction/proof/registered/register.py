@@ -103,7 +103,7 @@ def _identifiers(index: int, entry: dict[str, Any]) -> list[str]:
 def _day(index: int, text: Any) -> str:
     try:
         return date.fromisoformat(text).isoformat()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise _unreadable(index) from None
 
 

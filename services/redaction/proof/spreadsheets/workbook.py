@@ -38,7 +38,7 @@ def workbook_faults(data: bytes) -> Iterator[str]:
             yield from _faults(packed)
             used = sum(e.compress_size + 30 + len(e.filename) for e in packed.infolist())
             ends = sum(46 + len(e.filename) for e in packed.infolist()) + 22
-    except (zipfile.BadZipFile, ValueError, OSError, NotImplementedError, RuntimeError):
+    except zipfile.BadZipFile, ValueError, OSError, NotImplementedError, RuntimeError:
         yield "damaged-archive"
         return
     if used + ends != len(data):

@@ -52,5 +52,5 @@ def _open_first_page(file: PdfBytes) -> Image.Image | None:
             return Image.open(io.BytesIO(content.data), formats=["JPEG"]).convert("RGB")
         wide, high = (int(file.entry(reference, side)) for side in (b"Width", b"Height"))
         return Image.frombytes("1", (wide, high), content.data).convert("RGB")
-    except (AttributeError, LookupError, OSError, TypeError, ValueError, Undecodable):
+    except AttributeError, LookupError, OSError, TypeError, ValueError, Undecodable:
         return None

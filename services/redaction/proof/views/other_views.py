@@ -39,7 +39,7 @@ def zip_views(part: Part, opener: Opener) -> Iterator[Found]:
     place = f"{part.place}/zip"
     try:
         archive = zipfile.ZipFile(io.BytesIO(part.data))
-    except (zipfile.BadZipFile, ValueError, NotImplementedError):
+    except zipfile.BadZipFile, ValueError, NotImplementedError:
         yield Unreadable(place, "damaged-archive")
         return
     with archive:
@@ -77,7 +77,7 @@ def packed_views(part: Part, opener: Opener) -> Iterator[Found]:
     try:
         with _opened(io.BytesIO(part.data), kind) as packed:
             data = packed.read(part.budget.left + 1)
-    except (OSError, EOFError, lzma.LZMAError, zlib.error):
+    except OSError, EOFError, lzma.LZMAError, zlib.error:
         yield Unreadable(place, "damaged-archive")
         return
     if not part.budget.take(len(data)):
@@ -126,7 +126,7 @@ def ole_views(part: Part, opener: Opener) -> Iterator[Found]:
                     yield Unreadable(place, "too-large")
                     return
                 yield from opener(part.inside(data, f"{place}-stream"))
-    except (OSError, ValueError, IndexError):
+    except OSError, ValueError, IndexError:
         yield Unreadable(place, "damaged-archive")
 
 

@@ -19,6 +19,6 @@ def convert_date_header(value: str) -> str:
     try:
         sent = parsedate_to_datetime(value.replace(" -0000", " +0000"))
         here = convert_to_uk(sent)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return value
     return value if sent.utcoffset() in {None, here.utcoffset()} else format_datetime(here)

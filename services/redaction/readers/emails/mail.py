@@ -133,7 +133,7 @@ def is_logo(name: str, data: bytes, *, in_text: bool) -> bool:
         return False
     try:
         sides = Image.open(BytesIO(data), formats=("PNG", "JPEG", "GIF", "BMP")).size
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+    except OSError, ValueError, SyntaxError, Image.DecompressionBombError:
         return False
     return in_text or bool(_NAMED_BY_PROGRAM.match(name)) or max(sides) <= _ICON
 
@@ -381,7 +381,7 @@ def _payload(part: Message) -> bytes:
 def _file_name(part: Message) -> str:
     try:
         return _decoded(part.get_filename() or "")
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return "attachment"
 
 

@@ -118,7 +118,7 @@ def _write_whole_day(midnight: datetime) -> str:
 def _list_series_rows(pattern: bytes) -> Iterator[_Row]:
     try:
         series = _read_series(pattern)
-    except (struct.error, KeyError, OverflowError):
+    except struct.error, KeyError, OverflowError:
         yield MeetingHeading.REPEATS, write_note("[how often could not be read]")
         return
     every = series.unit if series.interval == 1 else f"{series.interval} {series.unit}s"

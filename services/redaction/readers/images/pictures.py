@@ -244,7 +244,7 @@ def _dpi(value: Any, way: int) -> float:
     """A frame's own resolution across (0) or down (1), or 0 where it makes no sense."""
     try:
         dpi = float(value[way])
-    except (TypeError, ValueError, IndexError, ZeroDivisionError):
+    except TypeError, ValueError, IndexError, ZeroDivisionError:
         return 0.0
     return dpi if _SANE_DPI[0] <= dpi <= _SANE_DPI[1] else 0.0
 

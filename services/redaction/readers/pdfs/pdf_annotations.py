@@ -45,6 +45,6 @@ def describe_annotation(note: Any) -> Iterator[Mark]:
 def _read_points(note: Any, key: str) -> list[tuple[float, float]]:
     try:
         numbers = [min(max(float(one), -_FAR), _FAR) for one in note.get(key, ())]
-    except (TypeError, ValueError):  # it has no place on the page
+    except TypeError, ValueError:  # it has no place on the page
         return []
     return list(zip(numbers[::2], numbers[1::2], strict=False))

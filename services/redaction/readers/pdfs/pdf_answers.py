@@ -113,7 +113,7 @@ def _widgets(page: Any) -> Iterator[tuple[Any, Box]]:
             continue
         try:
             x0, y0, x1, y1 = map(float, note.get("/Rect", ()))
-        except (TypeError, ValueError):  # without a place it is not seen
+        except TypeError, ValueError:  # without a place it is not seen
             continue
         flags = note.get("/F")
         unseen = isinstance(flags, int) and flags & _UNSEEN

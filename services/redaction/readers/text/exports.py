@@ -103,7 +103,7 @@ def _with_end(entry: str) -> str:
         return entry
     try:
         end = _add_duration(start[3].strip(), length[3].strip(), _find_zone(_read_told(start)))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return entry  # the length is then shown as it was written
     return f"{entry[: length.start()]}DTEND{start[2]}:{end}{entry[length.end() :]}"
 
@@ -122,7 +122,7 @@ def _add_duration(start: str, duration: str, zone: str) -> str:
         return last_day.date().isoformat()
     try:
         clocks = last_day.tzinfo or ZoneInfo(zone)
-    except (ValueError, KeyError, OSError):
+    except ValueError, KeyError, OSError:
         return (last_day + elapsed).isoformat()  # it is shown with the name of its zone
     # Days go by the calendar, and hours as they pass, also when the clocks change.
     end = last_day.replace(tzinfo=clocks).astimezone(UTC) + elapsed
@@ -184,7 +184,7 @@ def _write_date(name: str, value: str, zone: str) -> str:
         # An event of whole days is stored as ending on the day after its last.
         try:
             return f"{date.fromisoformat(value) - timedelta(days=1):%d/%m/%Y}"
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             return value
     return _moment(moment, zone)
 
@@ -199,7 +199,7 @@ def _moment(moment: re.Match[str], zone: str) -> str:
         there = datetime.fromisoformat(f"{year}-{month}-{day}T{hour}:{minute}")
         there = there.replace(tzinfo=UTC if utc else ZoneInfo(zone))
         return convert_to_uk(there).strftime("%d/%m/%Y %H:%M")
-    except (ValueError, KeyError, OSError, OverflowError):
+    except ValueError, KeyError, OSError, OverflowError:
         return f"{said} {'UTC' if utc else zone}"
 
 

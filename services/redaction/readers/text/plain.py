@@ -43,7 +43,7 @@ def decode_declared(data: bytes, declared: str) -> str:
             return data.decode(declared, "replace")
         text = decode_western(data)
         return text if name == "utf-8" else text_encodings.as_windows(text)
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         return decode_bytes(data)
 
 

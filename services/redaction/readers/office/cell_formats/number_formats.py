@@ -66,7 +66,7 @@ def shown_number(number: Decimal, code: str, *, date1904: bool = False) -> str:
     if any(one[0] in "ymdhns[" for one in section.codes):
         try:
             return _moment(number, section, date1904=date1904)
-        except (OverflowError, ValueError):
+        except OverflowError, ValueError:
             return _general(number)
     text = _figures(abs(number), section).strip()
     if not text:

@@ -52,7 +52,7 @@ def with_controls(package: Package, part: str, assembly: Assembly) -> Element:
             continue
         try:
             shown = _shown(package, targets[control.get(_R_ID, "")] or "")
-        except (ProgramRefusal, OSError, LookupError, ValueError):
+        except ProgramRefusal, OSError, LookupError, ValueError:
             assembly.warn("text-left-out")
             SubElement(holder, f"{WORD}t").text = f" {note_unread_control()} "
             continue

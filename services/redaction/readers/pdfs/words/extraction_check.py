@@ -89,7 +89,7 @@ class SecondOpinion:
         try:
             pages = self._reader.pages if self._reader is not None else []
             return clean(pages[index].extract_text())[:_MAX_LETTERS]
-        except (RecursionError, MemoryError):
+        except RecursionError, MemoryError:
             raise
         except Exception:  # noqa: BLE001 - see above
             return ""

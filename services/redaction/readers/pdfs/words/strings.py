@@ -49,7 +49,7 @@ class PageStrings:
         self._size = 0
         try:
             self._follow(page, page.obj.get("/Resources", _inherited(page.obj)), found, 0)
-        except (RecursionError, MemoryError):
+        except RecursionError, MemoryError:
             raise
         except Exception:  # noqa: BLE001 - whatever the damage: the other extractor is asked
             return None
