@@ -409,7 +409,8 @@ def _outcome(handle: Handle, received: Delivery) -> Outcome | None:
 
 
 def _count(channel: BlockingChannel, queue: str) -> int:
-    count: int = channel.queue_declare(queue, passive=True).method.message_count
+    count = channel.queue_declare(queue, passive=True).method.message_count
+    assert count is not None  # the broker's answer always has it
     return count
 
 
@@ -453,6 +454,8 @@ def _browse(channel: BlockingChannel, queue: str) -> Iterator[tuple[int, Any, by
         method, properties, body = channel.basic_get(queue)
         if method is None:
             return
+        assert method.delivery_tag is not None
+        assert body is not None
         yield method.delivery_tag, properties, body
 
 

@@ -263,7 +263,8 @@ class Consumption:
     def _consumers(self, queue: str) -> int:
         """Who is handed messages of a queue now: of a part that is one at most, whoever waits."""
         asked = self._workers.queue_declare(queue, passive=True)
-        return int(asked.method.consumer_count)
+        assert asked.method.consumer_count is not None  # the broker's answer always has it
+        return asked.method.consumer_count
 
     def _leave(self) -> None:
         """Begin to give back every part."""
@@ -337,7 +338,8 @@ class Consumption:
     def _must_give_way(self, held: _Held) -> bool:
         def count_waiting() -> int:
             asked = self._workers.queue_declare(self._lines.names[held.part.number], passive=True)
-            return int(asked.method.message_count)
+            assert asked.method.message_count is not None  # the broker's answer always has it
+            return asked.method.message_count
 
         if self._keeps_order(held.part):
             return False

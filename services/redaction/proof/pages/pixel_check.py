@@ -173,7 +173,7 @@ def _has_trace(shown: Grey, source: Grey, where: NDArray[np.bool_]) -> bool:
     depth = _find_depth(under)
     paper = own[np.abs(depth) <= _INK // 2]
     for sign in (-1, 1):
-        is_ink = sign * depth > max(_INK // 2, (sign * depth).max() // 2)
+        is_ink = sign * depth > max(_INK // 2, int((sign * depth).max()) // 2)
         ink = own[is_ink]
         if min(ink.size, paper.size) >= _LEAST_INK:
             trace = sign * (_find_middle(ink) - _find_middle(paper))

@@ -29,8 +29,8 @@ def find_corners(photograph: Pixels) -> Pixels | None:
     whiteness = cv2.medianBlur(photograph.min(axis=2), 3)
     otsu, _ = cv2.threshold(whiteness, 0, 255, cv2.THRESH_OTSU)
     for factor in _THRESHOLDS:
-        light = (whiteness > otsu * factor).astype(np.uint8)
-        light = cv2.morphologyEx(light, cv2.MORPH_OPEN, np.ones((3, 3), np.uint8))
+        speckled = (whiteness > otsu * factor).astype(np.uint8)
+        light = cv2.morphologyEx(speckled, cv2.MORPH_OPEN, np.ones((3, 3), np.uint8))
         outlines, _ = cv2.findContours(light, cv2.RETR_EXTERNAL, cv2.CHAIN_APPROX_NONE)
         if not outlines:
             continue
@@ -72,7 +72,7 @@ def _fit_corners(outline: Pixels, most_bow: float) -> Pixels | None:
 
 def _order_clockwise(corners: Pixels) -> Pixels:
     across, down = (corners - corners.mean(axis=0)).T
-    clockwise = corners[np.argsort(np.arctan2(down, across))]
+    clockwise: Pixels = corners[np.argsort(np.arctan2(down, across))]
     return np.roll(clockwise, -int(clockwise.sum(axis=1).argmin()), axis=0)
 
 

@@ -31,7 +31,8 @@ def defer_pictures(pdf: Pdf, source: int) -> None:
     for one in _list_pictures(pdf).values():
         # The note stays in the file, before the update. It must not keep the picture's filter, or
         # the verifier would find a stream that it cannot decode.
-        one.write(b"%b %d %d %d" % (_NOTE, source, *one.objgen))
+        number, generation = one.objgen
+        one.write(b"%b %d %d %d" % (_NOTE, source, number, generation))
 
 
 def append_pictures(made: EncryptedFile, sources: Sequence[EncryptedFile]) -> None:

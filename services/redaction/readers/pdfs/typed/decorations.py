@@ -158,8 +158,8 @@ def measure_decoration(
         raise NotPlain
 
     if not candidate.is_thin:
-        colour = np.median(shown.reshape(-1, 3), axis=0)
-        return Decoration(top, bottom, _pack_colour(colour))
+        fill = np.median(shown.reshape(-1, 3), axis=0)
+        return Decoration(top, bottom, _pack_colour(fill))
     colour = _read_colour(candidate.path)
     contrast = max(float(np.abs(colour - beneath[0, 0]).max()), 1.0)
     thickness = float(np.median(length.sum(axis=0))) / contrast / scale

@@ -64,7 +64,8 @@ def find_lines(page: Grey, dpi: float, look: float = DPI) -> list[LineBox]:
     how = cv2.INTER_AREA if dpi > look else cv2.INTER_CUBIC
     likely = _map_writing(np.asarray(cv2.resize(page, size, interpolation=how)))
     count, labels, stats, _ = cv2.connectedComponentsWithStats((likely > _LIKELY).astype(np.uint8))
-    means = np.bincount(labels.ravel(), likely.ravel()) / np.maximum(stats[:, 4], 1)
+    sums = np.bincount(np.asarray(labels, np.int32).ravel(), likely.ravel())
+    means = sums / np.maximum(stats[:, 4], 1)
     found = []
     for label in (label for label in range(1, count) if means[label] >= _LIKELY_LINE):
         left, top, wide, high, _ = stats[label]

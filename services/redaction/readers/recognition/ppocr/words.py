@@ -106,13 +106,13 @@ def _find_ink(cut: Grey) -> tuple[Mask, list[int]]:
     under = ink[len(cut) // 2 + _CORE :]  # what is left of a line that was written on
     under[cv2.morphologyEx(under, cv2.MORPH_OPEN, np.ones((1, _BEYOND - 1), np.uint8)) > 0] = 0
     _, labels, stats, _ = cv2.connectedComponentsWithStats(ink)
-    top, high = stats[:, 1], stats[:, 3]
+    tops, high = stats[:, 1], stats[:, 3]
     middle = len(cut) // 2
-    reaches = (top < middle + _CORE) & (top + high > middle - _CORE)
-    own = reaches | ((top >= _ROOM) & (top + high <= len(cut) - _ROOM))
+    reaches = (tops < middle + _CORE) & (tops + high > middle - _CORE)
+    own = reaches | ((tops >= _ROOM) & (tops + high <= len(cut) - _ROOM))
     own &= (stats[:, 0] < cut.shape[1] - _BEYOND) & (stats[:, 0] + stats[:, 2] > _BEYOND)
     own[0] = False
-    kept: Mask = own[labels]
+    kept: Mask = own[np.asarray(labels, np.int32)]
     return kept, walls
 
 
