@@ -22,7 +22,7 @@ RUN rm -rf /usr/local/include /usr/local/bin/pip* /usr/local/bin/idle* && cd /us
 FROM ${BASE_IMAGE} AS python
 RUN apt-get update -qq \
  && apt-get install -y -qq --no-install-recommends ca-certificates media-types netbase tzdata \
-      libbz2-1.0 libffi8 liblzma5 libsqlite3-0 libuuid1 libzstd1 zlib1g >/dev/null \
+      libbz2-1.0 libexpat1 libffi8 liblzma5 libsqlite3-0 libuuid1 libzstd1 zlib1g >/dev/null \
  && apt-get clean && rm -rf /var/lib/apt/lists/* /var/log/dpkg.log /var/log/apt /var/cache/apt/*.bin \
       /var/cache/ldconfig/aux-cache /usr/share/doc/* /usr/share/man/*
 COPY --from=interpreter /usr/local /usr/local

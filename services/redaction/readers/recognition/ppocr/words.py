@@ -106,10 +106,10 @@ def _find_ink(cut: Grey) -> tuple[Mask, list[int]]:
     under = ink[len(cut) // 2 + _CORE :]  # what is left of a line that was written on
     under[cv2.morphologyEx(under, cv2.MORPH_OPEN, np.ones((1, _BEYOND - 1), np.uint8)) > 0] = 0
     _, labels, stats, _ = cv2.connectedComponentsWithStats(ink)
-    tops, high = stats[:, 1], stats[:, 3]
+    tops, heights = stats[:, 1], stats[:, 3]
     middle = len(cut) // 2
-    reaches = (tops < middle + _CORE) & (tops + high > middle - _CORE)
-    own = reaches | ((tops >= _ROOM) & (tops + high <= len(cut) - _ROOM))
+    reaches = (tops < middle + _CORE) & (tops + heights > middle - _CORE)
+    own = reaches | ((tops >= _ROOM) & (tops + heights <= len(cut) - _ROOM))
     own &= (stats[:, 0] < cut.shape[1] - _BEYOND) & (stats[:, 0] + stats[:, 2] > _BEYOND)
     own[0] = False
     kept: Mask = own[np.asarray(labels, np.int32)]
