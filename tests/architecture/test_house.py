@@ -16,6 +16,7 @@ MAY_READ_ENVIRONMENT = {
     "shared/settings.py",
     "shared/adapters/sandbox/process.py",
     "shared/adapters/sandbox/child.py",
+    "shared/adapters/tls.py",  # OpenSSL's own variables
     "services/redaction/engine/proving/verifier_process.py",
     "services/redaction/readers/program.py",
     "services/redaction/readers/office/conversion/libreoffice.py",

@@ -22,6 +22,7 @@ from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
+from shared.system.syscalls import open_pidfd
 
 ROOT = Path(__file__).resolve().parents[2]
 HOSTILE = "tests.security.sandbox_programs.hostile"
@@ -57,7 +58,7 @@ def gone(pid: int) -> bool:
 def wait_gone(pid: int, seconds: float = 60.0) -> bool:
     """Wait for a process's death without counting on its parent."""
     try:
-        handle = os.pidfd_open(pid)
+        handle = open_pidfd(pid)
     except ProcessLookupError:
         return True
     with os.fdopen(handle, "rb", closefd=True, buffering=0):
@@ -303,7 +304,7 @@ def test_a_reader_buried_with_its_fork_server_says_nothing_of_the_file(monkeypat
     def buried(_pid: int) -> int:
         raise ProcessLookupError
 
-    monkeypatch.setattr(process.os, "pidfd_open", buried)
+    monkeypatch.setattr(process, "open_pidfd", buried)
     with pytest.raises(Unavailable) as caught:
         next(frames)
     assert caught.value.code == "sandbox-stopped"

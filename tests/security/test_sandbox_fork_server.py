@@ -15,6 +15,7 @@ from shared.adapters.sandbox import fork_server, process
 from shared.adapters.sandbox.process import ProcessSandbox
 from shared.ports.sandbox import Limits
 from shared.ports.source import BytesSource
+from shared.system.syscalls import open_pidfd
 
 PROGRAM = "services.redaction.readers.program"
 QUICK = Limits(wall_seconds=120.0, cpu_seconds=10, memory_bytes=512 << 20)
@@ -35,7 +36,7 @@ def fork_server_of(sandbox: ProcessSandbox) -> int:
 
 
 def _kill(pid: int) -> None:
-    handle = os.pidfd_open(pid)
+    handle = open_pidfd(pid)
     os.kill(pid, signal.SIGKILL)
     assert select.select([handle], [], [], 10)[0]
     os.close(handle)
@@ -94,7 +95,7 @@ def test_nothing_is_left_when_nobody_holds_it() -> None:
     """The process ends with the sandbox that began it."""
     sandbox = ProcessSandbox()
     read(sandbox, "words")
-    handle = os.pidfd_open(fork_server_of(sandbox))
+    handle = open_pidfd(fork_server_of(sandbox))
     sandbox.close()
     assert select.select([handle], [], [], 10)[0]
     os.close(handle)

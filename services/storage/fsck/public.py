@@ -500,6 +500,7 @@ def _web_reader(place: str) -> Read:
                 found: bytes = answer.read(_BIGGEST + 1)
                 return found
         except urllib.error.HTTPError as error:
+            error.close()
             if error.code == _MISSING:
                 return None
             raise UnreadableError(f"the log answers with status {error.code}") from error

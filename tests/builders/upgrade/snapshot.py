@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import re
+import zipfile
 from collections.abc import Iterator, Mapping
 from hashlib import sha256
 from typing import Any
@@ -42,6 +43,8 @@ def read_answer(player: Player, path: str) -> Any:
         return dict.fromkeys(word for word in words if word not in _OF_REWORDED_HEADINGS)
     if path.endswith("/bundle.pdf"):  # made at each download, with a page for each spreadsheet
         return _read_copies_pages(answer.content)
+    if path.endswith("/bundle"):
+        return sha256(_with_old_headers(answer.content)).hexdigest()
     if path.endswith("/pack/download"):  # holds the log's newest checkpoint, and its digest
         return {
             name: _read_pack_file(name, content)
@@ -70,6 +73,23 @@ def _drop_withheld_entries(chronology: dict[str, Any]) -> dict[str, Any]:
     return chronology | {"listed": listed}
 
 
+def _with_old_headers(archive: bytes) -> bytes:
+    """Return a ZIP with the headers that Python 3.11.2 wrote, under which 0.6.0 was recorded.
+
+    A ZIP is put together at each download. Later versions of Python rightly say in its headers
+    that it uses ZIP64. Every other byte is compared as it is.
+    """
+    old = bytearray(archive)
+    with zipfile.ZipFile(io.BytesIO(archive)) as opened:
+        listed_at = opened.start_dir
+        for file in opened.infolist():
+            at = file.header_offset
+            old[at + 4] = old[listed_at + 4] = old[listed_at + 6] = 20  # the version of the format
+            old[at + 18 : at + 26] = bytes(8)  # two sizes, which follow the file's content
+            listed_at += 46 + len(file.filename.encode()) + len(file.extra)
+    return bytes(old)
+
+
 def _read_pack_file(name: str, content: bytes) -> Any:
     """Return a file's digest. The pack's own PDF is joined at each download, with new tags' ids."""
     if not name.endswith("rapid-review.pdf"):
@@ -87,8 +107,13 @@ def _read_copies_pages(single_pdf: bytes) -> dict[str, Any]:
     texts = [page.extract_text() for page in reader.pages[first_copy:]]
     return {
         "bookmarks": [part.title for part in parts],
-        "pages": [re.sub(r"Page \d+ of this PDF", "", text) for text in texts],
+        "pages": [join_spaces(re.sub(r"Page \d+ of this PDF", "", text)) for text in texts],
     }
+
+
+def join_spaces(text: str) -> str:
+    """Return a page's text with single spaces. Releases of pypdf differ in how many they find."""
+    return re.sub(" +", " ", text)
 
 
 _ONLY_CHILD = re.compile(

@@ -29,6 +29,7 @@ from services.commands.demo import client
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.decided_rows import release_decided_note
 from tests.builders.upgrade.old_site import OldSite
+from tests.builders.upgrade.snapshot import join_spaces
 from tests.installations import PROJECT
 
 RELEASED = PROJECT / "tests/upgrade/released"
@@ -74,6 +75,9 @@ class StoredSite(OldSite):
         self._note, self._guests = remembered["withheld_note"], remembered["guests"]
         self._guests_releases = remembered["guests_releases"]
         self._published = remembered["published"]
+        for _, path, answer in remembered["answers"]:
+            if path.endswith("/bundle.pdf"):
+                answer["pages"] = [join_spaces(page) for page in answer["pages"]]
         self._remember({(who, path): answer for who, path, answer in remembered["answers"]})
         _set_clocks_to(remembered["stopped_at"] + _PAUSE, monkeypatch)
         return remembered["notes"]
