@@ -32,7 +32,9 @@ IN_DOCKER := With Docker, run: docker compose -f deploy/compose/trial.yml up --b
 $(VENV)/.made: .python-version
 	@case "$$(uname -s 2>/dev/null)" in Linux|"") ;; *) echo "Lockgate needs Linux. $(IN_DOCKER)"; exit 1 ;; esac
 	@$(PYTHON) -c 'import sys; sys.exit(not sys.version.startswith("$(PYTHON_VERSION)."))' || \
-	  { echo "Lockgate needs Python $(PYTHON_VERSION). Install it, so that python$(PYTHON_VERSION) is on your PATH. $(IN_DOCKER)"; exit 1; }
+	  { echo "Lockgate needs Python $(PYTHON_VERSION), and $(PYTHON) is older, newer or missing."; \
+	    echo "Put python$(PYTHON_VERSION) on your PATH, and run make without PYTHON: docs/runbooks/install.md#python"; \
+	    echo "$(IN_DOCKER)"; exit 1; }
 	@echo "Making the virtual environment in $(VENV)"
 	@[ -d "$(VENV)/lib/python$(PYTHON_VERSION)" ] || rm -rf "$(VENV)/bin" "$(VENV)/lib"
 	@# By its real path: a link may lead through root's home, where a site's user cannot follow.
@@ -44,9 +46,10 @@ $(VENV)/.made: .python-version
 $(VENV)/.base: $(VENV)/.made requirements/base.txt deploy/launcher.py
 	@echo "Installing the locked, hashed requirements (about a minute the first time)"
 	@$(PIP) install --no-compile --require-hashes -r requirements/base.txt
-	@# On every core, which pip does not do. Like pip, go on if a package ships a file for another Python.
+	@# On every core, which pip does not do. Like pip, go on if a package ships a file for another Python,
+	@# and do not warn of a package's syntax, which its user cannot mend.
 	@$(STEP) "Compiling the requirements" \
-	  $(BIN)/python -c 'import compileall; compileall.compile_dir("$(VENV)/lib", quiet=2, workers=0)'
+	  $(BIN)/python -W ignore::SyntaxWarning -c 'import compileall; compileall.compile_dir("$(VENV)/lib", quiet=2, workers=0)'
 	@$(BIN)/python deploy/launcher.py
 	@touch $@
 
