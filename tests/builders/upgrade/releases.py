@@ -38,6 +38,9 @@ def extract_release(commit: str, tmp_path: Path) -> Path:
     subprocess.run([program("tar"), "-x", "-C", folder], input=taken.stdout, check=True)
     for built in ("web/static/govuk", "font_files", "word_files"):
         shutil.copytree(PROJECT / "shared" / built, folder / "shared" / built)
+    for package in ("services", "shared"):  # its sandbox and verifier take no path from outside
+        with (folder / package / "__init__.py").open("a") as file:
+            file.write(Path(__file__).with_name("missing_calls.py").read_text())
     compileall.compile_dir(folder, quiet=1)  # as `make venv` does: the sandbox writes no bytecode
     return folder
 
