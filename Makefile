@@ -29,7 +29,8 @@ IN_DOCKER := With Docker, run: docker compose -f deploy/compose/trial.yml up --b
 
 # No later Python will do, because the locked libraries have no builds for it. An environment of
 # another Python is made again, all but the models in its folder `share`.
-$(VENV)/.made: .python-version
+.PHONY: another-python
+$(VENV)/.made: $(if $(wildcard $(VENV)/lib/python$(PYTHON_VERSION)),,another-python)
 	@case "$$(uname -s 2>/dev/null)" in Linux|"") ;; *) echo "Lockgate needs Linux. $(IN_DOCKER)"; exit 1 ;; esac
 	@$(PYTHON) -c 'import sys; sys.exit(not sys.version.startswith("$(PYTHON_VERSION)."))' || \
 	  { echo "Lockgate needs Python $(PYTHON_VERSION), and $(PYTHON) is older, newer or missing."; \

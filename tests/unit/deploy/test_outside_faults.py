@@ -7,6 +7,7 @@ import threading
 from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
+from sysconfig import get_python_version
 
 import pytest
 from cryptography import x509
@@ -233,3 +234,12 @@ def test_make_names_the_container_where_it_cannot_work(tmp_path):
         env={"PATH": f"{tmp_path}:{os.environ['PATH']}"}, capture_output=True, check=False,
     )  # fmt: skip
     assert "docker compose -f deploy/compose/trial.yml up" in done.stdout
+
+
+@pytest.mark.parametrize(("python", "is_kept"), [("3.11", False), (get_python_version(), True)])
+def test_an_environment_of_another_python_is_made_again(tmp_path, python, is_kept):
+    """Even if it is newer than the project's files, whose dates in a release's archive are fixed."""
+    (tmp_path / f"lib/python{python}").mkdir(parents=True)
+    (tmp_path / ".made").touch()
+    ask = ["make", "--question", f"VENV={tmp_path}", f"{tmp_path}/.made"]
+    assert subprocess.run(ask, cwd=PROJECT, check=False).returncode == (0 if is_kept else 1)
