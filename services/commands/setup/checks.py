@@ -41,12 +41,9 @@ def check_python(built: Path) -> None:
     ``built`` is the folder that was built with it, and that would be used again unless removed.
     """
     folder = Path(sys.base_prefix)
-    places = [folder, folder.resolve()]
-    if any(place.is_relative_to(hidden) for place in places for hidden in _HIDDEN_FROM_UNITS):
+    if _is_hidden_from_units(folder) or _is_hidden_from_units(folder.resolve()):
         advice = "Install it in /opt or /usr/local"
-    elif not all(
-        one.stat().st_mode & stat.S_IXOTH for one in (folder / "lib", folder, *folder.parents)
-    ):
+    elif not _can_everybody_enter(folder / "lib"):
         advice = "Install it so that every user can read it"
     else:
         return
@@ -55,6 +52,16 @@ def check_python(built: Path) -> None:
         f"The site could not run the Python in {folder}. {advice}. Then remove {built}, "
         "and build Lockgate again. Nothing has been changed.",
     )
+
+
+def _is_hidden_from_units(path: Path) -> bool:
+    return any(path.is_relative_to(hidden) for hidden in _HIDDEN_FROM_UNITS)
+
+
+def _can_everybody_enter(folder: Path) -> bool:
+    """Judged by the folders' modes, because before the first setup the site has no user."""
+    way_there = (folder, *folder.parents)
+    return all(step.stat().st_mode & stat.S_IXOTH for step in way_there)
 
 
 def check_answers(variables: Mapping[str, str], settings: Settings) -> None:
@@ -236,7 +243,7 @@ def _check_files_can_be_read(settings: Settings) -> None:
         name = variable(field.name)
         if not file.is_absolute() or not file.is_file():
             raise _wrong(f"{name} must be the full path of a file. {file} is not.")
-        if any(file.resolve().is_relative_to(folder) for folder in _HIDDEN_FROM_UNITS):
+        if _is_hidden_from_units(file.resolve()):
             raise _wrong(f"{name}: the site cannot see {file.parent}. Move the file to /etc.")
         # Before the first setup there is no user to give a file to, and no site to stop.
         if has_user():
