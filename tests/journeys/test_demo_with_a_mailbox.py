@@ -40,3 +40,6 @@ def test_exactly_one_message_to_the_mailbox_holds_the_pack(tmp_path):
     assert len(pdfs) > 3
     assert all(any(pages(data)) for _, data in pdfs)
     assert verify_files(cast.register_json(), pdfs, audience="PANEL", ocr=False).findings == ()
+    cover = " ".join(pages(files["rapid-review.pdf"])[0].split())
+    assert "P-01 Vulnerability report" in cover
+    assert "P-03 List of incidents" in cover

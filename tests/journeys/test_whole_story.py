@@ -25,6 +25,8 @@ def test_the_whole_story_publishes_two_reviews_that_name_nobody(
         assert not any(name in read for name in ("Tilly", "Doyle", "Rebecca", "Ashworth"))
     for father in ("family-one", "family-two"):
         assert "was often hungry" in " ".join(pages(story.single_pdfs[father]["bundle.pdf"]))
+    reviewers_copies = " ".join(pages(story.single_pdfs["reviewer"]["bundle.pdf"]))
+    assert "Both children were made safe on the day" in reviewers_copies  # the rapid review
     installation.gather()
     out, settings = tmp_path / "received", installation.settings
     write_received(story, settings, out)

@@ -31,7 +31,7 @@ from services.commands.demo.stories import cast
 from services.commands.demo.stories.client import Player, StoryError
 from services.commands.demo.stories.passages import WITH_THE_SCHOOL
 from services.commands.demo.stories.people import PLAYERS, sign_ins
-from services.commands.demo.stories.story import Story, Told
+from services.commands.demo.stories.story import TITLES, Story, Told
 from services.commands.demo.stories.whole_story import STORIES
 from shared.adapters.http_client import open_session
 from shared.settings import Settings, load_settings
@@ -65,7 +65,7 @@ def play(url: str, out: Path, data: Path | None, name: str = "rapid-review") -> 
             # An earlier run's page must not outlive this run's files, however this run ends.
             write_unfinished_page(out, [])
             progress.doing = "Playing the next step"
-            story = STORIES[name](players(known), told, theirs=WITH_THE_SCHOOL)
+            story = STORIES[name](players(known), told, theirs=WITH_THE_SCHOOL, titles=TITLES)
             try:
                 story.play()
             except StoryError as error:

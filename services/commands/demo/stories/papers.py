@@ -121,6 +121,13 @@ def tick_name(manager: Player, case: str, relative: str, label: str) -> None:
     )
 
 
+def type_title(officer: Player, document: str, title: str) -> None:
+    """Type the title that recipients see for a document's first file."""
+    address = f"/redaction/documents/{document}/titles"
+    form = _open(officer, address, "//form[.//input[@name='title-1']]")
+    _send(officer, form, address, **{"title-1": title})
+
+
 def write_rapid_review(manager: Player, case: str) -> str:
     """Write the sections, and send them for redaction. Return the document's id."""
     address = f"/cases/{case}/rapid-review"

@@ -36,6 +36,16 @@ UPLOADS: tuple[tuple[str, str, Callable[[], bytes]], ...] = (
     ("hospital", "Doyle events.docx", files.hospital_chronology),
     ("school", "family contacts.docx", files.school_contacts),
 )
+TITLES = {
+    "Doyle report.pdf": "Vulnerability report",
+    "custody scan.pdf": "Custody note",
+    "chronology.xlsx": "School's chronology",
+    "incidents.csv": "List of incidents",
+}
+"""What the demo's officer calls the files in which no line stands out as a heading.
+
+Lockgate makes up no title, so two of them would both be listed as "Document from the police".
+"""
 WRONG = ("hospital", "note.txt", files.wrong_child)
 AUDIENCES = ("REVIEWER", "PANEL", "FAMILY:Father A", "FAMILY:Father B")
 READERS = {"reviewer": "REVIEWER", "family-one": "FAMILY:Father A", "family-two": "FAMILY:Father B"}
@@ -116,6 +126,8 @@ class Story:
     """What Lockgate told the agency that sent the broken file."""
     theirs: Mapping[str, Collection[str]] = field(default_factory=THEIRS.copy, kw_only=True)
     """For each relative, words of the passages that the officer chooses."""
+    titles: Mapping[str, str] = field(default_factory=dict, kw_only=True)
+    """By a file's name, the title that the officer types for it."""
     rapid_review: str = field(default="", kw_only=True)
     """The document, once it is written. Without one, the decision has a short text of its own."""
     family_papers: dict[str, dict[str, str]] = field(default_factory=dict, kw_only=True)
@@ -380,8 +392,9 @@ class Story:
                 answer = officer.attempt("GET", place)
                 return str(answer.json()["review"]["state"]) if answer.ok else ""
 
-            def work(place: str = place) -> bool:
+            def work(place: str = place, document: str = document) -> bool:
                 if state() == "proposed":
+                    self._type_title(officer, document)
                     say_who_is_meant(officer, place)
                     officer.api("POST", f"{place}/decisions/rest")
                     self._cover_spots(officer, place)
@@ -396,6 +409,12 @@ class Story:
             if any(item["unread_pages"] for item in seen["items"]):
                 self.unread.add(document)
                 self.told(f"Document {number}: no machine could read the scan, so it is withheld")
+
+    def _type_title(self, officer: Player, document: str) -> None:
+        """Give a document the title that ``titles`` has for its file, if it has one."""
+        sent = self.sent_files.get(document)
+        if sent and sent.name in self.titles:
+            papers.type_title(officer, document, self.titles[sent.name])
 
     @staticmethod
     def _cover_spots(officer: Player, place: str) -> None:

@@ -32,6 +32,7 @@ class WholeStory(ReviewStory):
         self.begin()
         self.agree_terms()
         self.appoint_reviewer()
+        self.give_reviewer_the_rapid_review()
         self.hear_the_family()
         self.hand_in("PARTNER", "FAMILY:Father A", "FAMILY:Father B", "PUBLIC")
         self.check_facts()
@@ -70,6 +71,16 @@ class WholeStory(ReviewStory):
         }
         self.record("manager", "breach-outcome", outcome)
         self.told("The wrong child's file is recorded as a breach that need not be reported")
+
+    def give_reviewer_the_rapid_review(self) -> None:
+        """The local review starts from what the partners found, so its reviewer reads that too."""
+        documents = [self.rapid_review]
+        replace(self, documents=documents, audiences=("REVIEWER",), told=lambda _: None).approve()
+        wait_for(
+            "the reviewer's copy of the rapid review",
+            lambda: self.rapid_review in {item["document"] for item in self._items("reviewer")},
+        )
+        self.told("The second reader approved the rapid review for the reviewer too")
 
     def _second_case(self) -> str:
         """Another case that the Panel knows of; its pack went by secure email."""
