@@ -30,6 +30,8 @@ from services.storage.handlers.search_index import SLICE_SECONDS, Indexer
 from services.storage.transparency.log import Log
 from services.storage.web.downloads.bundles import bundle
 from services.storage.web.downloads.contents import (
+    ABOUT_LABELS,
+    choose_explanations,
     describe_separate_files,
     write_contents,
     write_separate_file_page,
@@ -241,7 +243,7 @@ class Desk:
     def bind(self, release_id: str, subject: Subject) -> Sent:
         """All its PDFs as one, made anew; the download breaks off when any of its files closes."""
         view = self._add_own_titles(self._downloadable(release_id, subject))
-        labels, unread = self._list_labels(view, view.in_order)
+        labels, unread, explanations = self._list_labels(view, view.in_order)
 
         def write_front(numbers: Mapping[str, range], notes: Sequence[str]) -> bytes:
             places = {key: f"Page {pages[0]}" for key, pages in numbers.items()}
@@ -249,7 +251,7 @@ class Desk:
             for item in separate:
                 places[item.id] = f"A separate file, {item.name}. See page {numbers[item.id][0]}"
             notes = [*describe_separate_files(len(separate)), *notes]
-            return write_contents(view, labels, unread, places, notes)
+            return write_contents(view, labels, unread, places, notes, explanations=explanations)
 
         def check_open() -> None:
             now = self._downloadable(release_id, subject)
@@ -314,22 +316,22 @@ class Desk:
         taken = view.items if items is None else items
         view, key, front = self._add_own_titles(view), b"", b""
         if contents or view.open_roles():
-            labels, unread = self._list_labels(view, view.in_order if contents else taken)
+            listed = view.in_order if contents else taken
+            labels, unread, explanations = self._list_labels(view, listed)
             key = label_key.write_key(labels, unread) if any(one.role for one in labels) else b""
             if contents:
-                front = write_contents(
-                    view, labels, unread, {one.id: one.name for one in view.items}
-                )
+                places = {item.id: item.name for item in view.items}
+                front = write_contents(view, labels, unread, places, explanations=explanations)
         audience, titles = view.release.audience, view.open_titles()
         made = bundle(view.reference, audience, taken, edition, certificate, titles, key, front)
         return watched(made, lambda: self._downloadable(release_id, subject, only=()))
 
     def _list_labels(
         self, view: ReleaseView, items: Sequence[ReleaseItem]
-    ) -> tuple[list[label_key.Label], list[ReleaseItem]]:
-        """The labels of these files, and the files that could not be looked through."""
+    ) -> tuple[list[label_key.Label], list[ReleaseItem], Sequence[str]]:
+        """Return the files' labels, the files not looked through, and the key's explanations."""
         if self.sandbox is None:
-            return [], list(items)
+            return [], list(items), ABOUT_LABELS
         indexer = Indexer(self.units, self.vault, self.sandbox)
 
         def find(uow: UnitOfWork) -> dict[str, SearchIndex]:
@@ -337,12 +339,15 @@ class Desk:
 
         indexer.work(self.read(find).values(), SLICE_SECONDS)
         indexes = self.read(find)
-        texts = (
+        texts = [
             (one, indexer.text(indexes[one.edition])) for one in items if one.edition in indexes
-        )
+        ]
         labels = label_key.list_labels(view, texts)
         done = {key for key, one in indexes.items() if one.state is IndexState.DONE}
-        return labels, [one for one in items if one.edition not in done]
+        unread = [one for one in items if one.edition not in done]
+        if unread:  # They may have labels of any kind.
+            return labels, unread, ABOUT_LABELS
+        return labels, unread, choose_explanations([text for _, text in texts])
 
     def _readable_item(
         self, release_id: str, item_id: str, subject: Subject

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 
 from services.storage.domain.records import ReleaseItem
@@ -9,13 +10,32 @@ from services.storage.handlers.reader.label_key import Label
 from services.storage.handlers.reader.reading import ReleaseView
 from shared.pdf.typesetting import section, typeset
 
+_UNCERTAIN_NAMES = (
+    "A label with a question mark, or [not sure who], stands for a name that several people have."
+)
+_BROADER_DATES = "Dates and ages may be made broader, or counted from the incident, which is Day 0."
 ABOUT_LABELS = (
     "A label with a number or letter means the same person or place in every document.",
-    "A label with a question mark, or [not sure who], stands for a name that several people have.",
+    _UNCERTAIN_NAMES,
     "Other labels give a role, or say what kind of detail was taken out.",
-    "Dates and ages may be made broader, or counted from the incident, which is Day 0.",
+    _BROADER_DATES,
 )
+_NEEDED_FOR = {
+    _UNCERTAIN_NAMES: re.compile(r"\?\]|\[not\s+sure\s+who\]"),
+    _BROADER_DATES: re.compile(r"\[(?:Day\s+0|Year\s+\d|date\b|age\b)"),
+}
+"""The sentences that many readers do not need, each with the labels that it explains."""
 _SPREADSHEETS = frozenset({"xlsx", "csv"})
+
+
+def choose_explanations(texts: Sequence[str]) -> list[str]:
+    """Return ``ABOUT_LABELS`` without the sentences about labels that these texts do not have."""
+    needed = []
+    for sentence in ABOUT_LABELS:
+        pattern = _NEEDED_FOR.get(sentence)
+        if pattern is None or any(pattern.search(text) for text in texts):
+            needed.append(sentence)
+    return needed
 
 
 def write_separate_file_page(view: ReleaseView, item: ReleaseItem) -> bytes:
@@ -44,6 +64,8 @@ def write_contents(
     unread: Sequence[ReleaseItem],
     places: Mapping[str, str],
     notes: Sequence[str] = (),
+    *,
+    explanations: Sequence[str] = ABOUT_LABELS,
 ) -> bytes:
     """``places`` say, by item, where in the download it is. The key misses ``unread`` files."""
     files = [(view.called(one), view.agency_of(one), places[one.id]) for one in view.in_order]
@@ -53,7 +75,7 @@ def write_contents(
     missed = ", ".join(map(view.called, unread))
     sections = [
         section("", notes, table=[("Document", "From", "Where it is"), *files]),
-        section("Key to the labels", ABOUT_LABELS),
+        section("Key to the labels", explanations),
         section(
             "",
             [f"These could not be looked through to the end: {missed}."] if missed else [],

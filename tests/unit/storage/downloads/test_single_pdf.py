@@ -45,6 +45,32 @@ def test_a_download_opens_with_the_recipients_own_contents_and_key(site):
         assert ("Sibling 1" in page) == has_sibling
 
 
+@pytest.mark.parametrize(
+    ("sentence", "explained"),
+    [
+        ("[Child A] was seen on 4 May. Was she well?", []),
+        ("[Child A] was seen on [Day 0 - 14].", ["which is Day 0"]),
+        ("She was [age 5 to 9].", ["which is Day 0"]),
+        ("[Father A or Father B?] rang.", ["a question mark"]),
+        ("[not sure who] rang in [date: May 2026].", ["a question mark", "which is Day 0"]),
+    ],
+)
+def test_a_downloads_key_explains_only_what_its_copies_have(site, sentence, explained):
+    """It is the first page that a parent opens, and most parents read the real dates."""
+    edition = site.room.edition(
+        "ed-3", "FAMILY:Father", document="doc-2", data=edition_of(sentence)
+    )
+    site.room.hear("edition.proved", **edition)
+    father = Recipient(site, "per-father")
+    archive = zipfile.ZipFile(io.BytesIO(father.api("/bundle", contents="yes").data))
+    for download in (father.api("/bundle.pdf").data, archive.read("contents.pdf")):
+        key = " ".join(_read(download)[0].split())
+        assert "means the same person or place" in key
+        assert [
+            words for words in ("a question mark", "which is Day 0") if words in key
+        ] == explained
+
+
 def test_the_single_pdf_has_each_page_numbered_and_a_parents_report_first(site):
     """With bookmarks and tags. It is refused where downloads are."""
     room = site.room
