@@ -72,7 +72,7 @@ def assert_the_page_shows_the_run(page: DemoPage, story: Story) -> None:
         ["A part", "A part", "Redacted", "Redacted"],
     ]
     assert page.read_each("//main/h2")[:2] == [
-        "The Panel\u2019s rapid review",
+        "The rapid review for the Panel",
         "The reviewer\u2019s copies",
     ]
     assert "Child A was taken to hospital" in page.read("//*[@class='demo-pack']")

@@ -69,7 +69,8 @@ def compare_report(story: Story, exhibitor: Exhibitor) -> Comparison | None:
     shares = [Share("The public", "Redacted", "Anybody can download this file.", (published,))]
     for father, report in open_family_papers(story, "report", exhibitor).items():
         if report:
-            shares.append(Share(father, "Redacted", "He gets it before the public.", (report,)))
+            reason = "He gets it before the public, and reads the names that were chosen for him."
+            shares.append(Share(father, "Redacted", reason, (report,)))
         else:
             shares.append(Share(father, "Missing", "This run did not find his copy."))
     return Comparison(sent.sender, _save_source(sent, exhibitor), tuple(shares))

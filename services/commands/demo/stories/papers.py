@@ -31,7 +31,7 @@ RAPID_REVIEW = {
         "taken to hospital with a skull fracture. Her mother said that Tilly's father had left an "
         "hour before. The police took him into custody. There he said that her mother had told him "
         "of a fall on the stairs. In the paediatrician's opinion, the injuries are not consistent "
-        "with the account that the hospital was given."
+        "with the account given."
     ),
     "agencies": (
         "The police, the hospital and the school sent records. The housing service holds none. "

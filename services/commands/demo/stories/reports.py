@@ -23,8 +23,8 @@ LOCAL = {
     "Why things happened": (
         "The school and the health visitor each spoke to Rebecca Ashworth, but neither compared "
         "what it knew with the other. A missed health appointment led only to a letter. Each worry "
-        "seemed too small for a referral, so children's social care heard of none until the night "
-        "of the injury."
+        "seemed too small for a referral, and both told me that they had passed none to children's "
+        "social care."
     ),
     "What worked well": (
         "The school wrote down what it saw and heard. On the night, the police made both children "
@@ -42,8 +42,9 @@ NATIONAL = {
         "neglect. This review asks what they have in common."
     ),
     "The children's experience": (
-        "In the first case, her teacher told me that Tilly Doyle was often hungry. In the second, "
-        "a nursery had noticed that a boy was losing weight. Nobody asked either child about home."
+        "The first case's local review found that Tilly Doyle was often hungry. In the second "
+        "case, a nursery had noticed that a boy was losing weight. Nobody asked either child about "
+        "home."
     ),
     "Why things happened": (
         "In both cases, several agencies each knew of one worry. Each judged its own worry alone, "

@@ -56,10 +56,10 @@ class ReviewStory(Story):
         one.approve()
 
     def begin(self) -> None:
-        """Nobody waits for the demo, so the review is recorded as decided two months ago."""
-        decided = {"decided_at": f"{day(-60)}T12:00:00+00:00", "reason": "This is a made-up case."}
+        """Nobody waits for the demo, so the review is recorded as decided a month ago."""
+        decided = {"decided_at": f"{day(-30)}T12:00:00+00:00", "reason": "This is a made-up case."}
         self.record("manager", "decided-earlier", decided)
-        self.told(f"The review is dated two months back; {self._clock('C10')['headline']}")
+        self.told(f"The review is dated a month back; {self._clock('C10')['headline']}")
 
     def write_terms(self) -> str:
         """The manager writes the terms of reference; the id of that version."""

@@ -550,7 +550,7 @@ class Story:
         self.bundles[key] = wait_for("bundle", lambda: reader.call("GET", path)).content
         self.single_pdfs[key] = {"bundle.pdf": reader.call("GET", f"{path}.pdf").content}
         with zipfile.ZipFile(io.BytesIO(self.bundles[key])) as archive:
-            self.told(f"{_name_reader(key)} downloaded {len(archive.namelist())} files")
+            self.told(f"{_name_reader(key)} downloaded a ZIP of {len(archive.namelist())} files")
 
     # --- the chronology -----------------------------------------------------------------------
     def confirm_columns(self) -> None:
