@@ -371,6 +371,25 @@ def test_a_member_of_staff_signs_in_renews_and_signs_out(site, tmp_path):
     assert "You are not signed in" in run(call, status=1)
 
 
+def test_an_auditor_downloads_the_log_and_checks_that_it_only_grew(site, tmp_path):
+    """A checkpoint that was altered since it was kept fails the check."""
+    auditor = site.story.players["auditor"]
+    functions, sign_in, _call, _sign_out = list_blocks(_STAFF)
+    download, keep_checkpoint, verify = list_blocks("An auditor fetches the log")
+    data = {"LOCKGATE_DATA_DIR": str(site.installation.settings.data_dir)}
+    (tmp_path / "log.key").write_text(site.run(tmp_path, "lockgate", "log", "key", **data))
+
+    script = functions + sign_in + download + keep_checkpoint + verify
+    typed = f"{auditor.email}\n{auditor.password}\n{wait_for('a code', auditor.code)}\n"
+    assert "verified" in site.run(tmp_path, "bash", "-euo", "pipefail", "-c", script, typed=typed)
+    assert site.story.case in (tmp_path / "log.csv").read_text(encoding="utf-8")
+
+    checkpoint = tmp_path / "kept-checkpoint"
+    origin, size, *rest = checkpoint.read_text(encoding="utf-8").split("\n")
+    checkpoint.write_text("\n".join([origin, str(int(size) - 1), *rest]), encoding="utf-8")
+    site.run(tmp_path, "bash", "-c", verify, status=1)
+
+
 def test_a_file_can_be_sent_again_after_it_was_cancelled_or_withdrawn(site, tmp_path):
     """Only a new sending gets a receipt: a retry of the old one says what became of it."""
     make_folder(tmp_path, site.make_agency_token("housing"))
