@@ -9,6 +9,7 @@ import pytest
 
 from services.commands.demo.stories import cast
 from services.redaction.proof.verify import verify_files
+from tests.builders.demo_page import DemoPage
 from tests.builders.notification.mailbox import ADDRESS, attachments, pages, to_panel
 from tests.installations import PROJECT, Lockgate, fresh_settings
 
@@ -40,6 +41,8 @@ def test_exactly_one_message_to_the_mailbox_holds_the_pack(tmp_path):
     assert len(pdfs) > 3
     assert all(any(pages(data)) for _, data in pdfs)
     assert verify_files(cast.register_json(), pdfs, audience="PANEL", ocr=False).findings == ()
-    cover = " ".join(pages(files["rapid-review.pdf"])[0].split())
+    page = DemoPage(out)
+    assert "Missing" not in page.read_each("//strong")
+    cover = page.read("//*[@class='demo-pack']")
     assert "P-01 Vulnerability report" in cover
     assert "P-03 List of incidents" in cover

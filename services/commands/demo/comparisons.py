@@ -6,6 +6,7 @@ import hashlib
 import json
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from services.commands.demo.exhibits import Exhibit, Exhibitor
 from services.commands.demo.stories.story import READERS, SentFile, Story
@@ -53,6 +54,8 @@ def compare_records(story: Story, exhibitor: Exhibitor) -> list[Comparison]:
         shares = []
         for key, recipient in RECIPIENTS.items():
             paths = [path for path, digest in certified[key].items() if digest in digests]
+            if key == "panel":
+                paths += _list_emailed_annexes(document, exhibitor.out)
             copies = tuple(map(exhibitor.open_copy, paths))
             amount, reason = _explain_share(story, document, READERS.get(key, "PANEL"), copies)
             shares.append(Share(recipient, amount, reason, copies))
@@ -83,11 +86,29 @@ def open_family_papers(story: Story, kind: str, exhibitor: Exhibitor) -> dict[st
         if not audience.startswith("FAMILY"):
             continue
         document = story.family_papers.get(audience, {}).get(kind)
-        manifest = exhibitor.out / key / "manifest.json"
-        listed = json.loads(manifest.read_bytes())["files"] if manifest.exists() else []
-        name = next((file["name"] for file in listed if file["document"] == document), "")
-        opened[RECIPIENTS[key]] = exhibitor.open_copy(manifest.with_name(name)) if name else None
+        folder = exhibitor.out / key
+        listed = _find_in_manifest(document, folder)
+        opened[RECIPIENTS[key]] = exhibitor.open_copy(folder / listed["name"]) if listed else None
     return opened
+
+
+def _find_in_manifest(document: str | None, folder: Path) -> dict[str, Any] | None:
+    """Return what the manifest of a recipient's download says of a document's first file."""
+    manifest = folder / "manifest.json"
+    listed = json.loads(manifest.read_bytes())["files"] if manifest.exists() else []
+    return next((file for file in listed if file["document"] == document), None)
+
+
+def _list_emailed_annexes(document: str, out: Path) -> list[Path]:
+    """Return a record's annexes in a pack that went by email, and so has no certificates.
+
+    They are named by the record's reference, such as P-01, which begins the reviewer's title too.
+    """
+    listed = _find_in_manifest(document, out / "reviewer")
+    if listed is None:
+        return []
+    reference = listed["title"].partition(" ")[0]
+    return sorted((out / "panel").glob(f"{reference}-*.pdf"))
 
 
 def _save_source(sent: SentFile, exhibitor: Exhibitor) -> Exhibit:

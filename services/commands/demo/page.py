@@ -56,7 +56,7 @@ def write_page(
             records=compare_records(story, exhibitor),
             letters=open_family_papers(story, "letter", exhibitor),
             report=compare_report(story, exhibitor),
-            rapid_review=_open_if_there(out / "panel" / "rapid-review.pdf", exhibitor),
+            rapid_review=_open_rapid_review(exhibitor),
             pack_pdfs=_list_files(out / "panel", exhibitor, "*.pdf"),
             chronologies={
                 RECIPIENTS[key]: _open_if_there(out / key / "chronology.pdf", exhibitor)
@@ -85,6 +85,12 @@ def _clear(out: Path) -> None:
     (out / _PAGE_FILES).mkdir(parents=True)
     for style in _STYLES:
         shutil.copyfile(style, out / _PAGE_FILES / style.name)
+
+
+def _open_rapid_review(exhibitor: Exhibitor) -> Exhibit | None:
+    # In a pack that went by email, its name begins with the case's reference.
+    path = next((exhibitor.out / "panel").glob("*rapid-review.pdf"), None)
+    return exhibitor.open_copy(path) if path else None
 
 
 def _open_if_there(path: Path, exhibitor: Exhibitor) -> Exhibit | None:

@@ -20,6 +20,7 @@ from services.commands.demo.stories.story import UPLOADS, SentFile, Story
 from shared.adapters.mail.none import NO_MAIL
 from shared.settings import Settings, load_settings
 from tests.builders.demo_page import DemoPage
+from tests.builders.storage.reader import edition_of
 
 MARKUP = "<script>alert(1)</script>"
 SOURCE = f"Date,Event\r\n18.11.26,Tilly wrote {MARKUP}\r\n".encode()
@@ -105,6 +106,23 @@ def test_the_files_decide_what_a_recipient_is_said_to_have_got(settings, out):
     give_copy(out / "family-one", "document-001.csv", b"Event\r\n[Child A] was seen\r\n")
     page = show(make_story_with_a_record(FATHER_A, FATHER_B), [], settings, out)
     assert page.list_amounts(1) == ["Could not be opened", "Sent in error", "Nothing", "Missing"]
+
+
+def test_a_pack_that_went_by_email_is_shown(settings, out):
+    """Its files are named by references, and it has no certificates. P-10 is another record."""
+    give_copy(out / "reviewer", "document-001.csv", b"Event\r\n[Child A] was seen\r\n")
+    listed = [{"document": "doc", "name": "document-001.csv", "title": "P-01 List of incidents"}]
+    (out / "reviewer" / "manifest.json").write_text(json.dumps({"files": listed}))
+    (out / "panel").mkdir()
+    for name in ("CSPR-2027-0001-rapid-review", "P-01-police-return", "P-10-police-return"):
+        (out / "panel" / f"{name}.pdf").write_bytes(edition_of(f"The words of {name}"))
+
+    page = show(make_story_with_a_record(FATHER_A, FATHER_B), [], settings, out)
+
+    assert page.list_amounts(1) == ["Redacted", "Nothing", "Nothing", "Redacted"]
+    panels_share = page.read_shares(1)[-1]
+    assert ("words of P-01" in panels_share, "words of P-10" in panels_share) == (True, False)
+    assert "words of CSPR-2027-0001-rapid-review" in page.read("//*[@class='demo-pack']")
 
 
 def test_text_from_a_document_stays_text(settings, out):
