@@ -31,7 +31,8 @@ def run(
 ) -> dict[str, float]:
     """Everybody opens the board, Today or their one of ``cases``, about every ``PAUSE`` seconds.
 
-    Once before that, too: access is renewed every ten minutes, and never by all at once.
+    Everybody opens a page before that, too, so that expired tokens are renewed one at a time.
+    Tokens that have not yet expired were also renewed together, and may all expire during the run.
     """
     base = estate.lockgate.settings.base_url
     rate = len(people) / PAUSE
