@@ -7,8 +7,6 @@ work on the machine disturbs it little; what is shown is the median of its runs.
 LOCKGATE_BENCH_TAB to a file of annotated judgments to have detection measured on it as well.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

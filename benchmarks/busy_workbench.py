@@ -6,8 +6,6 @@ Lockgate keeps a page's picture in memory for five minutes. The idle requests co
 they include drawing it. The row for pictures therefore compares nothing, and is not on the page.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import secrets

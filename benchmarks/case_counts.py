@@ -5,8 +5,6 @@ python -m benchmarks.case_counts [FOLDER]
 A folder keeps each step's data and counts, and a step that is there is not played again.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

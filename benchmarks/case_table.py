@@ -3,8 +3,6 @@
 python -m benchmarks.case_table [--quick] [--text] [--data FOLDER]
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import secrets

@@ -3,8 +3,6 @@
 python -m benchmarks.chronology [--quick]
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import io

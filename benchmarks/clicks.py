@@ -5,8 +5,6 @@ python -m benchmarks.clicks
 The tasks are tests, which check that each ends well and record what the browser counted.
 """
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile

@@ -8,8 +8,6 @@ each other, and the model may find what a rule leaves. So a rule that finds noth
 one of ``--confirm``, is then left out of the documents in which it proposed something.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter, defaultdict

@@ -7,8 +7,6 @@ The applicant is the register's one entry. A mention counts as found when every 
 covered. Precision is the share of covered words that some annotator wanted covered.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -11,8 +11,6 @@ the held-out set (``--sealed`` is the same flag) only totals are told. The model
 of ``--written`` are always read as a whole.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

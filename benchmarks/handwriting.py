@@ -6,8 +6,6 @@
 No real page is used. A fifth of the typefaces is held out for the figure that it prints.
 """
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 from random import Random

@@ -8,8 +8,6 @@ read by itself, so no other mention helps. For a scan, one line with each name i
 blurred and then recognised.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import sys

@@ -3,8 +3,6 @@
 python -m benchmarks.name_model [--quick] [--out FILE] [TEXT_FILE...]
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

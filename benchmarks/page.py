@@ -4,8 +4,6 @@ The page's explanations are edited on the page. Each command's figures stand in 
 comments, and a run replaces only that block.
 """
 
-from __future__ import annotations
-
 import os
 import platform
 import shutil

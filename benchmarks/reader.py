@@ -3,8 +3,6 @@
 python -m benchmarks.reader [--quick]
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -6,8 +6,6 @@ The real redaction and storage services run in this process, on SQLite, without 
 The verifier is a stand-in: it has no part in saving a register.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 import logging

@@ -7,8 +7,6 @@ the whole size of their anonymous files. With --changed, five recipients have a 
 opens it again and draws one box, and the second reader approves it again. Neither writes the page.
 """
 
-from __future__ import annotations
-
 import argparse
 import shutil
 import sys

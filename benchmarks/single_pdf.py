@@ -3,8 +3,6 @@
 ``python -m benchmarks.single_pdf COPY.pdf...`` binds these copies in turn until it has enough.
 """
 
-from __future__ import annotations
-
 import hashlib
 import resource
 import sys

@@ -6,8 +6,6 @@ It needs the installed name model and no labels. The cases from ``MEASURED_FROM`
 and it prints how well the head agrees with the whole model on them.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

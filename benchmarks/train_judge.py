@@ -6,8 +6,6 @@ It needs the installed name model, and about three minutes. The cases from ``MEA
 left out, for ``benchmarks.measure_judge``.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import random

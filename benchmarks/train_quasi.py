@@ -10,8 +10,6 @@ cross-validation, ``--write`` writes the weights and prints the hash that goes i
 from FILE only what kinds of names there are. The same input always gives the same bytes.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import random

@@ -5,8 +5,6 @@ python -m benchmarks.typed_pdfs [FILE...]
 With files of your own, it prints the table and leaves the page as it is.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 import subprocess

@@ -3,8 +3,6 @@
 python -m benchmarks.workbench [--quick]
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

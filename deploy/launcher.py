@@ -4,8 +4,6 @@ The command imports this checkout, so an edit takes effect at the next start and
 built or installed.
 """
 
-from __future__ import annotations
-
 import shlex
 import sys
 from pathlib import Path

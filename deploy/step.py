@@ -6,8 +6,6 @@ The command's latest line of output is shown as its progress. Its errors are pas
 come. If it fails, the end of its output is printed too. The exit status is the command's.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -7,8 +7,6 @@ Commands import what they need when they run, so that each starts quickly. Nothi
 text from a document unless the command exists to print it.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import sys

@@ -8,8 +8,6 @@ The tables are ``moved_modules`` and ``moved_names``. Code that is kept only for
 the packages called ``earlier_programs``.
 """
 
-from __future__ import annotations
-
 import importlib
 import importlib.util
 import sys

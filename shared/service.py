@@ -1,7 +1,5 @@
 """What a service's bootstrap hands to whoever runs it: pages, consumers and timers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any

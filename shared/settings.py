@@ -5,8 +5,6 @@ Secrets are never in a variable or a URL: a variable that ends in ``_FILE`` name
 holds one, and only that path is kept here.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

@@ -4,8 +4,6 @@ Each test still gets its own application, database and sandboxed processes. Inst
 tests start as processes are built without any of this.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import cache, partial
 from types import MethodType

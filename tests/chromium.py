@@ -1,7 +1,5 @@
 """A real browser, started once for each file of tests."""
 
-from __future__ import annotations
-
 import shutil
 
 import pytest

@@ -1,7 +1,5 @@
 """Fixtures for every test: a clock that is told the time, signing keys, databases and servers."""
 
-from __future__ import annotations
-
 import gc
 import os
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """New databases for tests that each want one."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The environment of the processes that tests start."""
 
-from __future__ import annotations
-
 import os
 
 RULES_ALONE = {"LOCKGATE_NER": "false"}

@@ -4,8 +4,6 @@ A file's time is the sum of its tests' set-up, call and tear-down on every worke
 several files share is counted for the file that asked for it first.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from pathlib import Path
 

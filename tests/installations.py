@@ -4,8 +4,6 @@ All speak the same language to the journeys: ``settings``, ``players``, ``kill``
 ``stop``. What is asked of a journey is asked of each.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The real name model, as users have it. A test that asks for one of these is in the gate."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import subprocess

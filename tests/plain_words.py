@@ -1,7 +1,5 @@
 """Finds jargon and long ids in what a page says."""
 
-from __future__ import annotations
-
 import html
 import re
 

@@ -3,8 +3,6 @@
 ``served`` puts an application on a port of its own, behind the server of the house.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import threading

@@ -5,8 +5,6 @@ LOCKGATE_TEST_S3_URL), what is installed on this machine, a container where Dock
 (``containers``), or the test is skipped; where CI is set it fails instead. Each parallel worker starts its own.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

@@ -1,7 +1,5 @@
 """A web server with small limits, the shipped proxy before it, and requests left hanging."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator, Mapping

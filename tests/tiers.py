@@ -1,7 +1,5 @@
 """Which command runs a test: `make test`, `make gate` (marked `gate`) or `make test-long` (`long`)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Compares what the second reader is shown with what is computed without any cache."""
 
-from __future__ import annotations
-
 from typing import Any
 from unittest.mock import patch
 

@@ -1,7 +1,5 @@
 """What is watched: the figures that the code sets, and what alerts and dashboards ask for."""
 
-from __future__ import annotations
-
 import ast
 import json
 import re

@@ -3,8 +3,6 @@
 python -m benchmarks.case [--quick] [--figures FILE] [--out FILE]
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import shutil

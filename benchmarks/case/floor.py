@@ -4,8 +4,6 @@ The models and their precision are Lockgate's. Its cleaning, its sandboxes and i
 left out, and no line is narrowed. The name model reads the passages that Lockgate shows it.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor

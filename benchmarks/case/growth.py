@@ -3,8 +3,6 @@
 python -m benchmarks.case.growth
 """
 
-from __future__ import annotations
-
 import sys
 import time
 from collections.abc import Sequence

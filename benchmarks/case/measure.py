@@ -1,7 +1,5 @@
 """The case on one tree of source, with what it cost; and the floor, the libraries alone."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

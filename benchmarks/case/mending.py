@@ -1,7 +1,5 @@
 """What the officer changes in a document that comes back, by what the API shows."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher

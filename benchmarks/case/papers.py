@@ -5,8 +5,6 @@ its lines are the stock's case notes; the rest are the stock's prose with the wo
 shuffled, because twenty sentences would make every file a near copy of every other.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 They take out all that is proposed, give each question its first answer, and count as they go.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any

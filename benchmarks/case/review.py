@@ -6,8 +6,6 @@ second reader approves each for five recipients, who download their bundles. A d
 back, because its copies differ or the verifier stopped it, is mended and submitted again.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -1,7 +1,5 @@
 """``lockgate run`` with eight agencies. Uses only names of release 0.2.0, which it also starts."""
 
-from __future__ import annotations
-
 import sys
 
 from services.commands.demo.people import demo_people, sign_ins

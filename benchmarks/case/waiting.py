@@ -1,7 +1,5 @@
 """How long the people of the case wait for each request."""
 
-from __future__ import annotations
-
 import re
 import time
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ As each ends, its figures take the place of its old ones in docs/load.json and o
 measurements, so that a later failure loses none of them.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

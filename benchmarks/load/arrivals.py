@@ -1,7 +1,5 @@
 """Open-loop arrivals: when each piece of work is due, and what became of it."""
 
-from __future__ import annotations
-
 import itertools
 import random
 import threading

@@ -1,7 +1,5 @@
 """A long queue of events is worked off: how fast, all of them, and in order for each document."""
 
-from __future__ import annotations
-
 import signal
 import time
 from collections.abc import Sequence

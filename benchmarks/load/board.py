@@ -1,7 +1,5 @@
 """Many signed-in people look at the board, each every so often."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import requests

@@ -4,8 +4,6 @@ Counted from the first byte until nothing of the files is left to do but to read
 workers rest meanwhile, for what reading costs depends on the document.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 

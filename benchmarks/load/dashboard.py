@@ -1,7 +1,5 @@
 """One person opens the dashboard over years of cases: the first time, and again."""
 
-from __future__ import annotations
-
 import time
 
 import requests

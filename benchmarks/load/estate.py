@@ -1,7 +1,5 @@
 """The installation under load: servers and services in processes of their own, and their cost."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

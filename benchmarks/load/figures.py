@@ -1,7 +1,5 @@
 """What many measurements say together: percentiles, and whether something grows."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Years of work in the database: cases with their requests and documents, put there in bulk."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """People of the load: managers signed in as a browser is, and agencies' officers who send."""
 
-from __future__ import annotations
-
 import os
 import secrets
 import threading

@@ -1,7 +1,5 @@
 """The load's figures for docs/measurements.md. docs/load.json has the others too."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from benchmarks.load.figures import Slope

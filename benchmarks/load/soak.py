@@ -1,7 +1,5 @@
 """A steady small load for a long time: does any process hold more and more memory?"""
 
-from __future__ import annotations
-
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Agencies send files at a steady rate: from the first byte to the signed receipt."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import os

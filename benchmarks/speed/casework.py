@@ -4,8 +4,6 @@ Uses only names of the last release, so that the same code measures it. Whatever
 with a clean proof is an error, but for the workbook, whose fate is part of the result.
 """
 
-from __future__ import annotations
-
 import tempfile
 import zipfile
 from collections.abc import Iterator, Sequence

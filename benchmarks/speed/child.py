@@ -4,8 +4,6 @@ Prints what the measurement gave as one JSON object. The option ``tree`` is the 
 source of Lockgate, which is measured in place of this.
 """
 
-from __future__ import annotations
-
 import importlib
 import json
 import os

@@ -1,7 +1,5 @@
 """``lockgate redact`` as a user starts it: a process of its own, its start included."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

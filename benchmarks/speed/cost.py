@@ -1,7 +1,5 @@
 """What a piece of work cost: CPU seconds of this process and of all that it started."""
 
-from __future__ import annotations
-
 import os
 import resource
 import sys

@@ -1,7 +1,5 @@
 """Detection: Lockgate, and Presidio with patterns alone, on the same texts."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Files from end to end: read in the sandbox, detect, build, verify, as the product does it."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from collections.abc import Iterator

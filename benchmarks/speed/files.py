@@ -1,7 +1,5 @@
 """Files to measure on, written by a process of their own: what makes them takes memory."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from collections.abc import Callable, Iterator

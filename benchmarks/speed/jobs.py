@@ -1,7 +1,5 @@
 """What ``make bench`` measures, in order."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The least that work can cost: the libraries alone, without anything of Lockgate."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What is measured on: prose, notes and registers, made the same from a seed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from random import Random

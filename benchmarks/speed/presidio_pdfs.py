@@ -1,7 +1,5 @@
 """Redacts PDFs with Presidio and PyMuPDF, as a program that is measured beside Lockgate."""
 
-from __future__ import annotations
-
 import argparse
 import importlib
 import json

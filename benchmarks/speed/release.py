@@ -1,7 +1,5 @@
 """The source of the last release, from git's history, to be measured in the same run."""
 
-from __future__ import annotations
-
 import compileall
 import os
 import shutil

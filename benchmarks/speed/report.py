@@ -1,7 +1,5 @@
 """The table of a run, and the part of it that the page keeps."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ number that belongs to nobody on the register, ``{any}`` the next kind of number
 ``~words~`` a circumstance that would tell the case apart.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

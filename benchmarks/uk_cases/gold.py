@@ -1,7 +1,5 @@
 """What a generated document says about itself: what must go, and what must stay."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

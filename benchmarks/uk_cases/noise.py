@@ -1,8 +1,6 @@
 """What typing and scanning do to a text: invisible characters, other spaces, confused letters."""
 # ruff: noqa: E501 - tables are easier to check on one line
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from random import Random

@@ -5,8 +5,6 @@ stock. Where a range is reserved for tests (NHS numbers that begin 999, telephon
 drama, LA 999 for pupils) the value lies in it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from random import Random
 from string import ascii_uppercase, digits

@@ -1,8 +1,6 @@
 """The people of a made-up case: who they are, and every way their names are written."""
 # ruff: noqa: E501 - tables are easier to check on one line
 
-from __future__ import annotations
-
 import unicodedata
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -6,8 +6,6 @@ told. ``SEALED_SHA256`` is the digest of the file as it was sealed. The former s
 one until its totals had been looked at too often; it is open now. ``README.md`` says more.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -6,8 +6,6 @@ the kind of another number. ``@doc`` begins a document. In its text ``[r|…]`` 
 register, ``[d|…]`` names somebody else, ``[q|…]`` is a quasi-identifier, ``[k|…]`` is to be kept.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

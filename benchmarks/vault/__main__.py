@@ -3,8 +3,6 @@
 python -m benchmarks.vault [--quick] [--out FILE] [--only NAME]
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import subprocess

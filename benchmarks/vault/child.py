@@ -3,8 +3,6 @@
 Prints what the measurement gave as one JSON object.
 """
 
-from __future__ import annotations
-
 import importlib
 import json
 import os

@@ -1,7 +1,5 @@
 """A file to a fresh file in memory, beside ``cp`` and the peers that are installed."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from collections.abc import Callable

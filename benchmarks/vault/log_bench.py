@@ -4,8 +4,6 @@ Figures are a second of wall clock where the disk is waited for (``_wall``), els
 log is made by bulk insert, with the rows that the product would have written.
 """
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import tempfile

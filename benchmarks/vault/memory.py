@@ -1,7 +1,5 @@
 """Sealing and opening in memory, beside the bare cipher at the same size of chunk."""
 
-from __future__ import annotations
-
 import os
 import time
 from collections.abc import Callable, Iterable, Iterator

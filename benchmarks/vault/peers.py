@@ -1,7 +1,5 @@
 """Other programs that seal a file to a file. One that is not installed is left out by name."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """One mebibyte from the middle of a sealed file of many gibibytes."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 from pathlib import Path

@@ -8,8 +8,6 @@ prints how many document keys were rewrapped a second, of processor time of the 
 the clock, and how many requests failed: there must be none. Exit 1 if one did.
 """
 
-from __future__ import annotations
-
 import argparse
 import shutil
 import sys

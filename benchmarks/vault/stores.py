@@ -1,7 +1,5 @@
 """Objects in a store: sealing them there, and accounting for ten thousand of them."""
 
-from __future__ import annotations
-
 import os
 import sqlite3
 import tempfile

@@ -1,7 +1,5 @@
 """What the vault's bench measures, in order, and the table of a run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Sealing over HTTP: a service apart sends bytes to storage, which seals them into a folder."""
 
-from __future__ import annotations
-
 import os
 import tempfile
 import threading

@@ -10,8 +10,6 @@ The results are put in ``shared/web/static/govuk``, ``shared/font_files`` and
 ``--check`` exits with 1 when a build is due and changes nothing.
 """
 
-from __future__ import annotations
-
 import hashlib
 import importlib.util
 import json

@@ -1,7 +1,5 @@
 """Collects the fonts of editions from their npm packages, for ``build.py``."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import struct

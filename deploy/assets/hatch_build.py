@@ -1,7 +1,5 @@
 """What building the package does beyond copying files; Hatchling calls it (``pyproject.toml``)."""
 
-from __future__ import annotations
-
 import re
 import runpy
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Spells out the British dictionary of its npm package (SCOWL), for ``build.py``."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ front-end assets of their lock file, the name model of its manifest. The same im
 bytes.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -4,8 +4,6 @@ Run it after changing a table (``python deploy/kubernetes/make.py``); a test com
 files are what is applied, by themselves or through an overlay; this program is not needed for that.
 """
 
-from __future__ import annotations
-
 import re
 import runpy
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Answers to a command's questions, from a TOML file."""
 
-from __future__ import annotations
-
 import tomllib
 from pathlib import Path
 

@@ -5,8 +5,6 @@ Lockgate runs or not. Putting one back is on the transparency log, as it is from
 discarding one.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import sys

@@ -1,7 +1,5 @@
 """What ``lockgate keys`` does, from settings: the vault and its jobs, and the root key's shares."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

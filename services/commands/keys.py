@@ -4,8 +4,6 @@ Works whether Lockgate runs or not: jobs are rows that any process works on. Com
 they need when they run.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 

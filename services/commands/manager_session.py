@@ -1,7 +1,5 @@
 """A manager's session at the command line. She types her codes, and is told why one is refused."""
 
-from __future__ import annotations
-
 import re
 from html import unescape
 from http import HTTPStatus

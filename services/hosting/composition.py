@@ -6,8 +6,6 @@ with the vault and the questions between services as direct calls; ``standalone`
 of them with the same builders, and asks the others over HTTP.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import threading

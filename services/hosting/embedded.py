@@ -6,8 +6,6 @@ kill -9 loses nothing, because every step is durable before the next. SIGHUP end
 terminal's run.
 """
 
-from __future__ import annotations
-
 import fcntl
 import signal
 import subprocess

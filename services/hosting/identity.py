@@ -11,8 +11,6 @@ has a folder of its own, made once by ``issue`` and carried to where the service
 So no service can sign for another, and a stolen folder speaks for one service only.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

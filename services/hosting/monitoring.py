@@ -3,8 +3,6 @@
 ``watched`` is for every process that serves or works; ``of_worker`` is what only a worker knows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial

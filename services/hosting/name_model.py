@@ -1,7 +1,5 @@
 """Lockgate's own model as the settings give it, for the service and the commands."""
 
-from __future__ import annotations
-
 from services.redaction.ner.head import load_head
 from services.redaction.ner.installed import find_installed
 from services.redaction.ner.judge import load_judge

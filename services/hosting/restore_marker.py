@@ -1,7 +1,5 @@
 """No service starts on a data folder whose restore began and did not end."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from shared.domain.errors import Conflict

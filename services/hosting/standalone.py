@@ -7,8 +7,6 @@ process's turn at a time, events of a case come one after another, the rest is s
 database.
 """
 
-from __future__ import annotations
-
 import signal
 import threading
 from collections.abc import Callable, Sequence

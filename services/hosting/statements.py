@@ -1,7 +1,5 @@
 """Reads the partnership's privacy, accessibility and cookie statements from the settings."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from urllib.parse import unquote

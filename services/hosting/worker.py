@@ -6,8 +6,6 @@ process, and carries no document and no key: each wakes the other when there is 
 the worker reports its metrics and its health.
 """
 
-from __future__ import annotations
-
 import json
 import select
 import signal

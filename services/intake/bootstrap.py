@@ -1,7 +1,5 @@
 """Puts intake together: the front desk, cases, uploads and decisions; consumers, timers, pages."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

@@ -1,7 +1,5 @@
 """What intake's pages and API work with, and how an address becomes a target of the policy."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, TypeVar

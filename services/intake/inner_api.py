@@ -1,7 +1,5 @@
 """What intake answers the other services where they run apart: names, notices and tokens."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Entries of the transparency log whose attempt may be made again with other facts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from hashlib import sha256
 

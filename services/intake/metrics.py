@@ -1,7 +1,5 @@
 """Intake's own gauges: where the statutory clocks stand, how uploads fare, and late packs."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.clocks import ClockCode, ClockState
 from services.intake.domain.deadlines.standing import Reminder, Standing
 from services.intake.domain.documents.uploads import Upload, UploadState

@@ -1,7 +1,5 @@
 """Telling people of a case by email: the notice names a template of the notification service."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The names behind the ids in a case's redaction queue, which only the front desk knows."""
 
-from __future__ import annotations
-
 import flask_smorest
 from marshmallow import Schema, fields
 

@@ -1,7 +1,5 @@
 """The labels of a case's identity register, which requests and relatives' accounts refer to."""
 
-from __future__ import annotations
-
 from services.intake.domain.register_people import RegisterNote
 from shared.ports.unit_of_work import UnitOfWork
 

@@ -1,7 +1,5 @@
 """Who does what on a case, read from the people feature's own records."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Words for codes that intake shows."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 from services.intake.domain.documents.uploads import (

@@ -1,7 +1,5 @@
 """Puts the notification service together: consumers, timers, pages and API."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Notification's own gauges: deliveries and packs by state."""
 
-from __future__ import annotations
-
 from services.notification.domain.records import (
     Delivery,
     DeliveryKind,

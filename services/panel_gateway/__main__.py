@@ -4,8 +4,6 @@ Prints its address on one line when it listens. Ends when its standard input is 
 ``--while-input`` is given, so that it never outlives whoever started it.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

@@ -5,8 +5,6 @@ receipts.
 ``GET /health`` answers when the folder can be written. Nothing else exists.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import IO
 

@@ -1,7 +1,5 @@
 """The receiver's own keys: made at the first start, kept in its folder, never given to Lockgate."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

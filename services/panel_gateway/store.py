@@ -5,8 +5,6 @@ came, the signed receipt. A crash between them leaves work that the sender's nex
 again; once the receipt exists, every further delivery of the same pack gets the same receipt.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -1,7 +1,5 @@
 """Puts the redaction service together: consumers, pages and API."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import cast

@@ -1,7 +1,5 @@
 """A cache that is bounded in size and time, since what it holds may be words of a document."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import OrderedDict

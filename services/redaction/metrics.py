@@ -1,7 +1,5 @@
 """Redaction's own figures: documents and editions by state; pages, and the time they took."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Puts storage together: the vault, the log, releases, consumers, timers, pages and API."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 

@@ -3,8 +3,6 @@
 Witnesses and what the background check found are set where they are learnt.
 """
 
-from __future__ import annotations
-
 import time
 
 from services.storage.domain.records import LogState

@@ -1,7 +1,5 @@
 """The clock port on the machine's own clock."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 

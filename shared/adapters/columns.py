@@ -5,8 +5,6 @@ mappings and nested dataclasses JSON text; ``X | None`` is a column that may be 
 could not come back the same is refused before it reaches a database, with the same error on each.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import json
 import types

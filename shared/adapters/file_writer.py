@@ -1,7 +1,5 @@
 """A file that a thread of its own writes, so that reading and ciphering do not wait for it."""
 
-from __future__ import annotations
-
 from queue import SimpleQueue
 from threading import Thread
 from types import TracebackType

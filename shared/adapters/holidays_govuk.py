@@ -4,8 +4,6 @@ The shipped data ends. :func:`horizon` says when, :func:`health` says how long t
 test fails well before, so that a clock never silently counts a holiday as a working day.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from functools import cache

@@ -9,8 +9,6 @@
 4. the bundle of ``requests``.
 """
 
-from __future__ import annotations
-
 import re
 import ssl
 from functools import cache

@@ -4,8 +4,6 @@ Metadata and keys are fetched for each sign-in: there are few, a changed key cou
 provider that is away keeps nothing from starting.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass, field

@@ -9,8 +9,6 @@ Developers make the next step from the difference between the steps so far and t
     python -m shared.adapters.migrate --new intake "what changes"
 """
 
-from __future__ import annotations
-
 import argparse
 import importlib
 import sys

@@ -1,7 +1,5 @@
 """The Panel's gateway over HTTP: one PUT a pack, streamed, answered with the receipt."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import requests

@@ -8,8 +8,6 @@ then it cuts a member of a ZIP file at ``MaxFileSize`` without a word. That cut 
 where ``MaxScanSize`` is no larger, because the part that was unpacked then exceeds it.
 """
 
-from __future__ import annotations
-
 import re
 import socket
 import struct

@@ -1,7 +1,5 @@
 """No antivirus engine: says so instead of saying clean."""
 
-from __future__ import annotations
-
 from shared.ports.scanner import ScanReport, ScanResult
 from shared.ports.source import Source
 

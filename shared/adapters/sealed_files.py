@@ -4,8 +4,6 @@ The target appears only when it is whole, authentic and on the disk. Memory does
 file. The layout is that of docs/formats/sealed.md, "Sealed file".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from io import FileIO

@@ -6,8 +6,6 @@ opentelemetry-proto: ids in hexadecimal, numbers of 64 bits as text. Follows no 
 proxy settings of the machine.
 """
 
-from __future__ import annotations
-
 import json
 import threading
 from collections import deque

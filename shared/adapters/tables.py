@@ -5,8 +5,6 @@
 ``event_sequences`` the last number given to each aggregate's events.
 """
 
-from __future__ import annotations
-
 import dataclasses
 import typing
 from collections.abc import Iterable, Mapping, Sequence

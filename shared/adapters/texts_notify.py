@@ -1,7 +1,5 @@
 """Codes by text message through GOV.UK Notify's client library."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """How every client verifies a server, and what a failure means."""
 
-from __future__ import annotations
-
 import os
 import ssl
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Asks a witness of the log over HTTP; follows no redirects and waits only for seconds."""
 
-from __future__ import annotations
-
 from urllib3.exceptions import HTTPError
 
 from shared.adapters.http_client import open_session, unreachable

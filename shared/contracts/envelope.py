@@ -5,8 +5,6 @@ service's Ed25519 signature over the canonical JSON of all other fields. It hold
 only: never a name, a date of birth or text from a document.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields, replace

@@ -7,8 +7,6 @@ Each service listens on two queues: ``<service>.facts`` for quick projections (a
 progress), which must never wait behind slow work, and ``<service>.work``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Where a text that partners sign identifies somebody: offsets and a code, never the words."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 REGISTERED = "register"

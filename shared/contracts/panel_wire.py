@@ -4,8 +4,6 @@ The receiver is the server here, so no route of Lockgate describes this. A test 
 the sender, ``shared.adapters.panel_http``, and against the reference receiver.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 _ABOUT = """\

@@ -6,8 +6,6 @@ SHA-256 of all its bytes; length 2^32-1 says that the sender failed and is follo
 frame that holds the error.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping

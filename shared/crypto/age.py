@@ -1,7 +1,5 @@
 """Encrypts a stream to one X25519 recipient in the age format (c2sp.org/age). Never decrypts."""
 
-from __future__ import annotations
-
 import base64
 import hmac
 import re

@@ -5,8 +5,6 @@ certificate: no other certificate for the same key can be put in its place. No t
 a PDF says it beside. DER is written out by hand: these few structures never vary.
 """
 
-from __future__ import annotations
-
 from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import Encoding
 

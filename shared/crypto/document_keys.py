@@ -5,8 +5,6 @@ that it signs itself; both come out the same at each start, so that only the sec
 operator's, from a PKCS #12 file. Reads and writes no file.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
 

@@ -4,8 +4,6 @@ Everything that is bound to a key, signed or hashed goes through one of these en
 two different meanings never share one sequence of bytes.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

@@ -4,8 +4,6 @@ PEM is PKCS #8 for the private and SubjectPublicKeyInfo for the public half. Fil
 permissions are the adapter's business.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm

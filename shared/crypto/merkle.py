@@ -9,8 +9,6 @@ Proof makers read a store through ``hash_at`` in O(log n) calls. Verifiers use n
 arguments and raise Corrupt ``log-proof``. Out-of-range arguments raise Invalid ``log-range``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from hashlib import sha256

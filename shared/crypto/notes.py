@@ -9,8 +9,6 @@ others. Verifying raises Corrupt ``note-unverified`` unless at least one signatu
 holds, and also if any signature of a known key does not; signatures of unknown keys are ignored.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Sequence

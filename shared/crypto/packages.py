@@ -11,8 +11,6 @@ Refused ``package-recipient`` and ``package-sender`` name keys other than the gi
 other defect is Corrupt ``package-corrupt``. Memory is bounded; does no file or network work.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Iterable, Iterator

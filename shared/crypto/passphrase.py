@@ -1,7 +1,5 @@
 """Keys from passphrases: argon2id (RFC 9106), with its parameters as they stand in key files."""
 
-from __future__ import annotations
-
 import base64
 import re
 import unicodedata

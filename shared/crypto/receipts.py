@@ -5,8 +5,6 @@ A receipt is one canonical JSON object of ``fields``, ``format``, ``key`` (the s
 signature. Layout: docs/formats/package.md.
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Mapping
 

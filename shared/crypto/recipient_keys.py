@@ -4,8 +4,6 @@ The file names the public half in clear, so that it can be shown without the sec
 docs/formats/package.md. Reads and writes no file.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import secrets

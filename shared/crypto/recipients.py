@@ -5,8 +5,6 @@ is broken, by a quantum computer for instance. Both with HKDF-SHA256 and AES-256
 as one line of text; layouts: docs/formats/package.md.
 """
 
-from __future__ import annotations
-
 import base64
 import hmac
 import re

@@ -5,8 +5,6 @@ text and are bound), so the text alone opens nothing. Without one the text IS th
 that holds it needs the protection. Layout: docs/formats/sealed.md. Reads and writes no file.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import secrets

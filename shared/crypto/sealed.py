@@ -9,8 +9,6 @@ message, and no byte is given out of a chunk that is not authenticated.
 Does no file or network work: sealed bytes come and go through iterables and ``read_range``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Protocol

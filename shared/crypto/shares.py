@@ -6,8 +6,6 @@ shares of different keys, or of two splittings, never make a wrong key. Layout:
 docs/formats/shares.md. Not constant in time: it runs once, on a machine of the ceremony.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -19,8 +19,6 @@ the derivation written here, and the tests hold the two against each other. ``Se
 ``Opener`` are for whoever keeps the buffers: they allocate nothing for each piece.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Callable, Iterable, Iterator
 

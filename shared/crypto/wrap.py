@@ -9,8 +9,6 @@ Raises Corrupt ``object-corrupt`` for everything that does not open, Invalid ``k
 ``key-id`` for keys and ids that cannot be used. Reads and writes no file.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.crypto.framing import check_key, check_key_id, encode_context, object_corrupt

@@ -11,8 +11,6 @@ The rules, once:
 * Months clip to the end of a shorter month; a year from 29 February rolls to 1 March.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from calendar import monthrange
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """What a document is called on pages: a short reference and a title that names nobody."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 RAPID_REVIEW = "rapid-review"

@@ -11,8 +11,6 @@ Each carries a stable kebab-case ``code`` and ``facts`` that are safe to log and
 counts, limits. Never text from a document, a name, a date of birth or a file name.
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 Fact = str | int | float | bool | None

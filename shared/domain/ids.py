@@ -1,7 +1,5 @@
 """Opaque identifiers. They carry no meaning about a child, a family or a place."""
 
-from __future__ import annotations
-
 import re
 import secrets
 import time

@@ -1,7 +1,5 @@
 """The languages in which a letter can be marked as written, by their BCP 47 codes."""
 
-from __future__ import annotations
-
 ENGLISH = "en"
 LANGUAGES = dict(
     one.split(":")

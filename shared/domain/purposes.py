@@ -1,7 +1,5 @@
 """Why something was opened, as pages say it. The log keeps the codes."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 WITH_NAMES = "read-with-names"

@@ -4,8 +4,6 @@ Text with an ``audience`` is kept from its readers until it has passed the check
 The fields of a kind of record are declared by that kind: see ``Kind.audiences``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.domain.access.policy import TABLE, Action, Role

@@ -3,8 +3,6 @@
 Such a file is called a twin. It may be an upload, an earlier version, or a file inside another.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable
 from dataclasses import dataclass

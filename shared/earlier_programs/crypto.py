@@ -1,7 +1,5 @@
 """The size and the key of a sealed object, and the file of a key without protection."""
 
-from __future__ import annotations
-
 from shared.crypto import stream
 from shared.crypto.recipient_keys import NONE, _layout
 from shared.crypto.recipients import RecipientSecret

@@ -1,7 +1,5 @@
 """Writes crossed-out words and merged cells as plain text."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from shared.office.crossed_out import _ON, note_struck

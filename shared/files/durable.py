@@ -1,7 +1,5 @@
 """Files that are there whole and on the disk, or not at all. Readable by their owner alone."""
 
-from __future__ import annotations
-
 import errno
 import os
 import secrets

@@ -4,8 +4,6 @@ A backup or a key that is written below an empty mount point lands on the machin
 hidden once the real one is back, and is lost together with what it was made to replace.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A ZIP made while it is sent: nothing on disk, one piece in memory, the same bytes every time."""
 
-from __future__ import annotations
-
 import zipfile
 from collections.abc import Iterable, Iterator
 from typing import IO, cast

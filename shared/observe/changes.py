@@ -4,8 +4,6 @@ Whoever would begin something again asks here whether a part of it already stand
 begin it again may say that it will probably change nothing, which spares it a lock on SQLite.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import Counter
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ mistake is seen. Of an exception only its class, its stable code and the places 
 are written, never its message. Records of other libraries are written by logger and level alone.
 """
 
-from __future__ import annotations
-
 import logging
 import sys
 import traceback

@@ -1,7 +1,5 @@
 """A file for log lines that never stops the work it tells of, also while logs are rotated."""
 
-from __future__ import annotations
-
 import os
 import signal
 from contextlib import suppress

@@ -4,8 +4,6 @@ Label values are names of services, queues, routes, states, codes and event type
 people or cases. ``make docs`` copies each metric's help text to docs/metrics.md.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable
 from typing import Any, TypeVar, cast

@@ -1,7 +1,5 @@
 """A sandbox whose runs are counted: how each ended, and how long it took."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

@@ -9,8 +9,6 @@ Attributes are on a list, as the fields of the log are: ids, codes, names of rou
 that is not listed is a defect and raises ValueError.
 """
 
-from __future__ import annotations
-
 import re
 import secrets
 import time

@@ -1,7 +1,5 @@
 """Colours as files write them, their everyday names, and whether two can be told apart."""
 
-from __future__ import annotations
-
 import re
 from colorsys import hls_to_rgb, rgb_to_hls
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Characters that no text of a file keeps."""
 
-from __future__ import annotations
-
 import re
 
 _UNWANTED = re.compile(

@@ -4,8 +4,6 @@ A name or a number is taken out whole. So where only a part of one is crossed ou
 twice and whole: as it stands, and as it was before.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from itertools import groupby

@@ -6,8 +6,6 @@ paragraph. Blacked-out, bold and styled characters are each followed by the sign
 every highlight and red word is where a copy may show no formatting.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

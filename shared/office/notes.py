@@ -3,8 +3,6 @@
 The signs survive any joining of texts, until ``Assembly`` takes them off and records the ranges.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """The tables and patterns of this package, for the editor's script that reads pasted text."""
 
-from __future__ import annotations
-
 import json
 from functools import cache
 

@@ -4,8 +4,6 @@ Joined to a postcode or a surname it would hide that from detection, and joined 
 make another. A power says that it is one ("10^9"); the ending of "12th" stays where it is.
 """
 
-from __future__ import annotations
-
 import re
 
 _UP, _DOWN = "\ufdd2", "\ufdd3"  # no characters: Unicode keeps them for a program's own use

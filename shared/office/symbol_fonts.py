@@ -8,8 +8,6 @@ write them ("Wingdings 2", "ABCDEE+Wingdings-Regular").
 Words in such a font stay words: in Greek letters a name could be read, and would not be found.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -4,8 +4,6 @@ The signs survive any cutting and joining of texts, until ``Assembly`` takes the
 the ranges. Each style that a file uses gets a private-use character of its own.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

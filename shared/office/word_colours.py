@@ -1,7 +1,5 @@
 """The colours that Word gives to text and to what is behind it, also through a table's style."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Protocol
 from xml.etree.ElementTree import Element

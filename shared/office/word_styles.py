@@ -1,7 +1,5 @@
 """The styles of a Word file, and the properties that they and its paragraphs and runs set."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from xml.etree.ElementTree import Element

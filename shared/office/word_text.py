@@ -5,8 +5,6 @@ text stays apart from its neighbours. Tracked insertions count as written and de
 Hidden text is kept apart.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial

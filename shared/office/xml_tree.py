@@ -4,8 +4,6 @@ Office files never need a document type, so one is taken as an attack and refuse
 Python runs for each element, of which the styles of a single page have thousands.
 """
 
-from __future__ import annotations
-
 import re
 import xml.etree.ElementTree as ET
 from functools import lru_cache

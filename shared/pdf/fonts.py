@@ -1,7 +1,5 @@
 """The fonts that ``make assets`` installs. None is opened until a text needs it."""
 
-from __future__ import annotations
-
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING

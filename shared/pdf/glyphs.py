@@ -5,8 +5,6 @@ emoji are named; characters that no font has become a remark naming the script, 
 and never nothing.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable

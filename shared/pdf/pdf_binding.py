@@ -1,7 +1,5 @@
 """Joining PDFs that Lockgate made, with each part's bookmarks and tags."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 

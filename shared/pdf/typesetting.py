@@ -1,7 +1,5 @@
 """Typesets editions and reports. Text goes in as data, never as code, and is not kept."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """The blobs port: ciphertext by opaque key. The store never sees a readable byte."""
 
-from __future__ import annotations
-
 import errno
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

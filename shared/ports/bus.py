@@ -4,8 +4,6 @@ A consumer may see a message twice, late, or out of order; the inbox makes that 
 that keeps failing ends as a dead letter that a person can see, and replay or discard.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

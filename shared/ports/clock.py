@@ -1,7 +1,5 @@
 """The clock port: the only source of the present time."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Protocol
 

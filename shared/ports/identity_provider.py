@@ -1,7 +1,5 @@
 """An employer's identity provider: sends somebody there to sign in, and says who came back."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Protocol

@@ -5,8 +5,6 @@ record in the keyring. Destroying a case is therefore ``erase``, and nothing bri
 a tombstone stands in its place in every copy, and one tombstone in any copy that answers is enough.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Protocol, runtime_checkable
 

@@ -1,7 +1,5 @@
 """The keys port: the root of the key hierarchy. The root key itself never leaves the adapter."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 

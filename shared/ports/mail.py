@@ -1,7 +1,5 @@
 """The mail port: plain messages that say "sign in", and the one that carries the Panel's pack."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Protocol
 

@@ -1,7 +1,5 @@
 """What notification asks intake for Correspondence: a case's notices to national bodies."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import datetime

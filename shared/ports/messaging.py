@@ -4,8 +4,6 @@ Services never see these. A unit of work that can receive events is what the run
 message; the outbox is what the relay empties.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol, runtime_checkable

@@ -4,8 +4,6 @@ An answer does not depend on who is reading. The page shows each part only to th
 allows. Every question raises Unavailable if the other service does not answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import NoReturn

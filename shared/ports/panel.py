@@ -1,7 +1,5 @@
 """The Panel port: a mailbox, or a gateway that takes a pack and gives a signed receipt."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from typing import Protocol

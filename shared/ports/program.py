@@ -4,8 +4,6 @@ A program is a module with ``main(request, source, emit)``. It is imported after
 given up its rights, so importing it can do no harm either.
 """
 
-from __future__ import annotations
-
 import errno
 import io
 from collections.abc import Callable

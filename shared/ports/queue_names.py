@@ -1,7 +1,5 @@
 """Asks the front desk for the names behind the ids on a case's redaction board."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Protocol
 

@@ -5,8 +5,6 @@ from the field types: str, int, bool, float, bytes, date, aware datetime, StrEnu
 and tuples or mappings of JSON values.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """What a service asks storage before it shows a recipient anything: what may they read now?"""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 

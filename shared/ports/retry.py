@@ -4,8 +4,6 @@ The database undoes one of two units of work that met. What was undone left noth
 may run again from its beginning, provided that it looks at what is there each time.
 """
 
-from __future__ import annotations
-
 import math
 import random
 import time

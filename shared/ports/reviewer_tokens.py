@@ -1,7 +1,5 @@
 """The question that storage asks intake about a reviewer's token, at each request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

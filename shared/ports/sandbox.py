@@ -6,8 +6,6 @@ through ``source`` (random access served by the caller, so that neither side hol
 What it emits are frames: JSON objects and byte strings, bounded in size and number.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol, runtime_checkable

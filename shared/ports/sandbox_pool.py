@@ -3,8 +3,6 @@
 The program asks its caller for each question, emits one frame for it, and ends when it gets none.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import threading

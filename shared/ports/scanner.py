@@ -7,8 +7,6 @@ it is asked. NOT_CONFIGURED says that no engine was ever asked; it is recorded a
 shown, and whether files may go on then is the operator's choice, made by not configuring one.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol, runtime_checkable

@@ -1,7 +1,5 @@
 """Random access to readable bytes, whatever they are sealed in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Protocol
 

@@ -1,7 +1,5 @@
 """The tally port: how many records there are of each sort, as of now."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Protocol
 

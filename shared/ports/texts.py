@@ -1,7 +1,5 @@
 """Text messages: the second channel for a one-time code."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 

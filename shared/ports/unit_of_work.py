@@ -4,8 +4,6 @@ Handlers see this and never a database engine. State is kept as frozen dataclass
 them in its ``tables`` module, which maps each to one table.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from types import TracebackType
 from typing import Any, Protocol, Self, TypeVar

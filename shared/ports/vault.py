@@ -4,8 +4,6 @@ Distributed, this is an HTTP call to storage; embedded, a direct call. All opera
 idempotent by the id the caller gives, so that a retry after a crash has no second effect.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol, runtime_checkable

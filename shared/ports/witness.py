@@ -1,7 +1,5 @@
 """How a witness answers when it is asked to cosign a checkpoint (https://c2sp.org/tlog-witness)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -4,8 +4,6 @@ A cell under the wrong heading would say what its source does not, so in doubt i
 Nothing but the table's own rows goes into this.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import pairwise

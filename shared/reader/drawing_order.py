@@ -4,8 +4,6 @@ For pages with Arabic script: pdfium reorders such lines, and makes "[A Child[" 
 a paper that becomes a web page, where pdfium's guesses at spaces and breaks would show.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A paper in the publication layout as the content of a web page: text, structure and pictures."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any

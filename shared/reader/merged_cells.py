@@ -1,7 +1,5 @@
 """The rows of a table with merged cells, so that each cell is under its heading."""
 
-from __future__ import annotations
-
 import ctypes
 from bisect import bisect_left
 from collections import defaultdict

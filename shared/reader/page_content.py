@@ -4,8 +4,6 @@ Every page of every released edition is read for the search index. Through pypdf
 bindings, the calls for each letter cost several times what pdfium does for the whole page.
 """
 
-from __future__ import annotations
-
 import ctypes
 import re
 from collections.abc import Callable, Iterator

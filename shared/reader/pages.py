@@ -1,7 +1,5 @@
 """One page of a released file: its passages and, for a PDF, where its words stand."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

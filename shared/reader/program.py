@@ -9,8 +9,6 @@ end); with ``"figures": true`` each also has its pictures' digests and descripti
 pictures, or nothing for any other PDF. It reads what Lockgate builds, and no other kind of file.
 """
 
-from __future__ import annotations
-
 import csv
 import ctypes
 import hashlib

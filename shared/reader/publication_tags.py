@@ -5,8 +5,6 @@ nothing that the PDF does not. Addresses of links are not taken. Where words wou
 is no web page.
 """
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Iterable, Iterator, Sequence

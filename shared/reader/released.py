@@ -1,7 +1,5 @@
 """A released file as a web page shows it. Nothing but that file's own bytes goes into it."""
 
-from __future__ import annotations
-
 from collections.abc import Generator
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """A screen of a document, as ``lockgate/reader.html`` shows it."""
 
-from __future__ import annotations
-
 import re
 import zlib
 from dataclasses import dataclass

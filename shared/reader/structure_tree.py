@@ -3,8 +3,6 @@
 pdfium gives tags page by page, which cuts a paragraph or a table where a page ends.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import dataclass

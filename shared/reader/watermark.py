@@ -1,7 +1,5 @@
 """The reader's name, drawn into the pixels of a page so that a saved picture carries it."""
 
-from __future__ import annotations
-
 from PIL import Image, ImageDraw, ImageFont
 
 from shared.text.folding import fold

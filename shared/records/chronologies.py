@@ -1,7 +1,5 @@
 """Which documents hold a chronology, as intake and storage know it from redaction's events."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

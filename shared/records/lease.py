@@ -1,7 +1,5 @@
 """Keeping a lease or a claim while slow work runs under it."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from types import TracebackType

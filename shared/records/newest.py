@@ -1,7 +1,5 @@
 """Keeping the newest of what events tell, in whatever order they are heard."""
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from shared.ports.unit_of_work import UnitOfWork

@@ -5,8 +5,6 @@ writes the same holds into intake, storage and notification before any of them c
 takes each decision and announces it as ``restore-hold.decided``.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -4,8 +4,6 @@ A bootstrap calls these; nobody else asks which mode Lockgate runs in. A scheme 
 Invalid ``setting-scheme``.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager

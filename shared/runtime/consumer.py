@@ -6,8 +6,6 @@ Quick projections of several events share one; where any of them fails, each is 
 Payloads are never logged.
 """
 
-from __future__ import annotations
-
 import random
 import threading
 import time

@@ -5,8 +5,6 @@ nothing opened, and each child is a fork of that. They have a session of their o
 signals reach only the caller, and the kernel kills them when the caller ends, however that happens.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import signal

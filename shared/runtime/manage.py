@@ -7,8 +7,6 @@
 Served on a port of its own, so that a proxy in front of the pages cannot reach it.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Gauges that are looked up when somebody asks for metrics: of a service, and of the process."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import time

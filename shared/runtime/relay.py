@@ -1,7 +1,5 @@
 """The relay: takes committed events to the bus, in order, at least once."""
 
-from __future__ import annotations
-
 import threading
 import time
 

@@ -1,7 +1,5 @@
 """Starts everything one service needs besides its pages."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

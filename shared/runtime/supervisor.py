@@ -1,7 +1,5 @@
 """Keeps loops alive: one that dies is started again, with growing pauses, and its health shows."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 from dataclasses import dataclass, replace

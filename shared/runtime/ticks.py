@@ -1,7 +1,5 @@
 """Timers: each runs its work every so many seconds, and one that fails does not stop the others."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Sequence

@@ -9,8 +9,6 @@ anything else                a defect: again later, a dead letter when it comes 
 Defects are counted apart: whatever was away before, the first does not end a message.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.domain.errors import Conflict, Corrupt, Invalid, LockgateError, Refused, Unavailable

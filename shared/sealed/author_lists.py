@@ -4,8 +4,6 @@ It holds sentences of the paper and nothing else. It never says why words are li
 reader may not know which names are real or what is withheld.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ That is what recognition guessed of its writing, and the wording of its reader's
 Redaction writes it before announcing the edition, and storage searches it. It is shown to nobody.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 from collections.abc import Mapping

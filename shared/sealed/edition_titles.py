@@ -5,8 +5,6 @@ Its id follows from the edition's, so no event carries it, and it is shown only 
 is. Editions of releases 0.1.0 and 0.2.0 have none.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import secrets

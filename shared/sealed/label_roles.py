@@ -4,8 +4,6 @@ Redaction writes it, and storage shows each recipient those of the labels in the
 object also holds the names that each reviewer was given, so that these go whenever the roles do.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 from collections.abc import Mapping

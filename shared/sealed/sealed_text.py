@@ -1,7 +1,5 @@
 """Short texts in rows that outlast their case: they are empty once its key is destroyed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

@@ -1,7 +1,5 @@
 """How much work this process can do side by side."""
 
-from __future__ import annotations
-
 import os
 from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator

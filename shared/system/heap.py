@@ -1,7 +1,5 @@
 """How much memory a process with many threads keeps, and how often it looks for rubbish there."""
 
-from __future__ import annotations
-
 import atexit
 import ctypes
 import gc

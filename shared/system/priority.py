@@ -1,7 +1,5 @@
 """Scheduling priority: slow work leaves the processor to whoever waits for a page."""
 
-from __future__ import annotations
-
 import os
 import time
 from contextlib import suppress

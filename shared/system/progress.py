@@ -3,8 +3,6 @@
 It needs only Python's own library, because ``make`` uses it before anything is installed.
 """
 
-from __future__ import annotations
-
 import shutil
 import sys
 import threading

@@ -1,7 +1,5 @@
 """System calls that the Pythons of conda and uv may be built without."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 

@@ -4,8 +4,6 @@
 hiding one, so it gives every date that may be meant.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from functools import lru_cache

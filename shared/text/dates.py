@@ -4,8 +4,6 @@ The day comes first, as in Britain, unless the figures can only be month first. 
 dates in a record decides only where one may stand, and asks this module what it says.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass

@@ -13,8 +13,6 @@ change to the tables is therefore a change to stored data.
 """
 # ruff: noqa: E501, RUF001, RUF002 - look-alike characters are what this module is about
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from array import array

@@ -1,7 +1,5 @@
 """The fields of a row in the table of identifiers, which is in ``shared.text.identifiers``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Literal

@@ -8,8 +8,6 @@ The verifier does not read it.
 # ruff: noqa: E501 - a pattern is easier to check on one line
 # ruff: noqa: PLR2004 - the lengths and moduli are those of each identifier's definition
 
-from __future__ import annotations
-
 import re
 
 from shared.text.date_names import SHORT_MONTHS

@@ -1,7 +1,5 @@
 """Numbers that are written in words."""
 
-from __future__ import annotations
-
 import re
 
 # Alternatives for a regular expression.

@@ -5,8 +5,6 @@ stop of a title, an initial or an abbreviation ends none: "Dr. Patel", "D.O.B. 3
 "Sept. 2024". The next sentence needs no capital, since notes and messages are often typed without.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum, auto

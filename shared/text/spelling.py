@@ -4,8 +4,6 @@
 characters that are said one at a time. A tab ends a run, because it parts the cells of a table.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ Hyphens, apostrophes and characters that show nothing divide words. Fold a text 
 through the last of these, as ``split_words`` does.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 

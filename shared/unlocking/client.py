@@ -4,8 +4,6 @@ A container is never rewritten around a protected file. Each protected file gets
 found by the fingerprint of its protected bytes, and the copy is as untrusted as the file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 from hashlib import sha256

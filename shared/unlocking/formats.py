@@ -1,8 +1,6 @@
 """Recognises and decrypts one password-protected file; runs inside the sandbox only."""
 # ruff: noqa: PLC0415 - the libraries are slow to load, and few files need them
 
-from __future__ import annotations
-
 import io
 import zipfile
 import zlib

@@ -1,7 +1,5 @@
 """The program that tries passwords on an untrusted file; runs inside the sandbox only."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ The search decides whom to ask for a password, not what is read: a protected fil
 in a damaged container or beyond its limits, is held back by the readers with the reason.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 import zipfile

@@ -1,7 +1,5 @@
 """One line, one count and one span per request: the rule, never the address; ids, never a value."""
 
-from __future__ import annotations
-
 import secrets
 import time
 from collections.abc import Callable, Iterable

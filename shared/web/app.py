@@ -1,7 +1,5 @@
 """The app factory: one way to make a service's web application, with nothing left to remember."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

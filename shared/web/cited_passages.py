@@ -4,8 +4,6 @@ It travels in an address, sealed with its document's keys: no browser's history 
 nobody can make one up, and it is destroyed with the document.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from dataclasses import asdict, dataclass

@@ -1,7 +1,5 @@
 """An application's OpenAPI description, and the parts of one that several routes share."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Flask

@@ -1,7 +1,5 @@
 """A file as the answer to a request."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from flask import Response

@@ -5,8 +5,6 @@ The content policy allows no inline script or style at all: everything is served
 digest, are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from http import HTTPStatus
 from typing import Any, TypeVar

@@ -1,7 +1,5 @@
 """What one service answers another: plain JSON, and errors as what they are, to be raised again."""
 
-from __future__ import annotations
-
 import functools
 import json
 from collections.abc import Callable, Mapping

@@ -11,8 +11,6 @@
 A hidden refusal, a missing thing and an address without a route give the same bytes.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, field

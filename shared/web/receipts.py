@@ -5,8 +5,6 @@ the address instead. It is sealed under the case's key, so only a page can make 
 for one person, one page and one copy. It contains ids only.
 """
 
-from __future__ import annotations
-
 import base64
 from enum import StrEnum
 

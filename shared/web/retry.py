@@ -12,8 +12,6 @@ On SQLite a unit of work waits for the one write lock. With ``READS_FIRST`` a GE
 that it waits for no worker, and runs again with the lock if it had to write and could not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import nullcontext
 from typing import TypeVar

@@ -1,7 +1,5 @@
 """What the front door of one service is told by its bootstrap."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

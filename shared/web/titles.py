@@ -1,7 +1,5 @@
 """What documents are called, as redaction and storage know it from the front desk's events."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 

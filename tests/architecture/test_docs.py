@@ -1,7 +1,5 @@
 """The documents are true: what the code knows stands in them, and what they name is there."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Each duty and each invariant of the procedure has a test; two are tested here."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Every event has a consumer in each service whose queue it is put on, and none hears what is not sent."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.hosting.composition import compose_site, read_panel, system_clock

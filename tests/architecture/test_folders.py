@@ -1,7 +1,5 @@
 """A newcomer can find her way by the folders and their docstrings."""
 
-from __future__ import annotations
-
 import ast
 import re
 

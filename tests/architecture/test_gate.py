@@ -1,7 +1,5 @@
 """The gate runs every test that SECURITY.md gives as evidence, and `make test` some of each."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Every long test is in exactly one part of `make test-long`."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from collections import Counter

@@ -1,7 +1,5 @@
 """Only ``reconciling.py`` withdraws a copy because the rules have changed."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Text is folded and cut into sentences in ``shared/text``, and nowhere else without a reason."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Pages, emails, messages and guides use one word for one thing. Names in code may differ."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections.abc import Iterator

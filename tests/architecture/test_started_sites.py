@@ -1,7 +1,5 @@
 """A site that a test starts as a process has the models that the test asked for."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest.mock import patch
 

@@ -3,8 +3,6 @@
 One service cannot ask ``url_for`` for another's page, so such addresses are many.
 """
 
-from __future__ import annotations
-
 import re
 
 from services.hosting.composition import compose_site, read_panel, system_clock

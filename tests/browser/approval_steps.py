@@ -1,7 +1,5 @@
 """A second reader at their page, with the mouse or by keyboard alone."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from playwright.sync_api import Locator, Page, expect

@@ -1,7 +1,5 @@
 """The people of a story, each at a browser of their own."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from playwright.sync_api import Browser

@@ -1,7 +1,5 @@
 """A running Lockgate to visit."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from pathlib import Path

@@ -4,8 +4,6 @@
 the folder of a finished demo, and it does not play the demo again.
 """
 
-from __future__ import annotations
-
 import base64
 import html
 import io

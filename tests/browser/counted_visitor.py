@@ -1,7 +1,5 @@
 """A visitor whose page loads and presses are counted from the browser's own events."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import datetime

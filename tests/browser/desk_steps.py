@@ -1,7 +1,5 @@
 """What the administrator and the partnership manager do, through pages only."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from datetime import datetime, timedelta

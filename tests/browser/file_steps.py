@@ -1,7 +1,5 @@
 """What the agencies' records officers do: send, correct, take back, or say that there is nothing."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from services.commands.demo.stories import files

@@ -1,7 +1,5 @@
 """Getting in with a link and a code that the manager reads out."""
 
-from __future__ import annotations
-
 from tests.browser.visitor import Visitor
 
 

@@ -1,7 +1,5 @@
 """An officer and a second reader with a handwritten page."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser import approval_steps

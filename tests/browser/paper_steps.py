@@ -1,7 +1,5 @@
 """Both readers at the page of one of the partnership's own papers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from tests.browser.visitor import Visitor

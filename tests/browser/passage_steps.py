@@ -1,7 +1,5 @@
 """An officer and a second reader at the screens of a relative's passages, with the mouse."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Page
 
 _MOST_PRESSES = 200

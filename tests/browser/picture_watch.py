@@ -4,8 +4,6 @@ A lazy picture is heard of when the browser asks for it. None is made to load so
 for a page's picture is on the record.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 _NO_FAULT_OF_THE_SITE = frozenset(

@@ -1,7 +1,5 @@
 """Makes the pictures of the README and the guides from the real pages: ``make pictures``."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """Reading what was released, signing the decision, and looking at the record."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from tests.browser.task_steps import clocks_are, open_tab

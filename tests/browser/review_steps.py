@@ -1,7 +1,5 @@
 """Redaction by hand, and approval by somebody else."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

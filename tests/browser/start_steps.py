@@ -1,7 +1,5 @@
 """From an agency's referral to the notification. Each step begins on the page that it fills."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from shared.domain.calendar import LONDON

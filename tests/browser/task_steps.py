@@ -1,7 +1,5 @@
 """Finding one's way by the case page: its "Next", its task list and its clocks."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.clocks import ClockCode
 from services.intake.pages.deadline_words import name_deadline
 from tests.browser.visitor import Visitor

@@ -1,7 +1,5 @@
 """A request from the manager's form to the agency's printed receipt, in Chromium."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A reviewer finds a person through the key, marks a passage, asks its agency, reads the answer."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

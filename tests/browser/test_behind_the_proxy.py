@@ -1,7 +1,5 @@
 """Sending files in a real browser behind the shipped proxy, while Lockgate is away or busy."""
 
-from __future__ import annotations
-
 import json
 from contextlib import ExitStack
 from queue import Queue

@@ -1,7 +1,5 @@
 """The second reader compares a relative's copy with its original, in a browser. Model-written."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

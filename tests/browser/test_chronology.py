@@ -3,8 +3,6 @@
 The case is opened, and its documents are redacted, through the API.
 """
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """A draft goes through real redaction to an agency, and to a mother and her advocate on phones."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.client import wait_for

@@ -5,8 +5,6 @@ copies are ordered and none is built. Signing in and scrolling are not counted; 
 scrolls through all nine pages.
 """
 
-from __future__ import annotations
-
 import io
 import random
 

@@ -1,7 +1,5 @@
 """A relative's whole way on a phone: link, code, letter, a comment and its answer, and out again."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

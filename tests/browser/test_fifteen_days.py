@@ -4,8 +4,6 @@ No administrator signs in. The manager types no address: she follows the case pa
 through a real mail server, and whoever is new comes in by the link in theirs.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass

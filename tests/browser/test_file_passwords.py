@@ -1,7 +1,5 @@
 """An agency sends a protected file and enters its password, in Chromium."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.people import sign_ins

@@ -1,7 +1,5 @@
 """In Chromium: trying one file, and bringing in the folder of a finished case."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 import pytest

@@ -1,7 +1,5 @@
 """A relative reads a log in fixed-width columns on her phone."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.client import wait_for

@@ -1,7 +1,5 @@
 """Everybody follows only their own "Next", from a new case to the pack, in Chromium."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from pathlib import Path
 

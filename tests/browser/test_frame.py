@@ -1,7 +1,5 @@
 """What the workbench and the second reading share: the menu, the pager and the keys."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import Page, expect
 

@@ -4,8 +4,6 @@ On one machine and with the services apart; emails are read from the folder, tex
 simulator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 The case comes this far, and its documents are redacted, through the API.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

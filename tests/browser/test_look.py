@@ -1,7 +1,5 @@
 """The look at a page sees what is wrong with it, or a clean story would prove nothing."""
 
-from __future__ import annotations
-
 import pytest
 
 from shared.domain.ids import new_id

@@ -5,8 +5,6 @@ a link, button, radio or checkbox is a click. Signing in, typing, moving between
 into the government's own form are not counted. Everybody else uses the API or plain forms.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

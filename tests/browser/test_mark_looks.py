@@ -1,7 +1,5 @@
 """The workbench draws each mark by who will read it, also before a decision is saved."""
 
-from __future__ import annotations
-
 from playwright.sync_api import expect
 
 from tests.builders.browser.workbench import keys, opened, site

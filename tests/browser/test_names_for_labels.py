@@ -1,7 +1,5 @@
 """A reviewer selects a label in the reader, and reads the name that she was given for it."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """An officer checks a letter on its page, and the manager reads what will differ."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.client import wait_for

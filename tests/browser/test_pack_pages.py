@@ -1,7 +1,5 @@
 """The pages of the pack in a browser, in each state, wide and narrow."""
 
-from __future__ import annotations
-
 import re
 import zipfile
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A relative reads a PDF that keeps its pages, and of which passages are left out, on a phone."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.client import wait_for

@@ -1,7 +1,5 @@
 """An officer goes through a case by keyboard without a page load, and mends what comes back."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.records import ReviewState

@@ -3,8 +3,6 @@
 The texts are model-written.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.client import wait_for

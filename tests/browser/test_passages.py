@@ -1,7 +1,5 @@
 """Both readers clear a record for a relative with keys alone, in a browser."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

@@ -1,7 +1,5 @@
 """Every test in the browser fails on a picture that does not load, and on no other."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.files import photograph

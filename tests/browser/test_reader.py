@@ -1,7 +1,5 @@
 """A reviewer and a father read a report in their browsers, until it is recalled."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

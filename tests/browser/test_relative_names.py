@@ -1,7 +1,5 @@
 """Inviting a relative leads to the page on which the manager chooses whose names she reads."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.people import sign_ins

@@ -1,7 +1,5 @@
 """Repeated pages in a browser: named, their differences underlined, and skipped where checked."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

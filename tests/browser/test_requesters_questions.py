@@ -1,7 +1,5 @@
 """The second reader answers a subject access requester's questions, in a browser."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.records import RiskAnswer

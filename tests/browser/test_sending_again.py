@@ -1,7 +1,5 @@
 """Sending files from intake's own page in a real browser, when not all of them arrive."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

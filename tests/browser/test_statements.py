@@ -1,7 +1,5 @@
 """The pages that the footer leads to, in a browser behind the shipped proxy."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.browser.visitor import Visitor

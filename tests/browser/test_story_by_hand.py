@@ -1,7 +1,5 @@
 """The whole story through pages, with real files, each person in a browser of their own."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

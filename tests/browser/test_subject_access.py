@@ -1,7 +1,5 @@
 """A mother's subject access request on a closed case, by what is on the screen."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, datetime
 

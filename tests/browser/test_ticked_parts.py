@@ -1,7 +1,5 @@
 """What keys do while parts are ticked, and what the screens say of it. Model-written texts."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

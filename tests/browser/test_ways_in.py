@@ -1,7 +1,5 @@
 """In Chromium: a newcomer's trial, and the way to an identity provider and back."""
 
-from __future__ import annotations
-
 import os
 import re
 import sys

@@ -1,7 +1,5 @@
 """Saying who is meant, and seeing a genogram, in a browser."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

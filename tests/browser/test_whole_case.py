@@ -1,7 +1,5 @@
 """Two readers work through a whole case by what is on the screen; `make bench` has their counts."""
 
-from __future__ import annotations
-
 import pytest
 
 from benchmarks.case_counts import CASES, CaseCounts, count_decisions

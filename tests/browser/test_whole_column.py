@@ -1,7 +1,5 @@
 """Taking out a table's column in the workbench."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.browser.workbench_steps import offered, saved

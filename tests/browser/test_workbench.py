@@ -1,7 +1,5 @@
 """The workbench in a browser, on the real redaction application with real readers."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories import files

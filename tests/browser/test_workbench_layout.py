@@ -1,7 +1,5 @@
 """What the officer and the second reader can see of a document, measured in the browser."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """Writing the rapid review and a letter in a real browser, where text saves itself."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import expect
 

@@ -3,8 +3,6 @@
 Whatever is wrong with a page goes on the visitor's list of faults, so that one run shows all.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import time

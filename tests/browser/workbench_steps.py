@@ -1,7 +1,5 @@
 """A redaction officer at the workbench, with the mouse or by keyboard alone."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import dataclass
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """The rapid review, the decision and a letter. Each step begins on the page of its task."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from services.commands.demo.stories.story import DECISION

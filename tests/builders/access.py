@@ -1,7 +1,5 @@
 """People's access, as a web application asks for it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from shared.domain.access.policy import Target

@@ -1,7 +1,5 @@
 """Names, words and sentences that every reader of text must read alike. All are model-written."""
 
-from __future__ import annotations
-
 SAME_NAMES = [
     ("Paweł Głowacki", "Pawel Glowacki"),
     ("Søren Sørensen", "Soren Sorensen"),

@@ -1,7 +1,5 @@
 """Small whole installations, made without a web server: people, cases, objects, events under way."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import signal

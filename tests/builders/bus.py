@@ -1,7 +1,5 @@
 """Messages, and consumers that note what they hear."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Follows the printed steps of the key ceremony, with a printer and three holders who type."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from collections.abc import Mapping

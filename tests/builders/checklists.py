@@ -1,7 +1,5 @@
 """A checklist with a tick in each row, in every format that has tables."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable
 from random import Random

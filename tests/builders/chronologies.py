@@ -3,8 +3,6 @@
 A document is a list of parts: a text, or a table as a list of rows.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

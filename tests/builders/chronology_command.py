@@ -1,7 +1,5 @@
 """`lockgate chronology` on the published shapes, and what it should write."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

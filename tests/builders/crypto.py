@@ -1,7 +1,5 @@
 """Builders the crypto tests share."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import ClassVar
 

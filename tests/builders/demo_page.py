@@ -1,7 +1,5 @@
 """Reads the page that the demo wrote into a folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from urllib.parse import unquote
 

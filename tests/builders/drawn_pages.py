@@ -1,7 +1,5 @@
 """Lines and drawn sheets for the reader of scans."""
 
-from __future__ import annotations
-
 import io
 import math
 import random

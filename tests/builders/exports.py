@@ -1,7 +1,5 @@
 """A small installation to export, and checking an export by the commands that it gives itself."""
 
-from __future__ import annotations
-
 import errno
 import hashlib
 import json

@@ -4,8 +4,6 @@ Every builder answers the bytes of one file. Nothing here is read from disk, so 
 its file holds.
 """
 
-from __future__ import annotations
-
 import ctypes
 import io
 import random

@@ -1,7 +1,5 @@
 """Presentations, binary workbooks and HEIC pictures; and older formats, saved by LibreOffice."""
 
-from __future__ import annotations
-
 import ctypes
 import io
 import struct

@@ -1,7 +1,5 @@
 """Pages that look handwritten: a typeface that the reader's model has not seen, bent a little."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Work that goes on while an installation is killed."""
 
-from __future__ import annotations
-
 import random
 import threading
 from collections import Counter, deque

@@ -1,7 +1,5 @@
 """PDFs whose font draws joined letters, and says that they are something else."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Mapping
 

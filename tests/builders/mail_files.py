@@ -1,7 +1,5 @@
 """Messages as Outlook and S/MIME wrap them: compressed RTF, signatures, winmail.dat."""
 
-from __future__ import annotations
-
 import base64
 import struct
 from collections.abc import Mapping

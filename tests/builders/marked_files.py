@@ -1,7 +1,5 @@
 """Word files, sheets, slides and mail with highlights, fills, shapes and pictures."""
 
-from __future__ import annotations
-
 import io
 from email.message import EmailMessage
 

@@ -1,7 +1,5 @@
 """Pages with boxes, rings, highlights and fills on chosen words, drawn in the ways programs do."""
 
-from __future__ import annotations
-
 import io
 import math
 from collections.abc import Sequence

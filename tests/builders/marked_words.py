@@ -1,7 +1,5 @@
 """The same paragraphs and table in each format, with any word marked in any way that it has."""
 
-from __future__ import annotations
-
 import io
 import random
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Outlook's meetings, as MSG files and as winmail.dat."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime, timedelta

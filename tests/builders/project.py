@@ -1,7 +1,5 @@
 """The project's own source, pages and deployment files."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import sys

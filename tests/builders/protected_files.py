@@ -1,7 +1,5 @@
 """Files behind a password."""
 
-from __future__ import annotations
-
 import io
 import random
 import struct

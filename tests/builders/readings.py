@@ -1,7 +1,5 @@
 """Questions tests ask of a reading."""
 
-from __future__ import annotations
-
 from services.redaction.domain.reading.model import Block, BlockKind, Reading
 
 

@@ -1,7 +1,5 @@
 """What a manager does after a restore."""
 
-from __future__ import annotations
-
 import re
 
 from services.commands.demo.stories.client import Player

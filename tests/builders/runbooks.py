@@ -1,7 +1,5 @@
 """The commands of the runbooks."""
 
-from __future__ import annotations
-
 import os
 import re
 

@@ -1,7 +1,5 @@
 """The real sandbox, for tests that read many files."""
 
-from __future__ import annotations
-
 from shared.adapters.sandbox.process import ProcessSandbox
 
 

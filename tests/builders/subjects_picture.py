@@ -3,8 +3,6 @@
 python -m tests.builders.subjects_picture > docs/pictures/subjects.svg
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """A checklist whose boxes are drawn in each of the ways that forms draw them."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable
 

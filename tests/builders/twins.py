@@ -1,7 +1,5 @@
 """A whole site on which agencies send the same file in several ways, and people look for it."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

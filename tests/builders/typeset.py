@@ -1,7 +1,5 @@
 """PDFs as a real typesetter draws them."""
 
-from __future__ import annotations
-
 import typst
 
 

@@ -1,7 +1,5 @@
 """E-mail, pictures, text and archives with needles."""
 
-from __future__ import annotations
-
 import base64
 import io
 import zipfile

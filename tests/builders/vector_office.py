@@ -1,7 +1,5 @@
 """Word, Excel and CSV files with needles in every part they can have."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from collections.abc import Mapping

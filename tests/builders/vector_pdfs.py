@@ -1,7 +1,5 @@
 """PDF files with needles in their pages and around them."""
 
-from __future__ import annotations
-
 import io
 import re
 import zlib

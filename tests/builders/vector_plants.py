@@ -1,7 +1,5 @@
 """The list of plants, and the files they stand in."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from datetime import date

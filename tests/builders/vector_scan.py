@@ -5,8 +5,6 @@ hexadecimal and UTF-16 strings, base64 and quoted-printable parts, archives insi
 of a PDF, the text that two extractors give.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import io

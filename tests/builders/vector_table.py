@@ -1,7 +1,5 @@
 """Prints docs/leak-vectors.md: ``python -m tests.builders.vector_table > docs/leak-vectors.md``."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass

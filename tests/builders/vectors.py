@@ -5,8 +5,6 @@ else, so whatever comes out of the engine can be searched for all of them at onc
 built by the modules beside this one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 

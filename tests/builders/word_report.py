@@ -4,8 +4,6 @@ It has a cover page with a logo, a contents field, numbered headings and paragra
 and a footer, footnotes, a comment, tables, and a genogram both as a picture and as drawn shapes.
 """
 
-from __future__ import annotations
-
 import io
 import random
 import zipfile

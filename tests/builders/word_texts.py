@@ -1,7 +1,5 @@
 """Paragraphs as Word saves them and as it copies them, with what they say. Model-written."""
 
-from __future__ import annotations
-
 import struct
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """What each service may do, cell by cell: written down here, not derived from what grants it."""
 
-from __future__ import annotations
-
 from shared.contracts import events
 from shared.contracts.events import SERVICES
 

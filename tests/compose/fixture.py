@@ -1,7 +1,5 @@
 """Containers for tests that are asked for by name: nothing here runs in the default test run."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from pathlib import Path

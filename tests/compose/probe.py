@@ -4,8 +4,6 @@ Runs where the service runs: it is handed to Python in the service's container, 
 of the tests. Each cell is ``verb thing``; what cannot be tried is an error, never a silent no.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import socket

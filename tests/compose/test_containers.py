@@ -3,8 +3,6 @@
 Needs Docker; asked for by name (`make journey-compose`).
 """
 
-from __future__ import annotations
-
 import json
 import os
 import secrets

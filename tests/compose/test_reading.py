@@ -1,7 +1,5 @@
 """What needs the image's own programs and fonts, from upload to the reader."""
 
-from __future__ import annotations
-
 import io
 import os
 from typing import Any

@@ -5,8 +5,6 @@ others stay as they were tried last (``--fresh`` forgets them first). Exit 1 whe
 or a control went unnoticed.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -20,8 +20,6 @@ changed while it runs:
     stop          present: start nothing again
 """
 
-from __future__ import annotations
-
 import ctypes
 import hashlib
 import json

@@ -4,8 +4,6 @@ One service with its own database, outbox, relay, workers and inbox, as every se
 was accepted is counted from the acknowledgement, what took effect from the table.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import Counter

@@ -12,8 +12,6 @@ was acknowledged to them.
 Records, packs by email and publications count in the same way: see ``checker_review``.
 """
 
-from __future__ import annotations
-
 import json
 import time
 import zipfile

@@ -3,8 +3,6 @@
 It reads tables, the mail server's messages and public addresses, with none of the writers' code.
 """
 
-from __future__ import annotations
-
 import email
 import email.policy
 import json

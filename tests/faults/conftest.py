@@ -1,7 +1,5 @@
 """The installations that are attacked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Reads a trace of system calls: was everything on the disk before it was acknowledged?"""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field

@@ -9,8 +9,6 @@ collects the rows and writes docs/faults.json and the totals in docs/measurement
     SEED    what chance is drawn from
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """Messages as an attacker or an accident would put them on the bus, made from genuine ones."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Installations whose processes are killed and come back by themselves, under a test's orders."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -4,8 +4,6 @@ The shortest way past every service: two notes, one of them for two readers, one
 What was acknowledged goes into the ledger the moment it was, so that a lap may be broken off anywhere.
 """
 
-from __future__ import annotations
-
 import itertools
 from dataclasses import dataclass, field
 

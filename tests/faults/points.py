@@ -7,8 +7,6 @@ points without being listed here; only what changes nothing is (``READS``). Besi
 the acknowledgement of a message and the steps that the vault and the keyring name themselves.
 """
 
-from __future__ import annotations
-
 import functools
 import importlib
 import inspect

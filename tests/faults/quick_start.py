@@ -4,8 +4,6 @@ Only work in memory is shared or left out. Whatever a start reads, writes or rec
 and ``test_kill_story`` starts the plain command.
 """
 
-from __future__ import annotations
-
 import functools
 import gc
 import importlib

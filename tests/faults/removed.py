@@ -3,8 +3,6 @@
 Each is what somebody might write who did not know why the protection is there.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """A lap that goes on from the pack: records, a published report and its takedown."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -5,8 +5,6 @@ error is made up: the system itself refuses. Where that is not allowed the test 
 fails where CI is set.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import os

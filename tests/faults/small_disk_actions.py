@@ -6,8 +6,6 @@ the action succeeds. So room ends at every step of it in turn. Each time the rec
 and after the action is tried again with room. Prints one JSON object.
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import sys

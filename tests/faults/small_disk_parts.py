@@ -4,8 +4,6 @@
 object: for each step the code it was refused with, and what was found wrong.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

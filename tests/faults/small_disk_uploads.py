@@ -5,8 +5,6 @@ folder on one small disk and its objects on another, and prints one JSON object.
 as an officer of an agency would send it, and sent again once there is room; then it must be taken.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """An object store that answers badly: a proxy in front of a real one, in a mood that a test sets."""
 
-from __future__ import annotations
-
 import http.client
 import threading
 import time

@@ -5,8 +5,6 @@ strace is attached once the process answers, so that the system calls of its sta
 let go, it leaves no trace.
 """
 
-from __future__ import annotations
-
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path

@@ -3,8 +3,6 @@
 Wide, every fault; otherwise the one that needs no restart. The brokers are the tests' own.
 """
 
-from __future__ import annotations
-
 import subprocess
 import time
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Clocks that jump, and names of machines that do not resolve for a while."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta

@@ -4,8 +4,6 @@ A small program accepts uploads, sends them and counts their effects; it dies in
 goes on. With its protections nothing is lost or doubled; without one of them, something is.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from pathlib import Path

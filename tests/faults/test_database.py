@@ -4,8 +4,6 @@ Wide, every fault; in the gate a failover, which is most of the others in one. T
 test's own.
 """
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import tempfile

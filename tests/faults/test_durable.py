@@ -1,7 +1,5 @@
 """What is acknowledged is on the disk: seen in the system calls, since no kill can tell."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

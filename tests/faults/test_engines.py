@@ -4,8 +4,6 @@ Where ``test_broker`` and ``test_database`` look at each strike closely with the
 service, here reviews are played past every service and the one checker accounts for all of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Messages that come twice, late, in another order, again, forged, or as no service would send them."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Iterator

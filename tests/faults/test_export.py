@@ -1,7 +1,5 @@
 """An export that is killed, or whose disk fills, is resumed to the same documents."""
 
-from __future__ import annotations
-
 import json
 import random
 import shutil

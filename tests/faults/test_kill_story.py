@@ -4,8 +4,6 @@ What was being read at ten deaths is put aside, for it may have been their cause
 it again, as the runbook says.
 """
 
-from __future__ import annotations
-
 import random
 import threading
 import time

@@ -4,8 +4,6 @@ Before and after each commit, publication, acknowledgement, sealed part, stored 
 delivery to the Panel, and whatever else an adapter does that is seen outside the process.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.kills import ROUNDS, laps_under_fire

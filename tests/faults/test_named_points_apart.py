@@ -1,7 +1,5 @@
 """kill -9 at every named point of the services apart, on PostgreSQL and RabbitMQ."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.kills import ROUNDS, laps_under_fire

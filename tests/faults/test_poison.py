@@ -1,7 +1,5 @@
 """One message among 200 kills whoever handles it: only it is given up, and a person can see it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A disk that is full or read-only: refused clearly, nothing corrupt, and well again with space."""
 
-from __future__ import annotations
-
 import os
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The named points leave a message alone before their own kills would have it parked."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import SimpleNamespace
 

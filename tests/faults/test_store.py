@@ -1,7 +1,5 @@
 """An object store that fails, lies about what it has, or is full, while reviews go on."""
 
-from __future__ import annotations
-
 import random
 import time
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 At each write, fsync, rename, send and receive of a process that is at work.
 """
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

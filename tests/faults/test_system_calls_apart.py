@@ -1,7 +1,5 @@
 """SIGKILL at the system calls of the services apart, on PostgreSQL and RabbitMQ."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@ One machine, and a mail server that keeps whatever it is sent. Points inside the
 are the same for every writer: ``test_named_points`` dies at those.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A wire between two programs on this machine that can be cut, or swallow what is sent."""
 
-from __future__ import annotations
-
 import contextlib
 import socket
 import threading

@@ -1,7 +1,5 @@
 """An installation under attack and everybody who uses it meanwhile."""
 
-from __future__ import annotations
-
 import os
 import signal
 from collections.abc import Iterable, Mapping

@@ -1,7 +1,5 @@
 """A program that dies without a word."""
 
-from __future__ import annotations
-
 import os
 
 

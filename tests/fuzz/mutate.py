@@ -3,8 +3,6 @@
 ``mutated(kind, seed_file, number)`` always answers the same bytes for the same arguments.
 """
 
-from __future__ import annotations
-
 import io
 import random
 import re

@@ -6,8 +6,6 @@ at a limit that has a reason. Whatever else happens is kept in the folder given 
 ``--json`` prints the ends by kind for a caller.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -1,7 +1,5 @@
 """Whole files of every type a reader takes: what the mutations start from."""
 
-from __future__ import annotations
-
 import io
 import shutil
 from functools import cache

@@ -1,7 +1,5 @@
 """Whole Lockgates in processes of their own, for playing stories against."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path

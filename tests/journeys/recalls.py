@@ -1,7 +1,5 @@
 """An emergency recall, as a manager does it, timed to the first download that is refused."""
 
-from __future__ import annotations
-
 import time
 from datetime import UTC, datetime, timedelta
 

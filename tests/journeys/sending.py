@@ -1,7 +1,5 @@
 """Sending files to a running installation, and watching what its process uses meanwhile."""
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import Callable, Iterator

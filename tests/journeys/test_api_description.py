@@ -4,8 +4,6 @@ The routes are asked in process, where every kind of thing can be made; where th
 the site is asked of a running installation.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """The API guide is true: its blocks are run as written, against a running installation."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

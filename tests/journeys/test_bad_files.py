@@ -1,7 +1,5 @@
 """Bad files at the door: each is refused with a reason and help, and the case stays usable."""
 
-from __future__ import annotations
-
 import re
 import sqlite3
 from collections.abc import Iterator

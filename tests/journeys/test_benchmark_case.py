@@ -1,7 +1,5 @@
 """The people of the case benchmark mend a document that comes back, and leave none out."""
 
-from __future__ import annotations
-
 import pytest
 
 from benchmarks.case.measure import serve_folder

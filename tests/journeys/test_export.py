@@ -1,7 +1,5 @@
 """Exports of whole stories: checked with ordinary tools, complete, and in constant memory."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

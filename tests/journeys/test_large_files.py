@@ -3,8 +3,6 @@
 The upload is 2 GB unless ``LOCKGATE_TEST_LARGE_BYTES`` says otherwise.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import random

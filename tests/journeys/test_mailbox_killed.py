@@ -1,7 +1,5 @@
 """A whole Lockgate sends a real case's pack through a mail server, and is killed as it does."""
 
-from __future__ import annotations
-
 import asyncio
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """A murder trial: the family's sight and publication wait for the verdict, and the Panel is told."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """The mail server is down at ten to five on working day 15."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from datetime import UTC, datetime

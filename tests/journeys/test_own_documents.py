@@ -1,7 +1,5 @@
 """What the partnership writes goes through real redaction: the rapid review, and a letter."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

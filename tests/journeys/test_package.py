@@ -1,7 +1,5 @@
 """The package: what a wheel holds, and that an installed Lockgate needs no checkout."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Protected files from upload to proved editions, and the password nowhere afterwards."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.checks import scan

@@ -1,7 +1,5 @@
 """A Word report of 30 pages, with a cover, footnotes, a table and a genogram, is published."""
 
-from __future__ import annotations
-
 import secrets
 from datetime import UTC, datetime, timedelta
 

@@ -1,7 +1,5 @@
 """A restore brings back what was stored, and opens nothing that was closed after the backup."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

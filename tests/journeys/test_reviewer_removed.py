@@ -1,7 +1,5 @@
 """A reviewer is removed in the middle of a review, and another takes over."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from typing import Any

@@ -1,7 +1,5 @@
 """The whole story, over HTTP, with real files: on one machine and with services apart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Two fathers, one mother, and a sibling who is placed for adoption: each reads only their own."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories import cast

@@ -1,7 +1,5 @@
 """From a referral to a completed recommendation and a national review, embedded and apart."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.checks import check_promises

@@ -1,7 +1,5 @@
 """The worker process of ``lockgate run``: killed, stopped, and left behind by its parent."""
 
-from __future__ import annotations
-
 import os
 import signal
 import sqlite3

@@ -1,7 +1,5 @@
 """The hospital uploads the file of the child's twin, and the manager notices it on reading it."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Whether whoever watches over services apart sees what they do: one trace an upload, every figure."""
 
-from __future__ import annotations
-
 import os
 import re
 import threading

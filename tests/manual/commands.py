@@ -1,7 +1,5 @@
 """The sections of docs/commands.md: what ``--help`` says of each command."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Reads the docstrings of attributes from the source, because Python does not keep them."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 from itertools import pairwise

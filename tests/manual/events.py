@@ -1,7 +1,5 @@
 """The tables of docs/events.md: each event with its comment, its body and its queues."""
 
-from __future__ import annotations
-
 import ast
 import inspect
 from itertools import takewhile

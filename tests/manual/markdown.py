@@ -1,7 +1,5 @@
 """The pieces of Markdown that several pages use."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Generic, TypeVar

@@ -1,7 +1,5 @@
 """The rows of docs/metrics.md: each metric's name, type, labels and help text."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from tests.manual.markdown import Entries, list_as_code, write_table

@@ -1,7 +1,5 @@
 """The tables of docs/roles.md: the policy table, in words for a manager."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.intake.people.domain import CASE_ROLES

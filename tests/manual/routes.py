@@ -1,7 +1,5 @@
 """The tables of docs/routes.md: each operation of each service's OpenAPI description."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """The rows of docs/settings.md: each setting's variable, default and docstring."""
 
-from __future__ import annotations
-
 import os
 from functools import partial
 from unittest.mock import patch

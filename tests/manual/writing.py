@@ -1,7 +1,5 @@
 """Puts each page together from its template and from what its module reads in the code."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The real model, from its publisher's files to proposals."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Every SQL adapter is tried on both databases."""
 
-from __future__ import annotations
-
 import pytest
 
 

@@ -1,7 +1,5 @@
 """The object store, the same promises in a folder and on a real S3 server."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import resource

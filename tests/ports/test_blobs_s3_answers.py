@@ -1,7 +1,5 @@
 """An S3 store that answers badly: refusals, slowness, rubbish, and bodies cut short."""
 
-from __future__ import annotations
-
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 

@@ -1,7 +1,5 @@
 """An S3 store that says 200 and has not done it: nothing is acknowledged, nothing is given up."""
 
-from __future__ import annotations
-
 import threading
 
 import pytest

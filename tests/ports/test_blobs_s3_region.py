@@ -1,7 +1,5 @@
 """Where requests to a bucket would go, and for which region they are signed; nothing is sent."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from urllib.parse import parse_qs, urlsplit
 

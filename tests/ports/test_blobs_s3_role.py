@@ -1,7 +1,5 @@
 """Reaching buckets with the temporary credentials of a role, which a stand-in on loopback gives."""
 
-from __future__ import annotations
-
 import json
 import socket
 import traceback

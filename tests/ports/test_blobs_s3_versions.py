@@ -1,7 +1,5 @@
 """Versioning, object lock and lifecycle rules on Ceph: what goes, what stays, what doctor says."""
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

@@ -1,7 +1,5 @@
 """The bus, the same promises on SQL over SQLite, on SQL over PostgreSQL, and on RabbitMQ."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator
 from contextlib import ExitStack

@@ -1,7 +1,5 @@
 """RabbitMQ at its worst: killed, frozen, out of disk, tampered with by its operator."""
 
-from __future__ import annotations
-
 import json
 import threading
 import time

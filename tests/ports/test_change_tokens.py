@@ -1,7 +1,5 @@
 """Every write of a tracked row renews its change token, on SQLite and on PostgreSQL."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import pytest

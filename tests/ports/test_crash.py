@@ -1,7 +1,5 @@
 """SIGKILL at random moments between accepting, relaying, consuming and committing."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,7 +1,5 @@
 """Engines by URL and what their complaints become."""
 
-from __future__ import annotations
-
 import sqlite3
 import stat
 import threading

@@ -1,7 +1,5 @@
 """PostgreSQL as others run it for you: without a superuser, and behind a connection pooler."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

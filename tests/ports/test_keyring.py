@@ -1,7 +1,5 @@
 """The keyring, the same promises in folders and in buckets, alone and with mirrors."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import threading

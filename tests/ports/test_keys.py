@@ -4,8 +4,6 @@ A real Vault or OpenBao is tried too where LOCKGATE_TEST_TRANSIT_URL and LOCKGAT
 name one with a fresh key; a module is SoftHSM.
 """
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import shutil

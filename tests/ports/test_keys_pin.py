@@ -4,8 +4,6 @@ Each attempt is a process of its own, because a process logs in once for all its
 shows by a flag of the token whether a login has failed since the last that succeeded.
 """
 
-from __future__ import annotations
-
 import importlib.util
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The key server's token: renewed without anybody's help, shown by the doctor, named if refused."""
 
-from __future__ import annotations
-
 import gc
 import threading
 import time

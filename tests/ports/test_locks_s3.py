@@ -1,7 +1,5 @@
 """Whether a store keeps what it is told to keep is tried on the store, and never believed."""
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Iterator
 from datetime import UTC, datetime

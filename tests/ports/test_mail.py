@@ -1,7 +1,5 @@
 """Mail, the same promises in a folder and over SMTP."""
 
-from __future__ import annotations
-
 import email
 import smtplib
 import socket

@@ -1,7 +1,5 @@
 """SMTP against a real server: signing in, what each refusal means, and how long to wait."""
 
-from __future__ import annotations
-
 import ssl
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Migrations of every service, from empty, on both databases."""
 
-from __future__ import annotations
-
 import threading
 from dataclasses import dataclass
 

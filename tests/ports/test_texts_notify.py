@@ -1,7 +1,5 @@
 """Codes by text: Notify's own client against a simulator on loopback."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Which of a service's processes runs a timer, on PostgreSQL."""
 
-from __future__ import annotations
-
 import pytest
 from sqlalchemy import MetaData, text
 

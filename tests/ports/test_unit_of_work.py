@@ -1,7 +1,5 @@
 """The unit of work, the same promises on SQLite and on PostgreSQL."""
 
-from __future__ import annotations
-
 import threading
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta, timezone

@@ -5,8 +5,6 @@ the rights that ``lockgate prepare`` gives, and nothing else mends it. A minute 
 followed with the other runbooks (`make runbooks`).
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

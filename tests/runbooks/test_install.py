@@ -4,8 +4,6 @@ Root's commands are tried in `tests/unit/deploy/test_guides.py`. Here the unit's
 systemd or a proxy, beside a mail server and a simulated clamd on loopback.
 """
 
-from __future__ import annotations
-
 import re
 import signal
 import subprocess

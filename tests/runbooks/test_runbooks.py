@@ -8,8 +8,6 @@ must hold afterwards is asked for.
 LOCKGATE_TEST_RUNBOOKS=all follows every page (`make runbooks`); otherwise only a few.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import sqlite3

@@ -10,8 +10,6 @@ LOCKGATE_TEST_DEBIAN names a folder that keeps the machine's image.
 One test signature stands in for ClamAV's. AppArmor and the units' memory limits are not enforced.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

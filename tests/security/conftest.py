@@ -1,7 +1,5 @@
 """Each service's application, built for the security suites."""
 
-from __future__ import annotations
-
 import logging
 
 import pytest

@@ -6,8 +6,6 @@ table, the action that the route declares, and what the thing really belongs to 
 told by the test's builder and not by the route).
 """
 
-from __future__ import annotations
-
 import functools
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Rooms for testing the promises: real parts put together, with ways to reach behind them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path

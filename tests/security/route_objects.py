@@ -6,8 +6,6 @@ OWNER and one that belongs elsewhere, and name them after the route's arguments.
 makes visitors known to every service but the front desk.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Mapping
 from dataclasses import MISSING, dataclass, fields, replace

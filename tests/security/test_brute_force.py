@@ -1,7 +1,5 @@
 """Guessing passwords and codes: what ten thousand guesses from five hundred addresses get."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

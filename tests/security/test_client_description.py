@@ -1,7 +1,5 @@
 """The one OpenAPI document for an agency, a reviewer and the Panel's receiver."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

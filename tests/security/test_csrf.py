@@ -1,7 +1,5 @@
 """Forged changes: no state-changing route takes one, by whatever door it comes."""
 
-from __future__ import annotations
-
 import pytest
 
 from shared.domain.access.policy import Action

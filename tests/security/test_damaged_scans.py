@@ -4,8 +4,6 @@ The test draws the registered values and all other ink as separate pictures, so 
 is without reading anything.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import random

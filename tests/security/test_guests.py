@@ -1,7 +1,5 @@
 """A guest's token at every route of every service: what it reaches is named here, one by one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

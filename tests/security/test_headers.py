@@ -1,7 +1,5 @@
 """Headers and cookies on every answer, and pages without anything inline."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

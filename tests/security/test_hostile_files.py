@@ -1,7 +1,5 @@
 """Files made to exhaust or trick a reader: each ends soon, in bounds, in a code or a reading."""
 
-from __future__ import annotations
-
 import base64
 import io
 import struct

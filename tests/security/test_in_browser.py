@@ -1,7 +1,5 @@
 """What only a real browser can show: cookies, redirects and the content policy at work."""
 
-from __future__ import annotations
-
 import flask
 import pytest
 

@@ -4,8 +4,6 @@ Everything is real: SQLite, folders for objects and for two copies of the keyrin
 file under a passphrase. The child kills itself at the step, so nothing of Python is unwound.
 """
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from pathlib import Path

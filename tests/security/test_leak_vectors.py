@@ -5,8 +5,6 @@ scan of this file's own: raw bytes, everything packed at any depth, hexadecimal,
 of two extractors, and what recognition reads from drawn pages.
 """
 
-from __future__ import annotations
-
 import fcntl
 import json
 import pickle

@@ -3,8 +3,6 @@
 Two judges: the independent verifier, and a raw scan written here that shares nothing with it.
 """
 
-from __future__ import annotations
-
 import base64
 import io
 import json

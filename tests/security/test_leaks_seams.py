@@ -1,7 +1,5 @@
 """A value that a page break, a column or a remark interrupts is taken out, and is verified."""
 
-from __future__ import annotations
-
 import io
 import json
 

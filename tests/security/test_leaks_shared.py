@@ -1,7 +1,5 @@
 """Broken page editions and lying evidence: what was read on the source never covers for a leak."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -4,8 +4,6 @@ What succeeds is compared with what is written down: a right too many shows as s
 few. The same is tried in running containers (tests/compose).
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import partial

@@ -1,7 +1,5 @@
 """The process is killed while many write to the log at once, and while it is being published."""
 
-from __future__ import annotations
-
 import random
 import subprocess
 import sys

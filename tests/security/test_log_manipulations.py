@@ -6,8 +6,6 @@ says so they hold the log's own signing key. The verifier has the log's public k
 checkpoint (in two classes a cosigned one) that an agency kept.
 """
 
-from __future__ import annotations
-
 import json
 import random
 from collections.abc import Callable, Iterator

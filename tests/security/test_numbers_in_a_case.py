@@ -1,7 +1,5 @@
 """A number that one document shows to be an identifier is hidden in every copy of the case."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.security.sequences.notes import case, exchange

@@ -1,7 +1,5 @@
 """The description of each service's API: valid OpenAPI 3.1, complete, and the same as the routes."""
 
-from __future__ import annotations
-
 import re
 
 from openapi_spec_validator import validate

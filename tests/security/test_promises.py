@@ -4,8 +4,6 @@ Every check here answers with what it found; a test asserts that it finds nothin
 asserts that it finds the breach after one protection was removed.
 """
 
-from __future__ import annotations
-
 import io
 import shutil
 import sqlite3

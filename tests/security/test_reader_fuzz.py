@@ -3,8 +3,6 @@
 A few hundred here, the same every time; ``python -m tests.fuzz.run`` makes any number.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

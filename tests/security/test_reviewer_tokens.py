@@ -3,8 +3,6 @@
 The four real services share one case. Each test gets a reviewer of its own on it.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import zipfile

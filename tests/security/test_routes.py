@@ -4,8 +4,6 @@ A new route is tested at once; one without a declared action, or about things th
 makes, fails.
 """
 
-from __future__ import annotations
-
 import importlib.util
 
 import flask

@@ -1,7 +1,5 @@
 """The sandbox holds against a program that has turned hostile, and ends in every case."""
 
-from __future__ import annotations
-
 import errno
 import os
 import platform

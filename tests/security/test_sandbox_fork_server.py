@@ -1,7 +1,5 @@
 """The process that readers are copies of: it can be lost, replaced and asked by many at once."""
 
-from __future__ import annotations
-
 import os
 import select
 import signal

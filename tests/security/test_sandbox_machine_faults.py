@@ -1,7 +1,5 @@
 """A failure on Lockgate's side of the sandbox is tried again, and never held against the file."""
 
-from __future__ import annotations
-
 import errno
 import itertools
 import socket

@@ -1,7 +1,5 @@
 """The scratch folder: the only place that can be written, bounded, and gone after every end."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import time

@@ -3,8 +3,6 @@
 All of it is refused with one error, and no byte is given out of what is not authentic.
 """
 
-from __future__ import annotations
-
 import itertools
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The vault's process is killed at random moments: what it acknowledged is there, whole, once."""
 
-from __future__ import annotations
-
 import random
 import subprocess
 import sys

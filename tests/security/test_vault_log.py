@@ -1,7 +1,5 @@
 """Whoever owns the database cannot change the log unnoticed: one test for each manipulation."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable, Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Nothing that was changed, moved or swapped is ever opened, and every refusal is on record."""
 
-from __future__ import annotations
-
 import itertools
 import sqlite3
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """An officer takes a whole column out of a table with one change."""
 
-from __future__ import annotations
-
 import io
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """A wrong child's file is closed wherever its bytes are in the case, and nowhere else."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

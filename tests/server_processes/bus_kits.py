@@ -1,7 +1,5 @@
 """The same bus three ways, for one suite; also a program that consumes until it is killed."""
 
-from __future__ import annotations
-
 import json
 import os
 import secrets

@@ -1,7 +1,5 @@
 """A private Ceph with its S3 gateway, held in memory: versioning, object lock, bucket policies."""
 
-from __future__ import annotations
-
 import secrets
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """A private clamd that knows two signatures, both made up here."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from services.commands.demo.free_port import free_port

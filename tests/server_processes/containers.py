@@ -5,8 +5,6 @@ container is used even where the server is installed, so that another version ca
 `make test-containers` asks for both containers, by LOCKGATE_TEST_CONTAINERS.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 import shutil

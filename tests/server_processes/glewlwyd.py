@@ -1,7 +1,5 @@
 """A private Glewlwyd, an OpenID Connect provider, as Debian packages it, with its own login page."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import shutil

@@ -1,7 +1,5 @@
 """The reverse proxy with the configuration that is shipped."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

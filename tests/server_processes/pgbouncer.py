@@ -1,7 +1,5 @@
 """A private PgBouncer in session mode, in front of one database."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from sqlalchemy import make_url

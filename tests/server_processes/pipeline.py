@@ -3,8 +3,6 @@
 Started again on the same databases it goes on where the last one died.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Private PostgreSQL servers in a temporary folder: one alone, or one with a standby."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import secrets

@@ -1,7 +1,5 @@
 """Starting, awaiting and ending one server process; only what was started here is ever ended."""
 
-from __future__ import annotations
-
 import shutil
 import socket
 import subprocess

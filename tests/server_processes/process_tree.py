@@ -1,7 +1,5 @@
 """Which processes live, and who started them."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from pathlib import Path
 

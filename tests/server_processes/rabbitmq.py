@@ -4,8 +4,6 @@ They are Debian's, or those in the folder ``LOCKGATE_TEST_RABBITMQ_PROGRAMS``, w
 first on the path.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import secrets

@@ -1,7 +1,5 @@
 """A private SeaweedFS: the object store that `make up` starts, here as one program on loopback."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import shutil

@@ -1,7 +1,5 @@
 """A private OpenStack Swift with its S3 API: four small servers that check signatures for real."""
 
-from __future__ import annotations
-
 import getpass
 import secrets
 import shutil

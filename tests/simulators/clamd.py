@@ -8,8 +8,6 @@ bytes of the stream, once it has said ``answer`` if there is one; ``silent`` tak
 says nothing. ``signatures_built`` is the date that VERSION gives, or None for no daily signatures.
 """
 
-from __future__ import annotations
-
 import socket
 import struct
 import threading

@@ -8,8 +8,6 @@
 ``answers`` are the status codes of the next answers, 200 when there are none left.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import threading

@@ -3,8 +3,6 @@
 Lockgate loads it as ``LOCKGATE_DETECTORS=tests.simulators.held_recogniser:HeldRecogniser``.
 """
 
-from __future__ import annotations
-
 import os
 import time
 from pathlib import Path

@@ -1,7 +1,5 @@
 """An OpenID Connect provider on loopback that gives the answers which a real one will not."""
 
-from __future__ import annotations
-
 import json
 import secrets
 import threading

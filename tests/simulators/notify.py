@@ -8,8 +8,6 @@ The bearer token is checked here without the client's library: HS256, the servic
 ``iat`` within 30 seconds. Errors have the documented status, type and shape.
 """
 
-from __future__ import annotations
-
 import base64
 import hmac
 import json

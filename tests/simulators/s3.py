@@ -1,7 +1,5 @@
 """An S3 server (moto) on loopback that gives chosen requests an answer of the test's own."""
 
-from __future__ import annotations
-
 import secrets
 import threading
 from collections.abc import Callable, Iterator

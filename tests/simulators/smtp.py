@@ -1,7 +1,5 @@
 """A real SMTP server (aiosmtpd) on loopback that signs people in and answers as it is told."""
 
-from __future__ import annotations
-
 import asyncio
 import ssl
 from collections.abc import Iterator

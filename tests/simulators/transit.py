@@ -9,8 +9,6 @@ really are AES-256-GCM under the version of the key that the ciphertext names. A
 ``lookup-self``, ``renew-self`` and expiry are answered as Vault 1.21 answers them.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

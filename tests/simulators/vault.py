@@ -10,8 +10,6 @@ Merkle tree with signed checkpoints. ``broken`` makes every call fail as a store
 answer; ``fail_at`` lets the n-th next call fail once, before or after its effect.
 """
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Iterable, Sequence

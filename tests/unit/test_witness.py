@@ -1,7 +1,5 @@
 """The reference witness: cosigns only what goes on, and remembers before it answers."""
 
-from __future__ import annotations
-
 import base64
 from datetime import UTC, datetime
 from pathlib import Path

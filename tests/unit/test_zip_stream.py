@@ -1,7 +1,5 @@
 """The streamed ZIP: readable, the same every time, one piece in memory, lazy."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

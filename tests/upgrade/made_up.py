@@ -1,7 +1,5 @@
 """Made-up things of every kind that is kept or sent, from their types alone."""
 
-from __future__ import annotations
-
 import dataclasses
 import hashlib
 import typing

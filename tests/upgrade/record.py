@@ -10,8 +10,6 @@ Run once a release, on its last commit; never run again for one that is out. Wha
     rows-SERVICE.jsonl  two rows in every table, after ``steps.json``'s step of the schema
 """
 
-from __future__ import annotations
-
 import json
 import sys
 import tempfile

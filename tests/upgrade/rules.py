@@ -1,7 +1,5 @@
 """What a release accepts, written down as plain data, and a reader of it that shares no code."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from datetime import datetime

@@ -4,8 +4,6 @@ The release is taken from the repository's history and plays its own demo, so th
 here.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

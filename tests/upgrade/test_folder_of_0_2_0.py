@@ -4,8 +4,6 @@ The release is taken from the repository's history. All checks are in one test, 
 is built once however the tests are shared out.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

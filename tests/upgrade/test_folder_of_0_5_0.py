@@ -4,8 +4,6 @@ The release is taken from the repository's history, and has the name model. All 
 test, so that the folder is built once however the tests are shared out.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path

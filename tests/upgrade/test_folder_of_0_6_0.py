@@ -4,8 +4,6 @@ The folder is kept as that release left it, with text recognition and the name m
 checks are in one test, so that it is upgraded once however the tests are shared out.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Guests whom release 0.2.0 stored move to their case's key, and advocates follow the relative."""
 
-from __future__ import annotations
-
 import sqlite3
 import subprocess
 from contextlib import closing

@@ -4,8 +4,6 @@ The release is taken from the repository's history, and writes a case full of na
 that it read otherwise. All checks are in one test, so that the case is written once.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -3,8 +3,6 @@
 ``released/VERSION`` is what a release wrote down of itself (``tests.upgrade.record``).
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from pathlib import Path

@@ -3,8 +3,6 @@
 Speaks SMTP on 2525 and shows what came on 8025, newest first. Each message is kept as one file.
 """
 
-from __future__ import annotations
-
 import email
 import email.policy
 import itertools

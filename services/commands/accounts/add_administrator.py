@@ -1,7 +1,5 @@
 """Links made at the machine: for the first administrator, and where no page can let somebody in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

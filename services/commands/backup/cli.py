@@ -1,7 +1,5 @@
 """``lockgate backup`` and ``lockgate restore``. Commands import what they need when they run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING
 

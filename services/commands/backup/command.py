@@ -1,7 +1,5 @@
 """What ``lockgate backup`` and ``lockgate restore`` do, from settings."""
 
-from __future__ import annotations
-
 import errno
 import fcntl
 import time

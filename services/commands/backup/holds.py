@@ -1,7 +1,5 @@
 """Closes what a restored installation would otherwise give to people outside the partnership."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import datetime

@@ -6,8 +6,6 @@ read, so that a backup, the recovery key and a copy of the keyring bring an inst
 which nothing else is left. Layout: docs/formats/backup.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Protocol

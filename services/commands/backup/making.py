@@ -5,8 +5,6 @@ there before their rows were, never change, and one that is replaced stays for h
 discarded meanwhile is gone, so the reading is repeated; what is missing twice was lost before.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterator, Mapping

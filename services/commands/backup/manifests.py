@@ -3,8 +3,6 @@
 Pure: bytes in, bytes out. Layout: docs/formats/backup.md.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

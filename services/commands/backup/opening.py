@@ -4,8 +4,6 @@ A backup's date is sealed with the rest of it. So one that does not open may be 
 nobody is handed an older one without being told.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from services.commands.backup.manifests import Manifest

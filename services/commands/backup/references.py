@@ -1,7 +1,5 @@
 """Moves every counter past every reference that may have been issued since a backup."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import date, datetime, timedelta

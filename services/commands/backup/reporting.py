@@ -1,7 +1,5 @@
 """What the commands say about backups that did not open, and about a restore."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 

@@ -5,8 +5,6 @@ not start, and restoring again begins anew: objects that are there are kept, eac
 are replaced in one transaction. Everything is authenticated before it counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from pathlib import Path

@@ -4,8 +4,6 @@ Values are those of the columns, not of the records, so that rows of an older sc
 back by newer code: it makes the tables of that time, fills them, and takes the later steps then.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Iterable, Iterator

@@ -6,8 +6,6 @@ quarter of a second everything is let go and begun again, so that nobody else is
 On PostgreSQL the first reading exports its snapshot and the others take it over.
 """
 
-from __future__ import annotations
-
 import re
 import sqlite3
 from collections.abc import Iterator, Mapping, Sequence

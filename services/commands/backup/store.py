@@ -5,8 +5,6 @@ manifest is written after everything it refers to, and appears whole or not at a
 killed on the way leaves parts that nothing refers to, and every earlier backup as it was.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass

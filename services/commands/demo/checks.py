@@ -1,7 +1,5 @@
 """The promises of Lockgate, checked on what the story left behind."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

@@ -5,8 +5,6 @@ temporary folder. Ends with a table, a folder of what each recipient received, o
 it all, and exit status 1 when any promise was broken.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

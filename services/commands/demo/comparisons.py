@@ -1,7 +1,5 @@
 """Sets each file that was sent beside what each recipient got of it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from dataclasses import dataclass

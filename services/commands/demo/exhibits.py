@@ -3,8 +3,6 @@
 Files are opened only in the sandbox. This process gets raw pixels and checked text from it.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The package's optional extra ``demo``: libraries that only the demo and the example cases use."""
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 
 from shared.domain.errors import Invalid

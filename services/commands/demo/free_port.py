@@ -1,7 +1,5 @@
 """Loopback ports for servers that are about to be started."""
 
-from __future__ import annotations
-
 import os
 import socket
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The story's pack as it arrived: with the reference receiver, or in the mail folder."""
 
-from __future__ import annotations
-
 import email
 import email.policy
 import io

@@ -1,7 +1,5 @@
 """Writes the one page that shows a run of the demo. It needs no server, network or script."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Sequence
 from datetime import UTC, datetime

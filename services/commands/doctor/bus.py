@@ -1,7 +1,5 @@
 """The bus: that it answers, what waits there, and that a service may do its own work only."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check

@@ -1,7 +1,5 @@
 """One thing looked at: how it is, what was found, and what a person should do about it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

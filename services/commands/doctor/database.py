@@ -1,7 +1,5 @@
 """The databases: that they answer, are of this version, and keep services out of each other's."""
 
-from __future__ import annotations
-
 from sqlalchemy import Connection, Engine, text
 from sqlalchemy.exc import DBAPIError
 

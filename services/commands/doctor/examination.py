@@ -1,7 +1,5 @@
 """Which checks are made, in the order an operator would mend what they find."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import partial
 from pathlib import Path

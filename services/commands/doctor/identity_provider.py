@@ -5,8 +5,6 @@ look at the secret. So the secret counts as accepted only if the same request wi
 is refused for that reason.
 """
 
-from __future__ import annotations
-
 import secrets
 from http import HTTPStatus
 

@@ -1,7 +1,5 @@
 """The key server's token: how long it lasts, and whether renewing it goes on for ever."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.commands.doctor.check import ATTENTION, OK, Check

@@ -1,7 +1,5 @@
 """The machine itself: Python, the sandbox, text recognition, room, the calendar's end."""
 
-from __future__ import annotations
-
 import ctypes
 import io
 import shutil

@@ -1,7 +1,5 @@
 """Whether the name model is there, and finds a name on this machine."""
 
-from __future__ import annotations
-
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.hosting.name_model import open_name_model
 from services.redaction.detectors.ner.scores import BELIEVED

@@ -1,7 +1,5 @@
 """GOV.UK Notify: whether it accepts the key and has a usable template. No text is sent."""
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 from typing import Any

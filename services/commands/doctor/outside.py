@@ -1,7 +1,5 @@
 """What stands outside: mail, the antivirus engine, the Panel, and the other services."""
 
-from __future__ import annotations
-
 import base64
 import secrets
 import tempfile

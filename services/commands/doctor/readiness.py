@@ -1,7 +1,5 @@
 """The group "ready for real records": what a trial can do without and a partnership cannot."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

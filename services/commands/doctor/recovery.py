@@ -1,7 +1,5 @@
 """Whether records would survive a lost machine: keyring mirrors, the recovery key and backups."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Whether a case has waited too long to be searched for its new register."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.commands.doctor.check import ATTENTION, OK, Check

@@ -1,7 +1,5 @@
 """What a site's machine must have besides Lockgate: units, signatures, and no forgotten pilot."""
 
-from __future__ import annotations
-
 import subprocess
 from collections.abc import Iterator, Sequence
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """What storage stands on: objects, their lock and lifecycle, keyring, root key, witnesses."""
 
-from __future__ import annotations
-
 from services.commands.doctor.check import ATTENTION, BROKEN, OK, Check
 from services.storage.maintenance.scrubbing import OBJECTS
 from services.storage.transparency.publishing import STANDINGS

@@ -1,7 +1,5 @@
 """The clock, against those of the servers that tell theirs, and the ends of certificates."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 from collections.abc import Iterator

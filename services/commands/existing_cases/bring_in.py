@@ -1,7 +1,5 @@
 """``lockgate bring-in``: an existing case and its folder, through the API and as its manager."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

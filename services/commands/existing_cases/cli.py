@@ -1,7 +1,5 @@
 """The options of ``lockgate bring-in``. Commands import what they need when they run."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 

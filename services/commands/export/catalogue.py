@@ -3,8 +3,6 @@
 An object of a kind that is not named here goes to ``other``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

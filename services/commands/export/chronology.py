@@ -4,8 +4,6 @@ That is with names, and with what was withheld. Once the source documents are de
 the words of the redacted copies of one audience.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """What ``lockgate export`` does, from settings: check the agreement and the folder, then write."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 from collections.abc import Callable, Iterator

@@ -5,8 +5,6 @@ documents that it still wants, so nothing withdrawn or destroyed in between stay
 name only when it is whole and synchronised.
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

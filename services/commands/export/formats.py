@@ -1,7 +1,5 @@
 """Rows as JSON and CSV, index pages as HTML, and file names that are safe on any system."""
 
-from __future__ import annotations
-
 import codecs
 import json
 import re

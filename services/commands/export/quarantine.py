@@ -1,7 +1,5 @@
 """Which stored files Lockgate could not read, and how an export warns of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from textwrap import fill
 from typing import Any

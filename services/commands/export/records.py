@@ -1,7 +1,5 @@
 """A case's tables, register and chronology as files, and what its index page shows of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

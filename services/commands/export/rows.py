@@ -1,7 +1,5 @@
 """Reads the rows of one case from every service's tables, and opens what is sealed in them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ The exceptions fail closed: a column of bytes is left out until it is declared, 
 whose name suggests a credential.
 """
 
-from __future__ import annotations
-
 import re
 
 _CREDENTIALS = """

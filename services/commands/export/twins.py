@@ -1,7 +1,5 @@
 """Which stored objects an export leaves out because they have a wrong child's file in them."""
 
-from __future__ import annotations
-
 from services.commands.export.rows import CaseRows
 from services.intake.domain.documents.accepted import Document, WithdrawReason
 from services.intake.handlers.documents.twins import describe_closing

@@ -1,7 +1,5 @@
 """Writes an agreed export case by case. Only one case's list of files is in memory at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any

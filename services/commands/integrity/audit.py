@@ -1,7 +1,5 @@
 """``lockgate fsck`` and ``lockgate log``: from settings to the account and the log's verifier."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Sequence
 from dataclasses import dataclass

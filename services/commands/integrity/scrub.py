@@ -1,7 +1,5 @@
 """``lockgate scrub``: read every stored object now, and say what is lost, altered or unclaimed."""
 
-from __future__ import annotations
-
 import click
 
 from services.commands.integrity.audit import own_log_key

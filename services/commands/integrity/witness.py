@@ -6,8 +6,6 @@ kill at any moment never lets it cosign two logs that contradict each other. It 
 of Lockgate, and anybody may run one.
 """
 
-from __future__ import annotations
-
 import base64
 import fcntl
 import json

@@ -1,7 +1,5 @@
 """Gets a model's published files from a hub or a folder, checks them, and installs the model."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

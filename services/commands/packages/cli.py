@@ -1,7 +1,5 @@
 """``lockgate open`` and ``lockgate recipient-key``: for whoever receives packages."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable
 from pathlib import Path

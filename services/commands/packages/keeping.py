@@ -1,7 +1,5 @@
 """Key files of a recipient: made once, never over another; and the sender's public key."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from pathlib import Path

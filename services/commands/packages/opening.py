@@ -5,8 +5,6 @@ a hidden folder beside the target, and only when the last one held does that fol
 target's name. Whoever is interrupted leaves the hidden folder, and the next opening removes it.
 """
 
-from __future__ import annotations
-
 import errno
 import fcntl
 import io

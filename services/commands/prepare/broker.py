@@ -3,8 +3,6 @@
 Imported when the broker starts. No password is in it, only salted hashes.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from base64 import b64encode

@@ -4,8 +4,6 @@ The authority's key and every server's key are made once. A server's certificate
 it nears its end or when the server's names change.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 The SQL may be run again at any time. It holds no password, only what the server checks one with.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from base64 import b64encode

@@ -16,8 +16,6 @@ Nothing that is there is replaced. An identity that no longer fits the others is
 ``identity-mismatch``: a lost key cannot be made again, only restored.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import secrets

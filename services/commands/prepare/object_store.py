@@ -4,8 +4,6 @@ Written in two forms: as SeaweedFS reads it, and as lines of access key, secret 
 the script that starts another server.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 

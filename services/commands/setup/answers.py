@@ -1,7 +1,5 @@
 """The questions of ``lockgate setup``, and the settings that their answers make."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import fields

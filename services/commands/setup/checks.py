@@ -1,7 +1,5 @@
 """Whether a site could run with some answers. Nothing is written or stopped here."""
 
-from __future__ import annotations
-
 import ipaddress
 import os
 import ssl

@@ -4,8 +4,6 @@ Nothing is written or stopped until every check has passed. If a later step fail
 earlier files are put back, and a site that was running is started again.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import sys

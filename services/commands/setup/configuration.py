@@ -1,7 +1,5 @@
 """The files that a site's variables make, from the release's templates."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Makes a site's databases and root key, and invites its administrator; run as Lockgate's user."""
 
-from __future__ import annotations
-
 import os
 import sys
 

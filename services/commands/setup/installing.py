@@ -1,7 +1,5 @@
 """Makes a site's user, folders, keys and files. Any step can be repeated."""
 
-from __future__ import annotations
-
 import os
 import pwd
 import secrets

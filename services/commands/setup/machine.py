@@ -1,7 +1,5 @@
 """What root does to the machine of a site: its commands, its user and its units."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import pwd

@@ -1,7 +1,5 @@
 """Whether a site's keys would outlive its machine, and what setup says and asks about that."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """``lockgate setup --restore``: a site's data, from its backups, its mirror and its root key."""
 
-from __future__ import annotations
-
 import shutil
 import time
 from collections.abc import Mapping

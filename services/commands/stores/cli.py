@@ -3,8 +3,6 @@
 Commands import what they need when they run.
 """
 
-from __future__ import annotations
-
 import click
 
 

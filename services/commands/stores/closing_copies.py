@@ -1,7 +1,5 @@
 """``lockgate copies-to-close``: what the first start after an upgrade will close or list."""
 
-from __future__ import annotations
-
 import click
 
 from services.commands.key_operations import open_vault

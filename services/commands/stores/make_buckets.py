@@ -1,7 +1,5 @@
 """``lockgate make-buckets``: prepare the stores, and fill the keyring's copies from each other."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from services.storage.domain.key_sets import case_of

@@ -1,7 +1,5 @@
 """Checks a release's archive, and builds it beside the program that runs."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shutil

@@ -1,7 +1,5 @@
 """The options of ``lockgate upgrade``. Commands import what they need when they run."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import click

@@ -8,8 +8,6 @@ from the new. Before it, a reboot starts old code on old data. After it, a reboo
 which migrates what is left. So old code is never started on new data.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from pathlib import Path

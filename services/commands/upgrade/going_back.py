@@ -4,8 +4,6 @@ The mark of an unfinished restore is set first and removed last. No release star
 there, so an interruption at any step leaves a site that waits for the same command.
 """
 
-from __future__ import annotations
-
 import os
 from datetime import UTC, datetime
 from pathlib import Path

@@ -1,7 +1,5 @@
 """What an upgrade says, and how it outlasts a lost connection."""
 
-from __future__ import annotations
-
 import signal
 from contextlib import suppress
 

@@ -4,8 +4,6 @@ The units start the program in one place, usually ``/opt/lockgate``. A new site 
 From its first upgrade on it has a link, to one of the folders in ``/opt/lockgate-releases``.
 """
 
-from __future__ import annotations
-
 import ctypes
 import json
 import os

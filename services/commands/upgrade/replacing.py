@@ -1,7 +1,5 @@
 """The new release's half of an upgrade: stop, back up, switch, migrate and start."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Cases, clocks and decisions are in ``review``. Start with ``requests.py``.
 """
 
-from __future__ import annotations
-
 from flask_smorest import Blueprint
 
 from services.intake.api import guests, requests, uploads

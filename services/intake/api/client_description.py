@@ -5,8 +5,6 @@ says what the running routes say. Only the operations' ids and their users are d
 services' own descriptions get no ids: that would rename the functions of clients made from them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from copy import deepcopy
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Guests for programs: links for a relative or to one request, codes to read out, stopping."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import RAISE, Schema, fields

@@ -1,7 +1,5 @@
 """Requests to agencies, their answers, and the documents that came in."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What goes in and out of the intake API. Inputs refuse fields they do not know."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import RAISE, Schema, fields, validate

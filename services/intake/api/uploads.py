@@ -7,8 +7,6 @@ POST  /uploads/<upload>/complete                            200
 POST  /uploads/<upload>/unlock      {"passwords"}           200
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ Values are text, or lists of text, as JSON holds them: a day is ``2026-12-18``, 
 zone. Pages and the API both hand them to :func:`check_values`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime

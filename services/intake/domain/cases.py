@@ -4,8 +4,6 @@ The facts (awareness, notification, and so on) are ClockFact records; this holds
 change and where the case stands.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from dataclasses import dataclass

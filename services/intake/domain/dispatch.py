@@ -3,8 +3,6 @@
 A notice holds references, codes, dates and the reviewer's name, and nothing else that was typed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Nobody's words are written over unseen. Whoever saves names the text that they b
 a colleague has changed it since, their words are set aside and shown beside the colleague's.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """The wording from which a letter to a relative begins. It blames nobody and uses no jargon."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.intake.domain.deadlines.facts import FactKind, Timeline

@@ -1,7 +1,5 @@
 """A comment or question from somebody who reads a case's documents, and the answer to it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """What national reviews keep beside their case: the cases they link, and the pool of reviewers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 

@@ -1,7 +1,5 @@
 """The tasks of a case in the order a partnership works, and the one that is next."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Where the exchange with the Panel about a rapid review stands, from records that need no key."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime

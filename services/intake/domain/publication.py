@@ -1,7 +1,5 @@
 """What is kept of a review's publication. None of it is sealed: it holds ids, codes and days."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Every record of intake's cases, requests, uploads, documents, decisions and clocks."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
 from services.intake.domain.deadlines.clocks import ClockFact

@@ -1,7 +1,5 @@
 """The people of a case's identity register, as far as intake knows them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from dataclasses import dataclass

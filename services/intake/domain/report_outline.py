@@ -1,7 +1,5 @@
 """The outline of a review's report: headings, and what the reviewer answers under each."""
 
-from __future__ import annotations
-
 OUTLINE: tuple[tuple[str, str], ...] = (
     (
         "The child's experience",

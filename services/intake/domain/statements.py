@@ -1,7 +1,5 @@
 """What the privacy, accessibility and cookie pages say that differs between installations."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 

@@ -1,7 +1,5 @@
 """The check of typed text for one audience."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.contracts.marks import Mark

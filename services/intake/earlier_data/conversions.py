@@ -1,7 +1,5 @@
 """Lists intake's conversions. Each is safe to repeat, and does nothing once it is through."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.intake.earlier_data import decisions, documents, guests, requesters, stored_texts

@@ -1,7 +1,5 @@
 """Has the words of release 0.1.0's decisions checked as today's are."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.cases import Case, CaseState

@@ -1,7 +1,5 @@
 """Gives the documents of earlier releases their names, and closes their twins."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.cases import Case, CaseState

@@ -3,8 +3,6 @@
 A schema migration has no keys, so a timer does it, one guest to a transaction.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.people.guest import Guest

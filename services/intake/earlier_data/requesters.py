@@ -1,7 +1,5 @@
 """Tells the other services of the subject access requests that earlier releases recorded."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
 from services.intake.handlers.case_records import Recording

@@ -1,7 +1,5 @@
 """Typed text that releases before 0.3.0 stored is sealed and checked, once for each case."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Reckons single clocks of a case, and those that apply to it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 

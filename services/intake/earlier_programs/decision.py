@@ -1,7 +1,5 @@
 """Says which partners have yet to sign a decision."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from services.intake.domain.decision.decisions import CaseSeat, Seat, Signature, unsigned

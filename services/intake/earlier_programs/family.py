@@ -1,7 +1,5 @@
 """Hears that what was released to a relative has been recalled."""
 
-from __future__ import annotations
-
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers import projections
 from shared.contracts.envelope import Event

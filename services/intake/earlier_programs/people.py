@@ -1,7 +1,5 @@
 """The front desk as it was while its timers included the conversion of guests."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.earlier_data.conversions import make_guests_timer

@@ -1,7 +1,5 @@
 """Who answers a request: the agency's records officers, and guests with a link to it."""
 
-from __future__ import annotations
-
 from services.intake.domain.documents.accepted import Document
 from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.requests.asking import AgencyRequest

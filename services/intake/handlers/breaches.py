@@ -3,8 +3,6 @@
 A breach goes by the id of its first record, so a correction moves its clock and starts no other.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 

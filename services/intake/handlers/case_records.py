@@ -3,8 +3,6 @@
 The declarations stand in ``services.intake.review.kinds``.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ timer; only a difference is recorded and sent, so doing it twice changes nothing
 moves leaves the old one in a DueChange.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta

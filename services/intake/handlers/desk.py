@@ -1,7 +1,5 @@
 """The ports every handler of intake works with besides its unit of work; chosen by bootstrap."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, field
 from datetime import date

@@ -3,8 +3,6 @@
 They stay on the register, so that copies hide them. Nothing offers them or tells an agency of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date

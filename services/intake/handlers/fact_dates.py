@@ -1,7 +1,5 @@
 """Facts that people date by the day, and their correction when the record is changed."""
 
-from __future__ import annotations
-
 from datetime import date, datetime, timedelta
 
 from services.intake.domain.case_records import CaseRecord, Field, Values, WrongFields

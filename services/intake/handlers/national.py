@@ -1,7 +1,5 @@
 """What every step asks about national reviews: which case is one, its links, the pool."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """Who is on a case's identity register. Redaction keeps it and says when it changed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Lifts a hold that a restore placed, on the log and in every service."""
 
-from __future__ import annotations
-
 from services.intake.log_entries import log_made_again
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault

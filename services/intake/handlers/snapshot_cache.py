@@ -1,7 +1,5 @@
 """A cache whose entries are valid until the database or the day changes."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from datetime import date

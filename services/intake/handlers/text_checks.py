@@ -1,7 +1,5 @@
 """The gate for typed text: checked for its readers, and again when register or secrets change."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Keep the timings of a case as its clocks stand, so that the dashboard only has to count."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import date

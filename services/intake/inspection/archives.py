@@ -1,7 +1,5 @@
 """What is wrong with a ZIP file or an office package, seen without unpacking it whole."""
 
-from __future__ import annotations
-
 import re
 import zipfile
 import zlib

@@ -1,7 +1,5 @@
 """The trusted side of inspection: runs it in the sandbox and judges the answer."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """What is wrong with a PDF, a picture, or a text, seen from few places of the file."""
 
-from __future__ import annotations
-
 import re
 import struct
 from collections.abc import Iterator

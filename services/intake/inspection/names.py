@@ -1,7 +1,5 @@
 """What a file's name claims, against what its content is. Pure; names are untrusted."""
 
-from __future__ import annotations
-
 _BY_EXTENSION = {
     "pdf": "pdf",
     "docx": "docx",

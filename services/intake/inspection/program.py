@@ -4,8 +4,6 @@ Reads a few places of the file whatever its size and emits one object with the t
 finding codes, refusals and notes alike.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

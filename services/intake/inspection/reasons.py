@@ -4,8 +4,6 @@ Codes shared with the readers take their sentence from ``shared.domain.file_type
 are kept with the upload for the people who work on it and never stop it.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from types import MappingProxyType

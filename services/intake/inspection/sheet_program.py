@@ -1,7 +1,5 @@
 """The program that reads the cells of a CSV file or a workbook; runs inside the sandbox only."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The trusted side of reading a sheet: runs the parser in the sandbox and checks its answer."""
 
-from __future__ import annotations
-
 from shared.domain.errors import Invalid
 from shared.ports.sandbox import Limits, Sandbox
 from shared.ports.source import BytesSource

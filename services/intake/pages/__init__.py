@@ -4,8 +4,6 @@ The files here are help, the privacy and other statements, and the parts that se
 Start with ``ROOMS`` below, which lists the pages, and ``shown.py``.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint

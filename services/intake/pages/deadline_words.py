@@ -3,8 +3,6 @@
 Programs may match the API's titles and sentences, so those stay as they were released.
 """
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.clocks import ClockView, explain
 from shared.domain.calendar import in_words
 

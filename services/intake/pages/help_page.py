@@ -1,7 +1,5 @@
 """The help page that every page's footer leads to."""
 
-from __future__ import annotations
-
 from flask import Blueprint, render_template
 
 from services.intake.front import Front

@@ -6,8 +6,6 @@ python-multipart's push parser finds the parts, and the limits are set here. One
 memory, and anything unexpected refuses the whole form.
 """
 
-from __future__ import annotations
-
 import logging
 import math
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Answers the questions that other services' pages ask intake, in one process or over HTTP."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass
 from typing import cast

@@ -1,7 +1,5 @@
 """How values look on intake's pages."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from jinja2.runtime import Macro

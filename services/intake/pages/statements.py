@@ -1,7 +1,5 @@
 """The privacy notice, the accessibility statement and the list of cookies; they need no sign-in."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from flask import Blueprint, render_template

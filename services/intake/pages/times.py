@@ -1,7 +1,5 @@
 """Days and times as people type them: three boxes for the day, one for the London time."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import UTC, date, datetime, time

@@ -1,7 +1,5 @@
 """The front desk's own reading of access, straight from its records: nothing lags behind."""
 
-from __future__ import annotations
-
 from services.intake.people.handlers import access_sources, api_tokens
 from services.intake.people.hashing import DirectoryKey
 from services.intake.people.records import ApiToken, CaseMembership, Person

@@ -1,7 +1,5 @@
 """The front desk's API: exchanging an API token, people and agencies for set-up programs."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 from typing import Any
 

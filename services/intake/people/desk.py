@@ -1,7 +1,5 @@
 """The front desk put together: what intake's bootstrap adds to its application."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 import flask

@@ -1,7 +1,5 @@
 """The rules of the front desk, without storage: who may be what, and for how long."""
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections.abc import Collection, Iterable, Sequence

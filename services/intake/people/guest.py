@@ -3,8 +3,6 @@
 Each guest is a person made for that purpose alone, without a password, whom no address finds.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Secrets at rest: argon2id for what people choose, keyed digests for what we draw at random."""
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import secrets

@@ -1,7 +1,5 @@
 """The ports that the front desk's pages and API share."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 

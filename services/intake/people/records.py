@@ -1,7 +1,5 @@
 """What the front desk keeps. Names and addresses rest sealed; secrets rest only as digests."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """What the front desk keeps of a relative's choices: their advocate, and whether emails may go."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

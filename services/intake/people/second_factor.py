@@ -1,7 +1,5 @@
 """One-time codes (TOTP, RFC 6238) and recovery codes; each works once, whatever the clock says."""
 
-from __future__ import annotations
-
 import re
 import secrets
 from datetime import datetime

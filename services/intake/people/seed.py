@@ -1,7 +1,5 @@
 """People of a demonstration or a first run, with passwords and codes that are known beforehand."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 

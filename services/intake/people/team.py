@@ -1,7 +1,5 @@
 """The partnership's standing team. A place on it opens nothing: only roles on cases do."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 

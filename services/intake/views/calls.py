@@ -1,7 +1,5 @@
 """The guests who wait for a manager to ring them with a code."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

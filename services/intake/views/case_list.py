@@ -1,7 +1,5 @@
 """Cases as the signed-in person may list them: working titles, filters and search."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass

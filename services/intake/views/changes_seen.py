@@ -1,7 +1,5 @@
 """In a browser, a paper is published only by somebody who was shown its changes."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import WrongFields
 from services.intake.handlers.case_records import Kind, Recording, check_open
 from shared.web.access.guard import identity

@@ -1,7 +1,5 @@
 """Cases that seem to be about the same child, among those that the signed-in manager may read."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 from services.intake.domain.cases import Case, CaseState

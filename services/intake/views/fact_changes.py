@@ -3,8 +3,6 @@
 What Lockgate did or saw itself, such as sending the pack or publishing, cannot be changed.
 """
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.facts import (

@@ -1,7 +1,5 @@
 """What is held back on a case and is not shown beside a record, for the case's managers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.intake.domain.case_records import CaseRecord

@@ -1,7 +1,5 @@
 """Where a document of the partnership's own stands, in words for those who wrote it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.intake.domain.documents.accepted import WorkStage

@@ -1,7 +1,5 @@
 """An agency's list of requests, for its page and for the API."""
 
-from __future__ import annotations
-
 from services.intake.front import Front
 from services.intake.review.handlers.overview import board
 from shared.domain.access.policy import Action

@@ -3,8 +3,6 @@
 What is typed on a case rests sealed, so a page or API answer that shows any has asked the vault.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, cast
 

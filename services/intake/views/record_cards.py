@@ -1,7 +1,5 @@
 """A record as who asks sees it: its values, its files, its check and its answers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a restore closed and the signed-in person may decide on, in words."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.intake.domain.cases import Case, CaseState

@@ -1,7 +1,5 @@
 """The task list of a review, from the kinds' sections and links; and a person's list of reviews."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from services.intake.domain.cases import Case, CaseState

@@ -1,7 +1,5 @@
 """What a slip has left on a case that only its manager can put right."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """What waits for the signed-in person, in all their roles and across cases."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@ that what waited for a server leaves soon after it is back. The last attempt is 
 after the first.
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 STEPS = tuple(timedelta(seconds=seconds) for seconds in (5, 30, 120, 600, 1800, *[3600] * 79))

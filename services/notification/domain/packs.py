@@ -6,8 +6,6 @@ manifest of hashes. Names are neutral. Source for the three parts: Working Toget
 the pack is sent as soon as the last partner has signed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Mapping, Sequence

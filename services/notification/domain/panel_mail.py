@@ -1,7 +1,5 @@
 """The words of the e-mail to the Panel's mailbox: references and names of files, nothing else."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 REHEARSAL = "This is a practice site. Nothing is sent to the Panel.\n\n"

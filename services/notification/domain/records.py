@@ -1,7 +1,5 @@
 """What the notification service keeps: contacts, deliveries, packs, and facts from others."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime

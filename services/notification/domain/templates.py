@@ -1,7 +1,5 @@
 """Makes an email's subject and body from its template. The words are in ``emails``."""
 
-from __future__ import annotations
-
 from datetime import date
 from string import Template
 

@@ -1,7 +1,5 @@
 """Lists notification's conversions. Each is safe to repeat."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.notification.earlier_data.guest_contacts import on_guest_resealed

@@ -1,7 +1,5 @@
 """Moves a guest's contact details, as 0.2.0 stored them, from the directory's key to the case's."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

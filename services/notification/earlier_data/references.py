@@ -1,7 +1,5 @@
 """Seals the references of notifications that releases before 0.3.0 stored in clear."""
 
-from __future__ import annotations
-
 from services.notification.domain.records import Draft, Pack
 from services.notification.handlers.references import seal_reference
 from shared.ports.unit_of_work import UnitOfWorkFactory

@@ -4,8 +4,6 @@ The first goes at once. For work that comes later in the day, redaction is asked
 whether anything still waits.
 """
 
-from __future__ import annotations
-
 from datetime import time
 
 from services.notification.domain.records import DeferredWork, Delivery

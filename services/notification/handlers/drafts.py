@@ -1,7 +1,5 @@
 """The pack before the last signature: what it would be, for those who are about to sign."""
 
-from __future__ import annotations
-
 from services.notification.domain.records import Draft
 from services.notification.handlers.references import seal_reference
 from shared.contracts.envelope import Event

@@ -1,7 +1,5 @@
 """Hears whether a relative wants emails about a case. Until they have said, they get them."""
 
-from __future__ import annotations
-
 from services.notification.domain.records import Delivery, EmailChoice
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork

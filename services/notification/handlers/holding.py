@@ -4,8 +4,6 @@ Each may be heard of before the pack itself. So it is remembered, and the packs 
 looked at again whenever there is news of a pack, a text or a document.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.notification.domain.packs import text_id, unsealed

@@ -3,8 +3,6 @@
 The link alone opens nothing. Its secret rests sealed, and is the key of the code's digest.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from dataclasses import replace

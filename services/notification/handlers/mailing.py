@@ -1,7 +1,5 @@
 """The pack goes to the Panel's mailbox, or a person says that it went another way."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from dataclasses import dataclass, replace

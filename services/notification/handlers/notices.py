@@ -1,7 +1,5 @@
 """Notices to national bodies: intake seals the words; they go by email with proved editions."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The Panel pack leaves by itself: assembled when complete, sealed, delivered once, receipted."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime

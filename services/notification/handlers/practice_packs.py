@@ -4,8 +4,6 @@ A practice site counts such a pack as sent, so that a case can be played to its 
 tells the case that the Panel does not have it, and sends it only on the manager's word.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The notification's reference is typed, so packs and drafts keep it under the case's key."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import TypeVar
 

@@ -1,7 +1,5 @@
 """Applies a manager's decision to the mail and the Panel's links that a restore closed."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.notification.domain.records import Delivery, DeliveryKind, DeliveryState, PackLink

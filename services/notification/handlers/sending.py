@@ -6,8 +6,6 @@ second effect. What arrived is recorded before anything else is done, and put on
 log after that; until it stands there it is marked, and every run begins with what is marked.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace

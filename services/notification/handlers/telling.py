@@ -1,7 +1,5 @@
 """From events to e-mails: who is told what. One event tells one person one thing at most once."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace

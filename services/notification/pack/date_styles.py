@@ -1,7 +1,5 @@
 """Explains the dates of a pack, going by the labels that its rapid review and annexes have."""
 
-from __future__ import annotations
-
 import io
 import logging
 import re

@@ -1,7 +1,5 @@
 """What stands in a pack for a gateway, file by file, as a stream: docs/formats/panel-pack.md."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import datetime

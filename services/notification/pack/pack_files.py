@@ -1,7 +1,5 @@
 """The pack as ordinary files, for a mailbox and for the manager: docs/formats/panel-pack.md."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

@@ -1,7 +1,5 @@
 """Opens what a pack is made from, and refuses whatever is not what was signed or proved."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 Only files that Lockgate typeset or rebuilt are opened here, never what somebody uploaded.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Sequence
 from contextlib import ExitStack

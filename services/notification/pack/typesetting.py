@@ -1,7 +1,5 @@
 """Cover, rapid review and decision as accessible PDFs. Their text goes in as data, not as code."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime

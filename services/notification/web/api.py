@@ -1,7 +1,5 @@
 """The notification API: deliveries, Panel packs, dead letters."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Response

@@ -1,7 +1,5 @@
 """The pack of one case, for its manager and partners, and for whoever holds its link and code."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

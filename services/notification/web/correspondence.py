@@ -1,7 +1,5 @@
 """The page Correspondence: what was sent, for all of a person's cases or for one."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from flask import Blueprint, render_template, request

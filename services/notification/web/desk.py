@@ -1,7 +1,5 @@
 """What the notification service's pages and API work with, put together once by the bootstrap."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass

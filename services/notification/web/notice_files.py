@@ -1,7 +1,5 @@
 """The files of a notice, for a manager who must send it another way."""
 
-from __future__ import annotations
-
 from flask import Blueprint, Response
 
 from services.notification.domain.records import Notice

@@ -1,7 +1,5 @@
 """The page of a case's pack, and the one where the Panel fetches a pack with a link and a code."""
 
-from __future__ import annotations
-
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 

@@ -1,7 +1,5 @@
 """The notification service's pages: correspondence, packs for the Panel, dead letters."""
 
-from __future__ import annotations
-
 from flask import Blueprint, Response, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 

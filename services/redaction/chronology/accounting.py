@@ -4,8 +4,6 @@ The list is what remains when the events' lines are taken away, so no rule can d
 reasons given here are hints, and ``listing.find_untaken`` lists a paragraph that has none too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 

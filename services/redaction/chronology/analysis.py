@@ -1,7 +1,5 @@
 """What a reviewer looks for first: likely duplicates, gaps in contact, services never asked."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence

@@ -3,8 +3,6 @@
 They join an event only when a person ticks that line, on a page that says how many they are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.chronology.columns import Column, by_heading, is_date

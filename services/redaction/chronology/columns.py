@@ -1,7 +1,5 @@
 """What the columns of a table are for, by their headings and by what stands in them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """A file's tables as one audience may read them, by the decisions that made its edition."""
 
-from __future__ import annotations
-
 import json
 import re
 from bisect import bisect_left, bisect_right

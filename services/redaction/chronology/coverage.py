@@ -4,8 +4,6 @@ Everything here is judged by the words of the reader's own copy. So it tells a r
 about the passages that were not chosen for her.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from services.redaction.chronology.listing import find_untaken, is_files_heading

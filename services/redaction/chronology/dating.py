@@ -4,8 +4,6 @@ The policy writes every date. Filters, gaps and the timeline get days that are n
 words, so that no question tells more than reading does.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import replace

@@ -3,8 +3,6 @@
 No cell can act as a formula, and the same events give the same bytes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The rows of all tables in a reading, and the text around them, as lines of cells."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence

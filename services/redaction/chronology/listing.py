@@ -1,7 +1,5 @@
 """The lines that are no events, with their places and reasons, as one audience may read them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The rows of several files in one order, with the words and dates of one audience."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

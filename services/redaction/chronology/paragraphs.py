@@ -1,7 +1,5 @@
 """The text outside a reading's tables, as rows of two cells: an opening date, and the rest."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

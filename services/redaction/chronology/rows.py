@@ -4,8 +4,6 @@ The words come from the file's lines or from a recipient's copy of them, so that
 their true dates whoever reads them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

@@ -1,7 +1,5 @@
 """Text of a PDF that may belong to its chronology and is in no row, so that no loss is silent."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.chronology.lines import Line

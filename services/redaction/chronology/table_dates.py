@@ -1,7 +1,5 @@
 """What only a whole table shows of its dates: the order of day and month, and a missing year."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass

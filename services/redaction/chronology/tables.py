@@ -4,8 +4,6 @@ A sheet or CSV file is one long table to its reader, so it is cut where new head
 that goes on without headings, on the next page or among a sheet's hidden rows, is joined.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

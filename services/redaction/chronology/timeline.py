@@ -1,7 +1,5 @@
 """The timeline: a period cut into equal steps, each agency's events in each, and the incident."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Collection, Sequence

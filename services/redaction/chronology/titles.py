@@ -1,7 +1,5 @@
 """The sheet names, headings, captions and bands that say whose or which year's events follow."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ A cell is read whole or not at all: what is missing from it is never filled in. 
 read by ``shared.text``; this module adds times, periods and remarks.
 """
 
-from __future__ import annotations
-
 import re
 from calendar import monthrange
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """``lockgate chronology``: agencies' files merged, redacted and proved, as one file or none."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import replace

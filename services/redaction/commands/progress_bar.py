@@ -1,7 +1,5 @@
 """A progress bar over the files of a command, on a terminal only."""
 
-from __future__ import annotations
-
 import sys
 import threading
 from typing import Self

@@ -9,8 +9,6 @@ all. Files are worked on side by side. They take their labels and are written in
 the output does not depend on the number of jobs.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import threading

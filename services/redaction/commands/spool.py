@@ -1,7 +1,5 @@
 """A place on disk where what a command has read waits for its turn."""
 
-from __future__ import annotations
-
 import os
 import pickle
 import secrets

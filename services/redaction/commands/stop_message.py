@@ -3,8 +3,6 @@
 It quotes the source, so it is for the person at the terminal: no report or error may hold it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.reading.model import BlockKind, Reading

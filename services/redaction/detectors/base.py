@@ -13,8 +13,6 @@ Every span names its rule: the one that its detector gave it, else the detector 
 that made it. A step that only moves or cuts a span keeps the name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager

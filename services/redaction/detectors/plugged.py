@@ -11,8 +11,6 @@ what they return; ``detecting`` puts those behind Lockgate's own. Nothing is ski
 The message names the plug-in by its position and the kind of error, never the text it was given.
 """
 
-from __future__ import annotations
-
 import numbers
 import re
 import threading

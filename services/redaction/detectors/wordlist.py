@@ -5,8 +5,6 @@ and ``[name]`` opens a section. A section holds words parted by white space, phr
 or a line's end, or one ``key: value`` a line.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 
 DATA = Path(__file__).parent / "word_lists" / "data"

@@ -1,7 +1,5 @@
 """What is kept of a case's chronology. Dates and words are sealed."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """What redaction keeps about the twins of a wrong child's file."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.domain.wrong_child import FileAccess, WrongFile

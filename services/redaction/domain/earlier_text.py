@@ -4,8 +4,6 @@ Their labels, word indexes and second readers' answers are found by keys that fo
 rules. So nothing here may change, and nothing new may use it: that is ``shared.text``.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ was attached or zipped inside); *proposals* are spans in an item's reading with 
 remains visible.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The tables in which the redaction service keeps its records."""
 
-from __future__ import annotations
-
 from services.redaction.domain.copies.approved import APPROVED_COPY
 from services.redaction.domain.detection.found_names import RECORDS as FINDINGS_RECORDS
 from services.redaction.domain.marks.term_records import RECORDS as TERM_RECORDS

@@ -4,8 +4,6 @@ A span names a half-open character range of one text. Detectors make them, peopl
 editions replace them; this module holds the shapes and the pure rules for combining them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from enum import StrEnum

@@ -4,8 +4,6 @@ A request may reach a case before they do. So the steps that must come before an
 are among today's handlers: ``rules/older_decisions.py`` and ``rules/copies/records.py``.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.redaction.earlier_data import outdated_copies, passages, registers, unasked_copies

@@ -1,7 +1,5 @@
 """After an upgrade: holds each case to today's rules, and withdraws the copies that break them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Brings the withheld passages that earlier releases stored into today's form."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

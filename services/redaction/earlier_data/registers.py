@@ -1,7 +1,5 @@
 """Adds to an earlier release's registers what today's have."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister

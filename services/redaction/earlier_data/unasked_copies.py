@@ -1,7 +1,5 @@
 """Tells a case's staff of relatives' copies with a passage that nobody was asked about."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial

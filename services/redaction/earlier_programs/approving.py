@@ -1,7 +1,5 @@
 """How far a document has come, and for whom it is meant."""
 
-from __future__ import annotations
-
 from services.redaction.domain.records import Review
 from services.redaction.domain.second_reading.records import Approval
 from services.redaction.handlers.approving.board.work_queue import Progress, measure_progress

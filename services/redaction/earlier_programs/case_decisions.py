@@ -3,8 +3,6 @@
 What they store is taken over by ``rules.older_decisions`` before the case's rules are next used.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Earlier ways to apply a case's rules. They forward to ``handlers.rules``."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from contextlib import nullcontext, suppress
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Finds the pages of a chronology whose text is in none of its tables."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.chronology.accounting import account_for

@@ -1,7 +1,5 @@
 """A copy's title, its preview, and the cache of its pages."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from weakref import WeakValueDictionary
 

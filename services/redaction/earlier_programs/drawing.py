@@ -1,7 +1,5 @@
 """Measures and shades for drawing on the picture of a page."""
 
-from __future__ import annotations
-
 from PIL import Image
 
 from services.redaction.domain.reading.model import PageSource

@@ -1,7 +1,5 @@
 """Finds the tables in text whose columns are set with spaces."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Earlier ways to decide marks, and to start those of a paper's dates."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date, datetime

@@ -1,7 +1,5 @@
 """Where a guessed name ends, and the term and the label that a name gets."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.detectors.cells.rows import with_cells

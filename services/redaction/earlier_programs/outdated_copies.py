@@ -1,7 +1,5 @@
 """Earlier ways to find and withdraw the copies that a change has outdated."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, partial

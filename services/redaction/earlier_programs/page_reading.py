@@ -1,7 +1,5 @@
 """Reads the words and the ticks of a page."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.readers.base.lines import RawWord

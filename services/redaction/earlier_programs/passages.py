@@ -1,7 +1,5 @@
 """Divides text into sentences, and lists the passages that a relative's copy asks about."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Parts of the proof of a copy: the words that it must have, and writing that is not level."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Finds and strips a reader's notes by their wording. Today a reading says where they are."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """Compares texts and sentences, to find those that are repeated."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from services.redaction.domain.repeats.likeness import Sample

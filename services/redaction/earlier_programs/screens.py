@@ -1,7 +1,5 @@
 """Constants of screens that have been replaced."""
 
-from __future__ import annotations
-
 BLOCKS_AT_ONCE = 120
 """No page of text has more blocks than this; ``domain.pagination`` divides them."""
 KEYS = "123456789abcdefghijklmnopqrstuvwxyz"

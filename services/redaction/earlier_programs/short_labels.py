@@ -1,7 +1,5 @@
 """Shortens a label that does not fit its place on a page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from services.redaction.editions.typeset.content import bracketed

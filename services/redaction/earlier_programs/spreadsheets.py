@@ -1,7 +1,5 @@
 """Reads a spreadsheet's numbers and its merged cells."""
 
-from __future__ import annotations
-
 from decimal import Decimal
 
 from services.redaction.readers.base.assemble import MERGED_COLUMNS

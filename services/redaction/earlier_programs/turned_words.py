@@ -1,7 +1,5 @@
 """Words that lie upside down or on their side on an upright page: a slip, a stamp, a picture."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.readers.base.lines import RawWord

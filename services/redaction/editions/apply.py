@@ -10,8 +10,6 @@ Rules:
 * Words that recognition only guessed never come out either: a note stands for them.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

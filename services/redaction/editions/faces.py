@@ -1,7 +1,5 @@
 """Recognises the typeface of a printed word, by comparing its pixels with the installed faces."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, lru_cache
 from typing import NamedTuple

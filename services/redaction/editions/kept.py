@@ -4,8 +4,6 @@ A mention is told with the written words beside it, so that keeping it says noth
 words elsewhere. Words that are taken out, and labels, are never such neighbours.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence

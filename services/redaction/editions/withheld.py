@@ -4,8 +4,6 @@ On a page it takes the room between and beside its lines, where handwriting, a d
 no machine read may stand. In typeset text it takes its table rows, which would tell its length.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Connected components of a picture: touching pixels of one value, found run by run."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -3,8 +3,6 @@
 ``make assets`` cuts each face to a Western and to a wider European alphabet.
 """
 
-from __future__ import annotations
-
 import json
 import zlib
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Whether two pictures show the same thing, though saved anew, scaled, cropped or turned (ORB)."""
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import cv2

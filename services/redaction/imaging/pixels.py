@@ -1,7 +1,5 @@
 """Thresholds, masks and shades of a page's pixels."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator
 from itertools import accumulate

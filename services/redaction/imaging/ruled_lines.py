@@ -5,8 +5,6 @@ as far. A row of pixels that is dark from one end of a mask to the other is a ru
 no end but the page's, the rule must begin before it: an underline begins and ends with its words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass

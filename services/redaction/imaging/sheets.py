@@ -1,7 +1,5 @@
 """Cuts a sheet out of a photograph's pixels, at whatever resolution they were drawn."""
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from PIL import Image

@@ -3,8 +3,6 @@
 The graph takes the ``ids`` of one sequence of tokens, and gives each token's ``probabilities``.
 """
 
-from __future__ import annotations
-
 import json
 import struct
 from collections.abc import Mapping

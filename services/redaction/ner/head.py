@@ -4,8 +4,6 @@ It reads the layer that the judge reads, and was fitted to give the whole model'
 ``python -m benchmarks.train_head`` makes its weights.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Without the manifest nothing is installed, so an installation is whole or not there at all.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

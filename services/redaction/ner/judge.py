@@ -5,8 +5,6 @@ adds a few facts of the word's shape, which an uncased model cannot see.
 ``python -m benchmarks.train_judge`` makes its weights.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 from pathlib import Path

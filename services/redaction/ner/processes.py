@@ -1,7 +1,5 @@
 """Asks the model's sandboxed processes, and checks what they answer."""
 
-from __future__ import annotations
-
 import json
 import math
 from array import array

@@ -5,8 +5,6 @@ A question is a JSON list of sequences of tokens. Its answer holds, for each tok
 If it has a ``head``, the model stops at the head's layer, and the head gives the first four.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

@@ -1,7 +1,5 @@
 """The models that Lockgate runs, as their publisher gives them: pinned by commit and checksum."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

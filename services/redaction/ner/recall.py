@@ -3,8 +3,6 @@
 Detection is a plain function of a text, so they reach the scorer through the context.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar

@@ -4,8 +4,6 @@ Plain sentences are left out. The model sees only the numbers of tokens, and wha
 passage holds none of them.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import threading

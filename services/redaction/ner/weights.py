@@ -1,7 +1,5 @@
 """Reads the files of weights that Lockgate ships for one published name model."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """BERT's tokens for a text: its words and signs, each as pieces of the model's vocabulary."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Sequence

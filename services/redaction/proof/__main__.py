@@ -11,8 +11,6 @@ positive control failed.
 A request that is only ``read``, with evidence, is answered with ``readings`` by page number.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import mmap

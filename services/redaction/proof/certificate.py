@@ -4,8 +4,6 @@ Nothing is certified that was not proven: a report with a finding, or for anothe
 refused. Holds digests, versions and ids only. Layout: docs/formats/certificate.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import UTC, datetime

@@ -1,7 +1,5 @@
 """What ``lockgate verify`` does: an exit status and lines to print, nothing else."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

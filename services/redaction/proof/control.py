@@ -4,8 +4,6 @@ Runs inside every verification, through the same code. If one kind of place stay
 verifier is broken and no report is given. The OCR engine is tested by whoever used it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator, Sequence
 

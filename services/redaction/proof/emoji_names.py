@@ -3,8 +3,6 @@
 Only Unicode's own names are passed over, whole, in lower case and inside their brackets.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

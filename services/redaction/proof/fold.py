@@ -1,8 +1,6 @@
 """Brings text to the forms the verifier compares: what looks the same becomes the same."""
 
 # ruff: noqa: RUF001 - the table below is about characters that look alike
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

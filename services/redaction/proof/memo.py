@@ -4,8 +4,6 @@ The caller keeps the entries, sealed, between the editions of one source. An ent
 at the same pixels again; what was seen there is searched anew for every edition.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Callable, Iterable, Mapping

@@ -1,7 +1,5 @@
 """Small files with a made-up name in one kind of place each, for the positive control."""
 
-from __future__ import annotations
-
 import base64
 import io
 import zipfile

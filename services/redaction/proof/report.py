@@ -1,7 +1,5 @@
 """What a verification found. It is safe to store, send and show, unless values were asked for."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from dataclasses import asdict, dataclass, field

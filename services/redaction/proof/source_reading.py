@@ -7,8 +7,6 @@ plainly says something else, every page is. The grounds of typed pages are read 
 ``bands`` of ink, and then so is the page with the planted name.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

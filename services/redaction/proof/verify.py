@@ -9,8 +9,6 @@ Guarantees:
 * A report carries places and positions, never a value, unless ``show`` or ``quote`` is set.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

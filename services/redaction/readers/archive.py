@@ -1,7 +1,5 @@
 """ZIP files: a container, so its files are handed out and it has no text of its own."""
 
-from __future__ import annotations
-
 from services.redaction.readers.base.assemble import Assembly
 from services.redaction.readers.base.package import Package
 from shared.ports.program import ProgramRefusal, ProgramSource

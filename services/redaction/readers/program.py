@@ -9,8 +9,6 @@ A file that LibreOffice must convert is read only when the request names ``soffi
 and lets a PDF of plain prose be typeset again.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 from collections.abc import Callable, Iterator, Mapping

@@ -4,8 +4,6 @@ Each is imported when it is asked for, by a statement that the type checker foll
 does not fit its protocol, or a name without a module, is a type error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Literal, Protocol
 

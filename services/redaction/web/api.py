@@ -1,7 +1,5 @@
 """Gathers the API routes of registers, documents, decisions and approvals into one blueprint."""
 
-from __future__ import annotations
-
 from flask_smorest import Blueprint
 
 from services.redaction.web import documents_api

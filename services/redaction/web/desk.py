@@ -1,7 +1,5 @@
 """What the redaction service's pages and API work with, put together once by the bootstrap."""
 
-from __future__ import annotations
-
 import threading
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

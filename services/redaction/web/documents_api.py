@@ -1,7 +1,5 @@
 """The API that lists a case's documents, and shows or previews one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import Schema, fields

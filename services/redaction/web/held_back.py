@@ -1,7 +1,5 @@
 """Says to the case's staff why a file is held back."""
 
-from __future__ import annotations
-
 from shared.domain.file_types.refusals import refusal_message
 from shared.domain.wrong_child import TWIN_REASONS, FileAccess
 

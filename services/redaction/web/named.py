@@ -1,7 +1,5 @@
 """What documents, recipients and findings are called on the pages."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.reading.model import SpotKind

@@ -1,7 +1,5 @@
 """Loads the parts of "Redaction and sharing" that intake and storage know."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TypeVar

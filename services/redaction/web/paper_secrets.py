@@ -1,7 +1,5 @@
 """The secrets of a paper for the present person, and the rule that she reads it for them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.records import Review

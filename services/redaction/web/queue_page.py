@@ -1,7 +1,5 @@
 """The queue: one's cases with their totals, the most urgent first, and the next document."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The ways from a document's other pages to each relative's passages."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The notes of an Undo, as every route of the API gives them."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

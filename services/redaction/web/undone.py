@@ -1,7 +1,5 @@
 """What pages say of an Undo: to the person who asked for it, and to the second reader."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from flask import request

@@ -1,7 +1,5 @@
 """A reading cut up for showing: blocks, and in them what is proposed, decided or plain."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

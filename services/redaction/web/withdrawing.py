@@ -5,8 +5,6 @@ The page sends the same form again, with ``shown_copies``. That still asks: the 
 if it withdraws no copy that the page did not list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from flask import abort, make_response, render_template, request, url_for

@@ -1,7 +1,5 @@
 """Closes every page and route that would show a wrong child's file, or a twin of it."""
 
-from __future__ import annotations
-
 import re
 
 from flask import Flask, request

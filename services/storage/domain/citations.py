@@ -4,8 +4,6 @@ A copy is made of the original's pages, or is typeset afresh and marks where eac
 Only the marks that its reader sees are used, so a citation never counts what is withheld.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -1,7 +1,5 @@
 """A document that was taken out of a release to be corrected, and has not come back yet."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

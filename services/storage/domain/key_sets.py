@@ -6,8 +6,6 @@ share them. A key set has a row, a place in the keyring and a way of destruction
 the case, or that id with ``-sources``. The id of a key tells which set it belongs to.
 """
 
-from __future__ import annotations
-
 from shared.domain.document_names import LASTING_DOCUMENT, LASTING_UPLOAD, SOURCE_KEYS
 
 SOURCE_KINDS = frozenset({"original", "part", "upload-part", "reading", "rendition"})

@@ -1,7 +1,5 @@
 """Finding a marked passage on a page, by words that were selected or by their digest."""
 
-from __future__ import annotations
-
 import hashlib
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """What the reader keeps. Text is sealed under the case's key; the rest is ids and numbers."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -4,8 +4,6 @@ Nothing here is readable document content: objects are described by ids, sizes a
 entries hold ids, hashes and codes, and names of released items are neutral.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

@@ -11,8 +11,6 @@
 * A release is readable until its expiry, by the clock and not by the state, unless it was recalled.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta

@@ -8,8 +8,6 @@
 * A legal hold wins over every date.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum

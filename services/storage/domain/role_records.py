@@ -1,7 +1,5 @@
 """Which list of a case's roles is in force."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.ports.records import Record

@@ -7,8 +7,6 @@ not count. A reader's notes, such as ``[red]``, are found only by a search that 
 bracket.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Lists storage's conversions. Each is safe to repeat."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.storage.earlier_data.guest_contacts import on_contact_resealed

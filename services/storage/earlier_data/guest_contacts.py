@@ -1,7 +1,5 @@
 """Deletes the copies of a guest's contact details that 0.2.0 sealed under the directory's key."""
 
-from __future__ import annotations
-
 from services.storage.domain.records import StoredObject
 from services.storage.domain.releases import STORAGE
 from services.storage.sealing.case_keys import DIRECTORY

@@ -1,7 +1,5 @@
 """Finds a released file, and its title."""
 
-from __future__ import annotations
-
 from services.storage.domain.records import ReleaseItem
 from services.storage.handlers.reader.edition_titles import copy_entry
 from services.storage.handlers.reader.reading import edition_context, readable_release

@@ -1,7 +1,5 @@
 """Runs the account by itself: exit 0 whole, 1 lost, doubled or a wrong log, 2 cannot be read."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The account: one row for each document, and everything that was found."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, replace

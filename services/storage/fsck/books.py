@@ -10,8 +10,6 @@ Every row and finding is in one class.
     recovered    whole, but only after a step was made again
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Documents and editions: what intake accepted against what is sealed and redacted."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from services.storage.fsck import layout

@@ -1,7 +1,5 @@
 """The keyring's keys against the cases that the database knows."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from services.storage.fsck import layout

@@ -1,7 +1,5 @@
 """Which tables and columns the account reads, by service. The only place that names them."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

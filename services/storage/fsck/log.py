@@ -4,8 +4,6 @@ Written from docs/formats/log.md and docs/formats/log-entries.md. Tree, entries 
 judged by ``public``; here it is seen whether the rows say what the entries do.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """Messages between services: everything that was sent was heard, by all who must hear it."""
 
-from __future__ import annotations
-
 from services.storage.fsck import layout
 from services.storage.fsck.books import Books, Class
 

@@ -1,7 +1,5 @@
 """Copies that are open and should not be, judged from the decisions' rows without any text."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

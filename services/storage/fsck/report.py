@@ -1,7 +1,5 @@
 """The account as JSON for programs and as a table for people."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import asdict
 

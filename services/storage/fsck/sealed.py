@@ -1,7 +1,5 @@
 """Objects against their blobs and against the log."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """What went out: releases, deliveries and packs, against what should have and what arrived."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from collections.abc import Mapping

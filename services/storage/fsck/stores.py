@@ -1,7 +1,5 @@
 """What lies outside the databases: blobs, the folder of sent mail, the Panel's receiver."""
 
-from __future__ import annotations
-
 import email
 import email.policy
 import errno

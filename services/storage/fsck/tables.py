@@ -1,7 +1,5 @@
 """Reading the services' tables, on SQLite files or PostgreSQL schemas, without writing a byte."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, ExitStack, contextmanager

@@ -4,8 +4,6 @@ An agreement is for one case, or for every case if ``case`` is empty. The log is
 steps taken at once one is tried again and sees the other.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum

@@ -4,8 +4,6 @@ What was withdrawn or revoked stays so, even when it is heard of before the thin
 fact the releases of the case are settled anew, in the same transaction.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.records import (

@@ -5,8 +5,6 @@ interruption. Segments are bound to their edition, and go when it is withdrawn. 
 recognition guessed of its handwriting has segments of its own, which are searched and never shown.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import time

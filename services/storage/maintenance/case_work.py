@@ -1,7 +1,5 @@
 """What the jobs over one case have in common: what they work with, how they begin and end."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import ClassVar

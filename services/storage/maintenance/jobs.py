@@ -1,7 +1,5 @@
 """Jobs of the keys as they are kept: begun, saved after each batch, ended. Each is on the log."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """All jobs of the keys: started by an administrator, worked on by whoever has time."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Noticing that a copy of the keyring stays away, so that the administrators can be told."""
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 
 from services.storage.domain.records import LogLeaf

@@ -6,8 +6,6 @@ no opening can still read from it. The bytes are authenticated as they pass and 
 object that is damaged, or lies on a bad sector, is counted and left to a later job.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import timedelta

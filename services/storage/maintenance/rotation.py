@@ -14,8 +14,6 @@ keyring for the values sealed under it; it goes when the case is destroyed. The 
 documents are rotated by a job of their own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from itertools import islice

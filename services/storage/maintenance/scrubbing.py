@@ -8,8 +8,6 @@ finds the object whole. Nothing readable is kept, and nothing is changed or remo
 somebody asks for the blobs to be removed that were without an owner for a week.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import replace

@@ -10,8 +10,6 @@ sealed, and after a rotation the previous ones, under which sealed values stay r
 A destroyed key is never made anew: a case that was erased stays erased (destruction.py).
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import OrderedDict

@@ -4,8 +4,6 @@ Destroying a case is beyond recall before the first key goes (destruction.py). W
 on the way is taken up again by ``tend``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 

@@ -9,8 +9,6 @@ before a power cut, and is taken up again by ``StorageVault.tend``:
 3. In one transaction the case is DESTROYED and the certificate of it is on the log.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from hashlib import sha256
 

@@ -4,8 +4,6 @@ The reader, downloads, bundles, the Panel's pack, notices, publication and answe
 get a copy's bytes from the vault, which asks here at each opening.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.storage.domain.key_sets import SOURCE_KINDS

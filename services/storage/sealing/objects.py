@@ -1,7 +1,5 @@
 """What storage keeps and logs about sealed objects; each function works in the caller's unit."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Sequence

@@ -5,8 +5,6 @@ does. So once a stream turns out to be large, a thread takes over everything up 
 whoever stores the pieces does only the rest.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from contextvars import copy_context
 from queue import Queue

@@ -3,8 +3,6 @@
 The hold is kept on the log, apart from the legal hold, so that lifting one never lifts the other.
 """
 
-from __future__ import annotations
-
 from services.storage.domain.records import LogLeaf
 from services.storage.domain.releases import STORAGE
 from services.storage.transparency.log import Log, read_facts

@@ -1,7 +1,5 @@
 """A document key under another case key: the header is made anew, the blob is not touched."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.records import StoredObject

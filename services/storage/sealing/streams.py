@@ -1,7 +1,5 @@
 """Measuring bytes as they pass, and reading sealed blobs with every byte accounted for."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from hashlib import sha256

@@ -5,8 +5,6 @@ another process got in first. All work passed here looks first at what is there,
 repetition converges.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -12,8 +12,6 @@ The order of things is what makes it safe to kill at any line:
 * A sealing that a rotation overtook wraps its document key anew, and then records itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from services.storage.domain.key_sets import case_of, is_sources

@@ -1,7 +1,5 @@
 """What is left to say of what was destroyed: its entry on the log, and the signed certificate."""
 
-from __future__ import annotations
-
 import json
 from hashlib import sha256
 

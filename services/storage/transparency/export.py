@@ -1,7 +1,5 @@
 """The log with its entries, written to a folder for the auditor. It is confidential."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from services.storage.transparency.log import Log

@@ -5,8 +5,6 @@ one wait for the disk. The others wait for that, and each gets its own receipt. 
 before it is durable. An entry that is refused spoils nothing for the others.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

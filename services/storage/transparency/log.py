@@ -13,8 +13,6 @@ kept. ``Vault.log`` then tries again; a consumer of events lets the message come
 Does not decide what is logged and does not commit.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 from collections.abc import Iterator, Sequence

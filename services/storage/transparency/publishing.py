@@ -1,7 +1,5 @@
 """Publishes the log: its tiles, then its checkpoint with whatever cosignatures there are."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path

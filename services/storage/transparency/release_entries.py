@@ -1,7 +1,5 @@
 """What the log says of releases, and their recall, which destroying a case needs too."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.records import Release, ReleaseState

@@ -8,8 +8,6 @@ What was published is never contradicted: a database that has fewer entries, or 
 and the files stay as they are. Layout: docs/formats/log.md.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import tempfile

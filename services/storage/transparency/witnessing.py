@@ -4,8 +4,6 @@ A witness keeps the last checkpoint that it saw and cosigns a newer one only if 
 with that. It never holds up the log: one that is away is passed over, and asked again later.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Callable, Mapping, Sequence

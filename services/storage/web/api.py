@@ -1,7 +1,5 @@
 """Gathers the API routes of reading, managing releases and the log into one blueprint."""
 
-from __future__ import annotations
-
 from flask_smorest import Blueprint
 
 from services.storage.web.audit import api as audit_api

@@ -4,8 +4,6 @@ Each method is one unit of work, closed before the vault is asked for anything. 
 is declared by the routes; the recipient of a release is checked here once more, for every file.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The page on which two people agree to export one case, or every case."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """Gathers the pages of reading, managing releases and the log into one blueprint."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cache, partial
 

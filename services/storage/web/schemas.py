@@ -1,7 +1,5 @@
 """What storage's API and forms take and give."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -4,8 +4,6 @@ Only a service may call it, by its own signed token. It adds nothing to the vaul
 travel with their family and code, and bytes in frames that show whether they are whole.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import asdict

@@ -1,7 +1,5 @@
 """What codes are called on storage's pages."""
 
-from __future__ import annotations
-
 from services.storage.domain.releases import (
     CASE_DESTROYED,
     MANAGER_REASONS,

@@ -5,8 +5,6 @@ that the caller gives; errors of the five families arrive as what they were. Fol
 and no proxy settings of the machine.
 """
 
-from __future__ import annotations
-
 import json
 import threading
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """The questions of ``shared.ports.page_facts`` over HTTP. Each raises Unavailable."""
 
-from __future__ import annotations
-
 from shared.adapters.between_services.client import ServiceClient
 from shared.contracts.inner_wire import ACCESS, SENDER
 from shared.domain.access.policy import Target

@@ -1,7 +1,5 @@
 """The questions between services, over HTTP: openings, releases, names, notices and tokens."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -4,8 +4,6 @@ Every call carries a fresh token of the calling service. A vault that does not a
 that cannot be read, is Unavailable; all operations may be repeated. Follows no redirects.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict

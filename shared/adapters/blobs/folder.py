@@ -9,8 +9,6 @@ The folder of unfinished files is also the mark of a store. Where it is missing,
 written: this may be the mount point of a disk that is away.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import secrets

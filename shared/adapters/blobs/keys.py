@@ -1,7 +1,5 @@
 """Which blob keys are taken, the same for every store."""
 
-from __future__ import annotations
-
 import re
 
 from shared.domain.errors import Invalid

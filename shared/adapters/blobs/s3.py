@@ -6,8 +6,6 @@ never believed about locking or encryption: what arrives here is sealed, and wha
 authenticated by whoever opens it.
 """
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """What a bucket is set to do by itself: keep versions, lock new objects, expire old ones."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from http import HTTPStatus
 from xml.etree.ElementTree import Element, fromstring

@@ -1,7 +1,5 @@
 """How the minio client reaches a store, and what its failures become."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import contextmanager

@@ -7,8 +7,6 @@ refuses every removal is not taken for one that enforces a retention. In a bucke
 default retention there is no such object: the probe is stored as a document is, and must stay.
 """
 
-from __future__ import annotations
-
 import io
 from contextlib import suppress
 from datetime import datetime, timedelta

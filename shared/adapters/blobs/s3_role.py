@@ -1,7 +1,5 @@
 """The temporary credentials of the AWS role that this machine, container or pod was given."""
 
-from __future__ import annotations
-
 import urllib3
 from minio.credentials.credentials import Credentials
 from minio.credentials.providers import IamAwsProvider, Provider

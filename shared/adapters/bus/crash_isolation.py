@@ -9,8 +9,6 @@ what one worker hands over to another. Quick facts take no part, so that a chang
 waits for a scan.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Hashable
 

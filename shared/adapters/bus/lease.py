@@ -1,7 +1,5 @@
 """Who holds a lease, and whether they still live."""
 
-from __future__ import annotations
-
 import os
 import secrets
 from pathlib import Path

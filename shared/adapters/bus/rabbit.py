@@ -19,8 +19,6 @@ In hand at other processes' consumers is not visible here: ``depth`` counts what
 delayed, and what this process has in hand.
 """
 
-from __future__ import annotations
-
 import logging
 import threading
 import time

@@ -5,8 +5,6 @@ worker that is handed the same case twice in a row looks through the queue: it m
 messages to the end, until another case's comes or all have been moved once. They keep their order.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

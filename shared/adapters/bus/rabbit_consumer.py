@@ -22,8 +22,6 @@ takes over has one message in hand again, until one was done that never failed: 
 cause of crashes is not given up with it.
 """
 
-from __future__ import annotations
-
 import math
 import threading
 import time

@@ -4,8 +4,6 @@ Whatever stands in a delivery's properties was written by whoever could reach th
 and counts, and is never believed about the event itself, which is signed.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """Where the broker's nodes stand, and connecting to one that answers."""
 
-from __future__ import annotations
-
 import secrets
 import threading
 from collections.abc import Iterator

@@ -5,8 +5,6 @@ accepted only when the broker has confirmed every message and returned none. Sil
 lost connection is Unavailable: the sender does not know, sends again, and consumers deduplicate.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ workers are counted, on queues that never hold a message. What is sent is in a t
 rolled back: the broker checks the right at once and routes nothing, whatever queues are bound.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from pika.exceptions import ChannelClosedByBroker

@@ -21,8 +21,6 @@ Dead-lettering is at least once, which needs ``reject-publish``: a full target r
 source keeps the message.
 """
 
-from __future__ import annotations
-
 import zlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

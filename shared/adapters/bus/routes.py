@@ -1,7 +1,5 @@
 """Which event goes to which queues, as every bus adapter is given it."""
 
-from __future__ import annotations
-
 from shared.contracts import events
 
 DELIVERY_LIMIT = 10

@@ -9,8 +9,6 @@ nothing else waits, so that its backlog holds up neither other cases nor its own
 A message whose consumers keep dying is claimed only when it is alone (``crash_isolation``).
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Mapping, Sequence

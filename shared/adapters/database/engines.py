@@ -7,8 +7,6 @@ On PostgreSQL that can end in a serialization failure, which arrives as Unavaila
 pass the connection's options on is refused as Unavailable ``database-pooler``.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

@@ -4,8 +4,6 @@ Sent events stay, so that every queue can be rebuilt from the services' own data
 has lost its disk (``send_again``).
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable, Iterator, Sequence

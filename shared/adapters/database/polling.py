@@ -1,7 +1,5 @@
 """How long a relay or a consumer waits before it looks at its table unasked."""
 
-from __future__ import annotations
-
 import time
 
 from sqlalchemy import Engine

@@ -4,8 +4,6 @@ There SQLAlchemy's execution costs several times what the query does. It still w
 converts the values, and its errors and its ``before_cursor_execute`` listeners work as ever.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Building a statement costs several times what running it does, so nothing is built twice.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any

@@ -4,8 +4,6 @@ A unit of work can count too, but behaves as if it ran alone: a count over a who
 keeps writers waiting on SQLite, and may make them try again on PostgreSQL.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Whose turn it is, among several processes of one service on one database."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

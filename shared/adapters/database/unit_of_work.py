@@ -6,8 +6,6 @@ again. Two units of one service may not be open in one thread: on SQLite the sec
 the first for ever, so it is refused at once everywhere.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -11,8 +11,6 @@ So a copy that comes back from a backup gives nothing out once any other copy wi
 answers, and ``reconcile`` erases it there. Copies have to be live, and no part of any backup.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """The bytes and names of a keyring. Layout: docs/formats/keyring.md."""
 
-from __future__ import annotations
-
 import base64
 import re
 from dataclasses import dataclass

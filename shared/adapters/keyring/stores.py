@@ -6,8 +6,6 @@ replaced go when the copies are reconciled. What a disk or a provider keeps belo
 of an SSD, snapshots) is out of reach: see docs/runbooks/keys.md#rotating-keys.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 from collections.abc import Iterable, Sequence

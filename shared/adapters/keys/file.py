@@ -7,8 +7,6 @@ that a crash leaves a whole file or none and two processes starting at once end 
 A key file that others may read is refused, not repaired: whoever opened it up may have read it.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import secrets

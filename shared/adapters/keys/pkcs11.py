@@ -9,8 +9,6 @@ All root keys of an installation have one label. The first four bytes of an obje
 them, and the highest is the current one. Needs ``python-pkcs11``, which is installed on request.
 """
 
-from __future__ import annotations
-
 import importlib
 import secrets
 import threading

@@ -5,8 +5,6 @@ line for each, a salt and the scrypt hash under it. A mistyped PIN is near the r
 file is its owner's alone and is removed at the next login that succeeds.
 """
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from collections.abc import Sequence

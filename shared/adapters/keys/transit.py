@@ -8,8 +8,6 @@ Nothing is followed elsewhere, and nothing is kept of the token: it is read anew
 so that it can be replaced while Lockgate runs. ``keep_token`` renews it, also while idle.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re

@@ -1,7 +1,5 @@
 """Mail in a folder: one ``.eml`` file per message, for one machine without a mail server."""
 
-from __future__ import annotations
-
 import os
 import secrets
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """An email as bytes: text and files, one recipient, and headers that nobody can add to."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from email.errors import HeaderParseError

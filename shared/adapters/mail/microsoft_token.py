@@ -1,7 +1,5 @@
 """Microsoft 365's token for sending mail, by the client credentials grant (RFC 6749, 4.4)."""
 
-from __future__ import annotations
-
 import time
 from pathlib import Path
 from urllib.parse import urlsplit

@@ -1,7 +1,5 @@
 """Mail that goes nowhere, so that a pilot without a relay keeps none on its disk."""
 
-from __future__ import annotations
-
 from shared.observe.log import logger
 from shared.ports.mail import Mail
 

@@ -1,7 +1,5 @@
 """S/MIME (RFC 8551): a message that only the holder of a certificate's key can read."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from email.message import MIMEPart
 from email.policy import SMTP

@@ -6,8 +6,6 @@ network. TLS certificates are checked. A server that does not offer the TLS that
 no message.
 """
 
-from __future__ import annotations
-
 import smtplib
 import ssl
 from collections.abc import Callable, Iterator

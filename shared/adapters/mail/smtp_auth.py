@@ -1,7 +1,5 @@
 """SMTP AUTH (RFC 4954) with what ``smtplib`` lacks: XOAUTH2, and passwords beyond ASCII."""
 
-from __future__ import annotations
-
 import base64
 import smtplib
 from pathlib import Path

@@ -4,8 +4,6 @@ The error keeps the reply code and the enhanced status code (RFC 3463) as the fa
 such as ``550 5.7.54``. It never keeps the reply's text, which can hold an address.
 """
 
-from __future__ import annotations
-
 import re
 import smtplib
 import ssl

@@ -4,8 +4,6 @@ Started by ``process`` with a socket to the caller and nothing else: no environm
 standard streams, no working folder. Only frames, requests and refusal codes go out.
 """
 
-from __future__ import annotations
-
 import importlib
 import io
 import json

@@ -5,8 +5,6 @@ that keeps nothing else, and later ends the copy and tells how it went. Every wa
 copy, in itself, before it asks for the first byte (``sandbox_child``).
 """
 
-from __future__ import annotations
-
 import gc
 import importlib
 import os

@@ -6,8 +6,6 @@ what takes the network away; namespaces are a second wall. Landlock is the only 
 other files: whether it stands is reported, and the caller may require it.
 """
 
-from __future__ import annotations
-
 import ctypes
 import errno
 import fcntl

@@ -5,8 +5,6 @@ no writable place, so no text of a document can be left behind on a disk. The on
 scratch folder in memory of a run that asks for it.
 """
 
-from __future__ import annotations
-
 import ctypes
 import os
 from collections.abc import Iterable

@@ -7,8 +7,6 @@ process group is killed and nothing of the file is left on a disk. What the prog
 standard error goes nowhere, because it may quote the document.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import select

@@ -4,8 +4,6 @@ The caller makes it on tmpfs, holds a lock on it, watches its size and removes i
 lock is free has lost its caller: the fork server removes it as it ends, or else the next run.
 """
 
-from __future__ import annotations
-
 import fcntl
 import os
 import tempfile

@@ -5,8 +5,6 @@ library that merely probes goes on. The filter is inherited by everything the pr
 can never be taken off. x86-64 and aarch64 are known; any other machine counts as not isolated.
 """
 
-from __future__ import annotations
-
 import ctypes
 import errno
 import os

@@ -12,8 +12,6 @@ Every message from the child is ``tag (1 byte) | length (4 bytes, big endian) | 
 The caller sends one start message and then answers to R and Q, as ``length (4 bytes) | payload``.
 """
 
-from __future__ import annotations
-
 import struct
 
 HEADER = struct.Struct(">cI")

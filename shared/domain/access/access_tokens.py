@@ -14,8 +14,6 @@ What this module does not do: it knows no cookie, no person's standing and no re
 reads a token compares its ``revision`` with what it has heard since.
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

@@ -4,8 +4,6 @@ An advocate's derives from the relative's, a reader's role on a case from their 
 guest's link from the case. The result is computed for each request and never stored.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """What an identity provider's ``error`` means (RFC 6749, OpenID Connect Core 3.1.2.6)."""
 
-from __future__ import annotations
-
 from shared.domain.errors import Refused, Unavailable
 
 CLIENT_REFUSED = "identity-client"

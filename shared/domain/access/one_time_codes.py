@@ -4,8 +4,6 @@ Whoever uses this keeps an :class:`IssuedCode` (three columns) and stores what :
 back in the transaction that read it, also after a wrong code: that is what limits guessing.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import secrets

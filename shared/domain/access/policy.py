@@ -12,8 +12,6 @@ A person sees that something exists only if some rule lets them read it; everybo
 same answer as for a thing that is not there.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import StrEnum
 

@@ -5,8 +5,6 @@ PANEL, FAMILY (always one named recipient: ``FAMILY:Father B``) and PUBLIC. The 
 colon is a register label, never a person's name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Why today's rules close a copy. Redaction decides it, and the other services act on the code."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

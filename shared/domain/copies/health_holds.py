@@ -4,8 +4,6 @@ The rule is that of the Data Protection Act 2018, Schedule 3, Part 2. Intake sho
 and storage applies it to releases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime

@@ -3,8 +3,6 @@
 Each says only what the reader of the copy can see was done: never the words, a reason or a number.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import StrEnum
 

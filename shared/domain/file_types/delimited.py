@@ -1,7 +1,5 @@
 """Tables saved as text: what parts their cells, their records, and which row holds the headings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import islice

@@ -4,8 +4,6 @@ Pure: reads a few places through ``read_at`` and answers a type. The types Lockg
 ``READABLE``; the others exist so that a refusal can say what the file is.
 """
 
-from __future__ import annotations
-
 import re
 import struct
 from collections.abc import Collection

@@ -4,8 +4,6 @@ LibreOffice makes the best of what it is given: the half of a file that is cut o
 bytes as text. So wholeness is judged here, at upload and again at reading; in the sandbox only.
 """
 
-from __future__ import annotations
-
 import io
 import zipfile
 from typing import IO, Any, cast

@@ -4,8 +4,6 @@ A code is all that crosses the border; the sentence is looked up on the trusted 
 is not in this table is treated as a crash, so that a program cannot invent its own message.
 """
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 REFUSALS = MappingProxyType(

@@ -4,8 +4,6 @@ In a sheet's row the number of tabs says which heading is meant. A typist presse
 the words stand under their heading, so there the place says it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

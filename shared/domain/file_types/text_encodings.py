@@ -1,7 +1,5 @@
 """Text files as office programs save them, which seldom say what encoding they are in."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections import Counter

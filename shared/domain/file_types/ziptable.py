@@ -5,8 +5,6 @@ honest writer never makes; ``bomb_reason`` says whether unpacking would be unsaf
 entries, too much data, too high a ratio, or entries that share the same packed bytes.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

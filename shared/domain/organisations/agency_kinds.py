@@ -1,7 +1,5 @@
 """Plain words for an agency whose name a paper does not give, from the kind that is recorded."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

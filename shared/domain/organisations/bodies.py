@@ -1,7 +1,5 @@
 """The national bodies that a partnership sends notices to."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 

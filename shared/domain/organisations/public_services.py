@@ -1,7 +1,5 @@
 """Services that may hold records of a child: the kind of agency each is, and what it is called."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

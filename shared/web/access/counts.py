@@ -1,7 +1,5 @@
 """Where requests are counted for the limit of each address: in the memory of this process."""
 
-from __future__ import annotations
-
 import threading
 
 from limits.storage import MemoryStorage

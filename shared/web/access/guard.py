@@ -10,8 +10,6 @@ The order, for each request:
 5. a change sent by a browser must carry the form's token (this may read the body, so it is last).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any, TypeVar, cast

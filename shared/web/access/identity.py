@@ -6,8 +6,6 @@ next request. A person the service has not heard of yet stands as the token says
 signed it minutes ago, and every removal reaches the record as an event.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 from typing import Protocol

@@ -5,8 +5,6 @@ nothing either way, and the form token decides. For API calls made with a cookie
 is demanded.
 """
 
-from __future__ import annotations
-
 from flask import current_app, request
 
 from shared.domain.errors import Refused

@@ -1,7 +1,5 @@
 """Where a person may be sent next: only to a path of this site."""
 
-from __future__ import annotations
-
 import re
 from urllib.parse import quote
 

@@ -5,8 +5,6 @@ repetition and any order: a revision never goes back, and a membership once revo
 even if its granting is heard of afterwards.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 

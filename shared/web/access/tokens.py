@@ -4,8 +4,6 @@ The access cookie goes to every service; it is worth five minutes. The session c
 that makes new access tokens; its path keeps it at the front desk's ``/session`` addresses.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from flask import Response

@@ -4,8 +4,6 @@ Every address holds the digest of the whole set, so that it may be kept for a ye
 is fetched at once. Relative links between the files keep working.
 """
 
-from __future__ import annotations
-
 import gzip
 import hashlib
 from functools import lru_cache

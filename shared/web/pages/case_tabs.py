@@ -1,7 +1,5 @@
 """The tabs that every page of a case shows to the case's staff, whichever service serves it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from flask import g, request

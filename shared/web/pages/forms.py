@@ -1,7 +1,5 @@
 """Forms: one marshmallow schema per form, one message per field, values given back as typed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

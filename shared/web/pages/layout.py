@@ -1,7 +1,5 @@
 """The one layout: navigation by role, banners, error summary, ways out."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, MutableMapping
 from dataclasses import dataclass

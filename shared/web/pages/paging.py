@@ -1,7 +1,5 @@
 """Pages of long lists: which one is asked for, and the way to the others."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import request

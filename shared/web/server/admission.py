@@ -4,8 +4,6 @@ An upload is a route whose body is ``streamed``; a download is one that answers 
 whose answer is streamed. Each needs a slot (``slots``). Under another server nothing is limited.
 """
 
-from __future__ import annotations
-
 from flask import Flask, Response, g, request
 
 from shared.domain.access.policy import Action

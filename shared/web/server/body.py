@@ -3,8 +3,6 @@
 cheroot's reader copies each byte about six times on its way; what the vault seals comes this way.
 """
 
-from __future__ import annotations
-
 import re
 from io import RawIOBase
 from typing import Any

@@ -4,8 +4,6 @@ A socket that is closed with bytes unread is reset, and the client loses the ans
 reads the answer only once it has sent all of its file, which may take an hour.
 """
 
-from __future__ import annotations
-
 import select
 import socket
 import threading

@@ -6,8 +6,6 @@ answer if it comes at once; else the connection is closed, lingering, and its th
 How long a client may keep a thread waiting is in ``slots``.
 """
 
-from __future__ import annotations
-
 import socket
 from typing import Any
 

@@ -11,8 +11,6 @@ cannot take them all, a request needs a slot to wait for longer than a moment:
 The last quarter stays for requests that wait for nobody.
 """
 
-from __future__ import annotations
-
 import math
 import socket
 import threading

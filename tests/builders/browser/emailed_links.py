@@ -1,7 +1,5 @@
 """The links that an installation has emailed."""
 
-from __future__ import annotations
-
 import email
 import email.policy
 import re

@@ -1,7 +1,5 @@
 """The redaction service alone at an address, with its real readers and detectors and no worker."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """An agency's page for sending files, in a browser."""
 
-from __future__ import annotations
-
 from shared.domain.access.policy import Role
 
 

@@ -1,7 +1,5 @@
 """The workbench of one document, in a browser."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.demo.stories.cast import REGISTER

@@ -1,7 +1,5 @@
 """Intake at an address, for people who write in a browser."""
 
-from __future__ import annotations
-
 import pytest
 
 from shared.domain.access.policy import Role

@@ -1,7 +1,5 @@
 """The containers of docker-compose.yml."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import yaml

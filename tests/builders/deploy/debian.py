@@ -1,7 +1,5 @@
 """A throwaway Debian 13 under systemd, and releases to install on it. See ``machine.sh``."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import shlex

@@ -5,8 +5,6 @@ network, so each reaches the server through a socket. Like most servers of NFS, 
 client change a file's owner.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 import socketserver

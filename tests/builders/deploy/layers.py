@@ -1,7 +1,5 @@
 """Root's commands, run with layers of their own over this machine's folders."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

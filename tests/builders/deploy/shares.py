@@ -3,8 +3,6 @@
 A real share is mounted only in `tests/runbooks/test_site_life.py`.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

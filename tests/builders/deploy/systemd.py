@@ -1,7 +1,5 @@
 """The units and example settings for systemd."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """One made-up case that the detector tests share, and short ways to ask what was found."""
 
-from __future__ import annotations
-
 import json
 
 from services.redaction.domain.register.entries import Register, load_register

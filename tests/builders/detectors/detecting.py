@@ -1,7 +1,5 @@
 """Detection with the running test's model: a detector test runs without the real one and with it."""
 
-from __future__ import annotations
-
 from services.redaction.detectors import base
 from services.redaction.detectors.ner.scores import Model
 from services.redaction.engine.detection import detectors as engine

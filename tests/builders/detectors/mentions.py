@@ -1,7 +1,5 @@
 """The forms in which a registered name is written, and the sentences around it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

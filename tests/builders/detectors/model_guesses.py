@@ -3,8 +3,6 @@
 No rule spares them, because it would also spare the people who are called so. A person decides each.
 """
 
-from __future__ import annotations
-
 from services.redaction.detectors.ner.finding import NAME
 from services.redaction.domain.marks.decisions import CERTAIN
 

@@ -1,7 +1,5 @@
 """Lines of text as the reading of a printed page."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.cells.rows import with_cells

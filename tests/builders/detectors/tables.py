@@ -1,7 +1,5 @@
 """Tables as a reader hands them over, and as a copy has them."""
 
-from __future__ import annotations
-
 from services.redaction.detectors.cells.rows import with_cells
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.reading.model import Block, BlockKind, Reading

@@ -1,7 +1,5 @@
 """A tiny model in the publisher's format, and a look at the processes that run one."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import struct

@@ -1,7 +1,5 @@
 """Reads the detection vectors of tests/vectors/detection and says whether one holds."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Detection with a model whose scores are written here."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.base import detect

@@ -1,7 +1,5 @@
 """Registered numbers and codes from a seed, grouped anyhow and with anything joined to an end."""
 
-from __future__ import annotations
-
 import json
 import string
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Builders for readings, replacements and rendered pages; used by the edition and leak tests."""
 
-from __future__ import annotations
-
 import ctypes
 import io
 import re

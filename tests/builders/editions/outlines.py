@@ -1,7 +1,5 @@
 """PDFs whose fonts draw other letters than they store."""
 
-from __future__ import annotations
-
 import io
 from functools import cache
 

@@ -1,7 +1,5 @@
 """Typed pages, and their copies as pixels."""
 
-from __future__ import annotations
-
 import io
 
 import pypdfium2

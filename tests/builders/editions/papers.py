@@ -1,7 +1,5 @@
 """Copies of the partnership's own papers."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from io import BytesIO

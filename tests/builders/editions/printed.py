@@ -1,7 +1,5 @@
 """Pictures of printed words, for the verifier to read."""
 
-from __future__ import annotations
-
 import io
 import os
 

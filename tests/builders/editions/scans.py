@@ -1,7 +1,5 @@
 """A made scan, the verifier's reading of it, and a builder that does what a test tells it."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

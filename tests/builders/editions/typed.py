@@ -1,7 +1,5 @@
 """Typed PDFs, read and parted in the real sandbox, and their copies as type."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import dataclass, replace

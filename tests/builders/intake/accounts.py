@@ -1,7 +1,5 @@
 """What an administrator does with accounts and API tokens."""
 
-from __future__ import annotations
-
 import re
 
 from services.intake.people.seed import SeedPerson, seed_people

@@ -1,7 +1,5 @@
 """A case whose manager asks agencies for their records."""
 
-from __future__ import annotations
-
 import json
 from types import SimpleNamespace
 

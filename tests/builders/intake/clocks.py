@@ -1,7 +1,5 @@
 """Calendars, and the facts from which the statutory clocks follow."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime
 from itertools import count
 

@@ -1,7 +1,5 @@
 """A case whose decision is checked by redaction's real detectors, and the people at its pages."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

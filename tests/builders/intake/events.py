@@ -1,7 +1,5 @@
 """What intake hears from the other services, and from a restore."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from shared.contracts.envelope import Event

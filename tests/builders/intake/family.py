@@ -1,7 +1,5 @@
 """A case whose family is told of the review."""
 
-from __future__ import annotations
-
 from services.intake.domain.family_letters import TELEPHONE
 from services.intake.people.handlers import directory
 from tests.builders.intake.rapid_review import Writing

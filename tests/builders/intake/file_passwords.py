@@ -1,7 +1,5 @@
 """Uploads that wait for a password."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.domain.documents.uploads import Channel, Upload

@@ -1,7 +1,5 @@
 """A manager brings the files of a folder in, through the API."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from tests.builders.intake.site import Browser

@@ -1,7 +1,5 @@
 """A relative who comes in by a link and a code."""
 
-from __future__ import annotations
-
 import re
 
 from services.intake.domain.register_people import RegisterNote

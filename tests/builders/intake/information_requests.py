@@ -1,7 +1,5 @@
 """A request for information in intake alone; the test says what redaction did."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from services.intake.domain.documents.uploads import Upload

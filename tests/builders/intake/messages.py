@@ -1,7 +1,5 @@
 """A case whose readers send messages to its manager."""
 
-from __future__ import annotations
-
 import json
 
 from services.commands.demo.stories.cast import REGISTER

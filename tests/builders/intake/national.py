@@ -1,7 +1,5 @@
 """A national review and the Panel's people."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Seat
 from services.intake.handlers.deadlines import NewFact, record_fact

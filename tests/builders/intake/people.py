@@ -6,8 +6,6 @@ browser.sign_in("manager")
 browser.get("/account")
 """
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A commissioned review in intake alone; the test says what redaction and notification did."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from itertools import count
 from typing import Any

@@ -1,7 +1,5 @@
 """A rapid review that is being written."""
 
-from __future__ import annotations
-
 import io
 
 from services.intake.handlers.case_records import remind

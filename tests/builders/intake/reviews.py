@@ -1,7 +1,5 @@
 """A case whose review is commissioned, with its partners and somebody who could review it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

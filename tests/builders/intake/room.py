@@ -7,8 +7,6 @@ upload = room.send(request, b"bytes")   # start, append, finish
 room.check(upload)                      # what the worker does
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace

@@ -7,8 +7,6 @@ page.send("/cases/new", {"guidance": "WT2026"})     # fetches the form's token f
 site.work()                                          # what the worker does with the outbox
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A standing team, its cases and its deputies."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 import lxml.html

@@ -1,7 +1,5 @@
 """A family that takes part in a commissioned review."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.domain.deadlines.facts import FactKind

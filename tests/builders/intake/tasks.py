@@ -1,7 +1,5 @@
 """Recording a case's steps, and reading what is left to do."""
 
-from __future__ import annotations
-
 import lxml.html
 
 from services.intake.handlers import deadlines

@@ -1,7 +1,5 @@
 """A review whose web page is made in the real sandbox, and small papers to publish."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

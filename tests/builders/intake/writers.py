@@ -1,7 +1,5 @@
 """People who write on a case, each at a page that they opened at some time."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

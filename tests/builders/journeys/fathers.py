@@ -1,7 +1,5 @@
 """What two fathers of one case may read."""
 
-from __future__ import annotations
-
 import html
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The partnership's own papers, on their way through a whole installation."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

@@ -1,7 +1,5 @@
 """A report for the public, in a whole installation."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from services.commands.demo.stories.client import wait_for

@@ -1,7 +1,5 @@
 """A review with its reviewer, in a whole installation."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Notification as it is composed for a mailbox, and a reader of what arrives there."""
 
-from __future__ import annotations
-
 import email
 import email.policy
 import io

@@ -1,7 +1,5 @@
 """A commissioned review whose notices go through the real notification service."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.intake.review.handlers.correspondence.shown_mailings import read_mailings

@@ -1,7 +1,5 @@
 """A notification service on SQLite, a vault in memory, a mail box and a Panel that can misbehave."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 from functools import partial

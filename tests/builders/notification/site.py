@@ -1,7 +1,5 @@
 """Notification's web application, and its visitors."""
 
-from __future__ import annotations
-
 import re
 
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

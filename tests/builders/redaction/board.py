@@ -1,7 +1,5 @@
 """Documents and their recipients on a case's board."""
 
-from __future__ import annotations
-
 from tests.builders.redaction.site import Site
 
 MOTHER, COLLEAGUE = "FAMILY:Mother", "per-colleague"

@@ -1,7 +1,5 @@
 """A site whose documents name people who are not on the register."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from services.redaction.handlers.reading import readings, rereading

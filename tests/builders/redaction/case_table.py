@@ -1,7 +1,5 @@
 """A case's table of people and places, with three documents."""
 
-from __future__ import annotations
-
 import secrets
 from dataclasses import dataclass, replace
 from functools import partial

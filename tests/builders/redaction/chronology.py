@@ -1,7 +1,5 @@
 """A case with agencies' chronologies."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.domain.records import Edition, EditionState

@@ -1,7 +1,5 @@
 """What a recipient's copy, and its certificate, say."""
 
-from __future__ import annotations
-
 import json
 
 import pypdfium2

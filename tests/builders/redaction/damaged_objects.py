@@ -1,7 +1,5 @@
 """The ways in which the vault says that one object is damaged."""
 
-from __future__ import annotations
-
 import errno
 
 import pytest

@@ -1,7 +1,5 @@
 """Readings with handwriting, made by hand, and a site on which people decide about them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.reading.model import Reading, Spot, SpotKind

@@ -1,7 +1,5 @@
 """Cases as an earlier release left them."""
 
-from __future__ import annotations
-
 from contextlib import contextmanager
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Bundles that hold the same page."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from random import Random
 

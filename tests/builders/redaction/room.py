@@ -1,7 +1,5 @@
 """A redaction service on SQLite with a vault in memory; reading, detection and proof are told."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace

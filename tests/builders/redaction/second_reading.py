@@ -1,7 +1,5 @@
 """Documents for a second reader, and what her page sends."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.domain.reading.model import Spot, SpotKind

@@ -1,7 +1,5 @@
 """The whole redaction service with real readers, asked by people through its own application."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """A mother who asks for her own records."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from itertools import count
 

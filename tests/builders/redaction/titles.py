@@ -1,7 +1,5 @@
 """A document whose title an officer types."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Notes with photographs inside a withheld passage."""
 
-from __future__ import annotations
-
 from io import BytesIO
 from random import Random
 

@@ -1,7 +1,5 @@
 """A record with a passage to withhold, and who reads it."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 from openpyxl import Workbook

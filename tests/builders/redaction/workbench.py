@@ -1,7 +1,5 @@
 """The workbench's API, as its page calls it."""
 
-from __future__ import annotations
-
 import secrets
 from dataclasses import dataclass, replace
 from functools import partial

@@ -1,7 +1,5 @@
 """A relative and his advocate."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.handlers.reader import released

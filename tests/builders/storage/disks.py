@@ -1,7 +1,5 @@
 """Storage on real folders, and a disk that goes away."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from services.hosting.composition import Ground, build_storage, system_clock

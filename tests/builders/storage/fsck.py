@@ -1,7 +1,5 @@
 """A data folder for `fsck` to account for."""
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing

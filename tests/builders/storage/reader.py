@@ -1,7 +1,5 @@
 """A report in the reviewer's reader."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

@@ -1,7 +1,5 @@
 """The releases that storage holds, and what it logged of them."""
 
-from __future__ import annotations
-
 from services.storage.domain.records import ItemState, LogLeaf, Release, ReleaseItem
 from shared.domain.access.policy import Membership, Role, Subject
 from tests.builders.storage.room import Room

@@ -1,7 +1,5 @@
 """A case that two people may destroy."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """A storage service on SQLite in a folder, blobs in memory, a clock that stands still."""
 
-from __future__ import annotations
-
 import errno
 import json
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Storage's own vault behind another service, so that a test meets its real refusals."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Storage's web application, and its visitors."""
 
-from __future__ import annotations
-
 from flask.testing import FlaskClient
 
 from services.storage.domain.records import LogLeaf, Release, ReleaseItem

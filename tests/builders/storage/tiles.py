@@ -1,7 +1,5 @@
 """A published log that grows or is altered."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from pathlib import Path

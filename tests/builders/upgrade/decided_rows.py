@@ -1,7 +1,5 @@
 """Rows of a case's table that a release decides, and that must still decide after an upgrade."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from services.commands.demo.client import wait_for

@@ -1,7 +1,5 @@
 """A site on which an earlier release plays its whole story, and which today's code then opens."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from email import message_from_bytes

@@ -1,7 +1,5 @@
 """Release 0.5.0's page of paragraphs, on which a second reader decided a relative's copy."""
 
-from __future__ import annotations
-
 from functools import partial
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """Earlier releases, taken from the repository's history and run on a data folder."""
 
-from __future__ import annotations
-
 import compileall
 import os
 import re

@@ -1,7 +1,5 @@
 """What users read through the API, for comparing a site before and after an upgrade."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

@@ -7,8 +7,6 @@ Run once for a release, before the demo's client has changed, with tesseract and
 data folder with its made-up keys, an export, and what each user was given.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

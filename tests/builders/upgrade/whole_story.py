@@ -1,7 +1,5 @@
 """What is added to a release's whole story, and read before and after an upgrade."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

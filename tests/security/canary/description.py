@@ -1,7 +1,5 @@
 """Reads the API's published description: query parameters, and bodies that it allows."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from typing import Any

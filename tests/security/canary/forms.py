@@ -1,7 +1,5 @@
 """Fills forms: every field that takes free text, found by introspection, gets its own marker."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from datetime import date

@@ -1,7 +1,5 @@
 """The story with what costs more to play: pictures, answered requests, deputies, an export."""
 
-from __future__ import annotations
-
 import html
 import re
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Markers: made-up words that each stand in one place, and finding them again in any file."""
 
-from __future__ import annotations
-
 import base64
 import email
 import email.policy

@@ -1,7 +1,5 @@
 """Markers in pictures: a row of narrow and wide bars, which is read back at any size without OCR."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A reviewer's token, and the program that holds nothing else."""
 
-from __future__ import annotations
-
 import lxml.html
 from werkzeug.test import Client, TestResponse
 

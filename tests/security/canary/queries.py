@@ -1,7 +1,5 @@
 """Watches what a view does with its query: which names it reads, and which values it knows."""
 
-from __future__ import annotations
-
 import linecache
 import re
 import sys

@@ -1,7 +1,5 @@
 """The four services in this process, on a given clock, and browsers that call them by WSGI."""
 
-from __future__ import annotations
-
 import logging
 import re
 from collections.abc import Iterator, Mapping

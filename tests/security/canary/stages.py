@@ -1,7 +1,5 @@
 """Holds what can be read at each stage of a story against the table."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterable, Iterator

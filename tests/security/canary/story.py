@@ -1,7 +1,5 @@
 """Two cases with different staff, from referral to publication, and a national review of both."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any

@@ -5,8 +5,6 @@ by everybody. The names and values of query parameters come from the API's descr
 and forms, and from watching the views: see ``queries.py``.
 """
 
-from __future__ import annotations
-
 import hashlib
 import html
 import re

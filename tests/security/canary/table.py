@@ -7,8 +7,6 @@ information answer) and ``export`` (that of the first case). The other partners 
 deputy may read what ``partner`` may. ``leaver`` is a reviewer who only makes a token.
 """
 
-from __future__ import annotations
-
 from fnmatch import fnmatchcase
 from functools import cache
 

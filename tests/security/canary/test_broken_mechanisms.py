@@ -1,7 +1,5 @@
 """The canary finds a leak when any one of these mechanisms is broken."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.commands.backup import command

@@ -1,7 +1,5 @@
 """What is kept from somebody is kept from them everywhere: see ``table.py`` for who reads what."""
 
-from __future__ import annotations
-
 import gc
 import re
 

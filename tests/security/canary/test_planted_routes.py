@@ -1,7 +1,5 @@
 """The canary finds each of these leaking routes, planted in an installation that has no other."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 import flask

@@ -4,8 +4,6 @@ Each route gets an empty body, for its error page, and each body that the story 
 page's form sends or that the API's description allows. No body holds a marker.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sqlite3

@@ -2,8 +2,6 @@
 
 # ruff: noqa: PTH109, PTH123, PTH208, SIM115, PLW1510, T201
 
-from __future__ import annotations
-
 import ctypes
 import os
 import resource

@@ -4,8 +4,6 @@ A step is a line of words, such as ``withhold A A2 father``: the action and its 
 action, write its function and give it a row in ``ACTIONS``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace

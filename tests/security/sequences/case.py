@@ -1,7 +1,5 @@
 """One case in the product, with its people, beside the model of it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Draws the steps of a sequence from a seed, among those that apply as the case goes on."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from random import Random

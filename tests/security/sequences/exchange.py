@@ -4,8 +4,6 @@ The test speaks for intake and notification, in their events. The stand-ins are 
 finds nothing, so that no leak hides behind it, PDFs that are not signed, and readers without OCR.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

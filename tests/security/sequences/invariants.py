@@ -1,7 +1,5 @@
 """What must hold after every step beside the recipients' copies. Each check yields what broke it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from unittest.mock import patch

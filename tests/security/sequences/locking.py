@@ -1,7 +1,5 @@
 """Aids for tests of what a change does under the write lock, and of the copies that it leaves."""
 
-from __future__ import annotations
-
 import sqlite3
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing

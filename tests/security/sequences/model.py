@@ -21,8 +21,6 @@ It is written from these promises:
   document until that document is approved again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import product

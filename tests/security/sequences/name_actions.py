@@ -1,7 +1,5 @@
 """The manager and the second reader give the reviewer names, on their page, and she reads them."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A case whose documents a test words itself, on the real redaction and storage services."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

@@ -1,7 +1,5 @@
 """The files that agencies send, as the model describes them, and how their marks are found again."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Callable

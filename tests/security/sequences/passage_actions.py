@@ -1,7 +1,5 @@
 """What can become of a withheld passage's document, and a report that then repeats the passage."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from random import Random

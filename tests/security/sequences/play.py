@@ -1,7 +1,5 @@
 """Plays a sequence in a new case, compares product and model after each step, and shortens it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The officer's and the second reader's screens for a relative's passages, without a browser."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from urllib.parse import urlencode
 

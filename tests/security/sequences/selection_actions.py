@@ -1,7 +1,5 @@
 """An officer chooses a record's passages for a relative, and later leaves one out."""
 
-from __future__ import annotations
-
 from tests.security.sequences import papers
 from tests.security.sequences.actions import Action, Choices
 from tests.security.sequences.case import Case, require

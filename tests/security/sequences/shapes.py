@@ -1,7 +1,5 @@
 """Records of many shapes, drawn from a seed. Each sentence has a word that stands nowhere else."""
 
-from __future__ import annotations
-
 import csv
 import io
 from dataclasses import dataclass, field

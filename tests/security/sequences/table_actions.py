@@ -3,8 +3,6 @@
 The model is told of the neighbours whose names the row showed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial

@@ -1,7 +1,5 @@
 """An officer chooses a relative's passages, and a second reader checks them. Model-written texts."""
 
-from __future__ import annotations
-
 import io
 
 import docx

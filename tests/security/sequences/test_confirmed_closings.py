@@ -1,7 +1,5 @@
 """A yes to withdrawing copies holds only for the copies that were shown. Model-written texts."""
 
-from __future__ import annotations
-
 import lxml.html
 import pytest
 

@@ -1,7 +1,5 @@
 """Between the saving of a register and the end of the worker's search. Texts are model-written."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.records import Edition, EditionState

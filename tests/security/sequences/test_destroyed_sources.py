@@ -1,7 +1,5 @@
 """The table of a case whose source documents were destroyed, with the real vault."""
 
-from __future__ import annotations
-
 import json
 from contextlib import closing
 

@@ -3,8 +3,6 @@
 The texts are model-written.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 import pytest

@@ -1,7 +1,5 @@
 """What a change of labels opens under the write lock. Texts are model-written."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

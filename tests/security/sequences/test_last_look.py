@@ -1,7 +1,5 @@
 """What the second reader is told has changed since her last look."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A withheld passage lasts until two people lift it. The texts are model-written."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

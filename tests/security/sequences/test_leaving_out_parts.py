@@ -1,7 +1,5 @@
 """A second reader leaves out a sentence or a cell of what an officer chose. Model-written texts."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders import files

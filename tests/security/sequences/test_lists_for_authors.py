@@ -1,7 +1,5 @@
 """An officer sends a paper's author her own sentences, with the words to change marked."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

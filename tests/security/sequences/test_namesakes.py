@@ -1,7 +1,5 @@
 """A name that two people of a case share, on the real services."""
 
-from __future__ import annotations
-
 import re
 
 from tests.security.sequences.notes import case, exchange

@@ -1,7 +1,5 @@
 """What is shown is shown narrowly: to whom it was meant for, and where two people saw it."""
 
-from __future__ import annotations
-
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.records import ItemPrint
 from services.redaction.domain.second_reading.residual import BY_PARAGRAPH

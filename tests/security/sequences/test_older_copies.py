@@ -1,7 +1,5 @@
 """A relative's copy that an earlier release made with a passage that nobody was asked about."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import lxml.html

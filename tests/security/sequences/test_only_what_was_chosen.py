@@ -3,8 +3,6 @@
 What counts as chosen is what the officer's screen displayed when she pressed a key that shows.
 """
 
-from __future__ import annotations
-
 import io
 from collections import defaultdict
 from contextlib import closing

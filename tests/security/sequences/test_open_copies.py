@@ -1,7 +1,5 @@
 """Which copies close when the rules change, and for what reason. The texts are model-written."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

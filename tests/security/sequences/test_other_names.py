@@ -1,7 +1,5 @@
 """What a copy writes for a name that a record gives as somebody's other name."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.security.sequences.notes import case, exchange

@@ -1,7 +1,5 @@
 """In the partnership's own papers only people change the author's words."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import replace

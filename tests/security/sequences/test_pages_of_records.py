@@ -1,7 +1,5 @@
 """A record that is a PDF keeps its pages, however it arrives. Only a paper is set again."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

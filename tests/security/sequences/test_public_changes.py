@@ -1,7 +1,5 @@
 """The page that a manager reads before publishing shows the approved copy, and no more."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 from urllib.parse import parse_qs, urlencode, urlsplit

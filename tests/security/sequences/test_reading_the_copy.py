@@ -1,7 +1,5 @@
 """The second reader reads the copy itself, and is brought back only to what is more."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

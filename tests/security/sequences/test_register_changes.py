@@ -1,7 +1,5 @@
 """Who compares copies after a change to the register, and under which lock. Texts are model-written."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """In a new case a relative reads the dates and ages of an agency's record as written."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The register keeps each person's name in the report and day of death. No real name gets in."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

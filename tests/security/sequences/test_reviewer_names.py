@@ -1,7 +1,5 @@
 """Which names a reviewer is given, and that each goes when what it rests on changes."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """A running header or footer that is left out of a relative's copy has no mark. Model-written."""
 
-from __future__ import annotations
-
 import io
 
 import docx

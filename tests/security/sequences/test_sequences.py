@@ -4,8 +4,6 @@
 failure printed: run with ``-k known``.
 """
 
-from __future__ import annotations
-
 import ast
 import os
 from collections import Counter

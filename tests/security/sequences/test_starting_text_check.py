@@ -1,7 +1,5 @@
 """The text that a rapid review starts with goes through the paper's real check."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """What stops an officer who chooses passages, and what is highlighted. Model-written texts."""
 
-from __future__ import annotations
-
 import io
 
 import docx

@@ -1,7 +1,5 @@
 """What is left out for a relative, and his other copies that have it. Model-written texts."""
 
-from __future__ import annotations
-
 import io
 import struct
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Sequences in which a wrong child's file is in several places of a case."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from functools import partial

@@ -4,8 +4,6 @@ The second reader here is a program of release 0.5.0: it withholds what it is as
 harmful, and passes the rest. What it is not asked about, it cannot withhold.
 """
 
-from __future__ import annotations
-
 import io
 
 import docx

@@ -1,7 +1,5 @@
 """Undo undoes, also in a document that was sent on, or it says what stays."""
 
-from __future__ import annotations
-
 import html
 import re
 from dataclasses import replace

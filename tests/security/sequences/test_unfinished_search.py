@@ -1,7 +1,5 @@
 """What `fsck`, `doctor` and the gauge say of a search that is unfinished. Texts are model-written."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import closing
 from dataclasses import replace

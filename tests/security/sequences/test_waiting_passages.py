@@ -1,7 +1,5 @@
 """Who hears that a record which was sent on waits for a relative's passages to be chosen."""
 
-from __future__ import annotations
-
 import lxml.html
 import pytest
 

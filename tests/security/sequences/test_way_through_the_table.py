@@ -1,7 +1,5 @@
 """The board leads to the case's table, and each question that is reached from it leads back."""
 
-from __future__ import annotations
-
 import lxml.html
 
 from tests.security.sequences.notes import case, exchange

@@ -1,7 +1,5 @@
 """Every way to hide words or a passage in a case, against every way out, whatever follows."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 

@@ -1,7 +1,5 @@
 """What hangs on hidden matter goes with it, and what is like it is shown to the officer."""
 
-from __future__ import annotations
-
 import io
 from random import Random
 

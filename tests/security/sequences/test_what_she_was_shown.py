@@ -3,8 +3,6 @@
 What counts as shown is what her pages displayed as the copy, when she pressed a button to confirm.
 """
 
-from __future__ import annotations
-
 import io
 from contextlib import closing
 from random import Random

@@ -1,7 +1,5 @@
 """What an officer is told before she changes a relative's passages. Model-written texts."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.security.sequences.notes import case, exchange

@@ -1,7 +1,5 @@
 """What the pages say of a secret is true of the copies. Model-written texts."""
 
-from __future__ import annotations
-
 import io
 
 import docx

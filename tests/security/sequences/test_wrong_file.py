@@ -1,7 +1,5 @@
 """A withdrawn file about the wrong child is closed to all, and two people can delete it."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.domain.records import ObjectState, StoredObject

@@ -4,8 +4,6 @@ The test speaks for intake, so these steps announce what intake would. A place i
 path in it, written ``B 0.1``.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator
 from itertools import product

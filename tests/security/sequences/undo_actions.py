@@ -4,8 +4,6 @@ Each slip is followed at once by ``share``, which takes the document to the fath
 Other steps may come between that and the Undo.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Opens what a recipient can open, by every way out of storage, and says which marks came out."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

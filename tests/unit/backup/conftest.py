@@ -1,7 +1,5 @@
 """An installation is filled once a run; each test works on a copy of it."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

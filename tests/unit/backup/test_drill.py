@@ -1,7 +1,5 @@
 """The drill: a backup of a Lockgate at work, restored elsewhere, started, and accounted for."""
 
-from __future__ import annotations
-
 import threading
 import time
 from pathlib import Path

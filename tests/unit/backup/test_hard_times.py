@@ -1,7 +1,5 @@
 """Backups that are altered, made while others write, interrupted, or out of room."""
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil

@@ -1,7 +1,5 @@
 """What a restore closes stays closed in each service until a manager has decided."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from datetime import UTC, datetime
 

@@ -1,7 +1,5 @@
 """A restore loses the cases opened after its backup. `fsck` names their keys, and no others."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Restoring into an S3 store that says 200 and has not stored the object."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

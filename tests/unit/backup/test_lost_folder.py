@@ -1,7 +1,5 @@
 """A lost data folder never becomes a new site, and a backup that does not open hides no other."""
 
-from __future__ import annotations
-
 import shutil
 import subprocess
 import sys

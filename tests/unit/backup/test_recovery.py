@@ -1,7 +1,5 @@
 """The recovery key: a backup that opens when everything else is lost, or after a rotation."""
 
-from __future__ import annotations
-
 import shutil
 import signal
 import subprocess

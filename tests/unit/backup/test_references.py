@@ -1,7 +1,5 @@
 """No reference that was issued after a backup is issued again once that backup is restored."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

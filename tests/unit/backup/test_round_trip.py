@@ -1,7 +1,5 @@
 """What is backed up is what is restored, whatever database and object store it came from."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from pathlib import Path

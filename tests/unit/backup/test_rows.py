@@ -1,7 +1,5 @@
 """Rows of every kind pass from one database to the other and come back as they were."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import date, timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The bench harness: what it runs exists, what it measures on is the same each time."""
 
-from __future__ import annotations
-
 import importlib
 import inspect
 import io

@@ -1,7 +1,5 @@
 """The vault's bench: what it runs exists, what it compares is the same, and the page says so."""
 
-from __future__ import annotations
-
 import importlib
 import inspect
 import json

@@ -1,7 +1,5 @@
 """The page of measurements: a run replaces its own figures, and nothing else."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Made-up case files: the same seed gives the same text, and what is marked is where it says."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from datetime import date

@@ -5,8 +5,6 @@ whatever it does not accept. HKDF and HPKE are written out over hmac; AES-GCM is
 cipher, not the one-call interface that the product uses.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import hmac

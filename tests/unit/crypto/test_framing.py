@@ -1,7 +1,5 @@
 """Encodings that cannot be read two ways."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Signing keys as PEM and their ids."""
 
-from __future__ import annotations
-
 import pytest
 from cryptography.hazmat.primitives import serialization
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey

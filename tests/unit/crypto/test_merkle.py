@@ -1,7 +1,5 @@
 """The RFC 6962 tree: known roots and proofs, and a naive tree beside it."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 import pytest

@@ -1,7 +1,5 @@
 """Signed notes and checkpoints against published examples, and the strictness of the parser."""
 
-from __future__ import annotations
-
 import base64
 
 import pytest

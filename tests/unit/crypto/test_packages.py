@@ -1,7 +1,5 @@
 """Recipients' keys and packages."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from datetime import UTC, datetime, timedelta, timezone

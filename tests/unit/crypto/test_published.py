@@ -4,8 +4,6 @@ They show that the library on this machine computes what the standards say, thro
 Lockgate makes; what Lockgate builds on it has vectors of its own in tests/vectors.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

@@ -1,7 +1,5 @@
 """The root key's stored text."""
 
-from __future__ import annotations
-
 import pytest
 
 from shared.crypto.passphrase import Cost

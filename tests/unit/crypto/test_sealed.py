@@ -1,7 +1,5 @@
 """Sealed objects, values and files."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Recovery shares: any that are enough give the key, whatever is wrong is said, vectors hold."""
 
-from __future__ import annotations
-
 import itertools
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Cobblestone-256 streams: sizes, both directions, ranges, refusals."""
 
-from __future__ import annotations
-
 import pytest
 from cryptography.cobblestone import Cobblestone256Decryptor
 from hypothesis import example, given, settings

@@ -1,7 +1,5 @@
 """Everything an owner of the store could do to sealed objects, and that all of it is refused."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,7 +1,5 @@
 """Both coders against the vectors of tests/vectors."""
 
-from __future__ import annotations
-
 import hashlib
 from pathlib import Path
 from tempfile import TemporaryDirectory

@@ -1,7 +1,5 @@
 """Wrapped keys and key records."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

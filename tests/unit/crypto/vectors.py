@@ -4,8 +4,6 @@ Written by the second coder with fixed randomness, so that they can be made agai
 ``python -m tests.unit.crypto.vectors`` writes them; the form is described in tests/vectors/README.md.
 """
 
-from __future__ import annotations
-
 import base64
 import hashlib
 from pathlib import Path

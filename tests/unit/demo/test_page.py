@@ -1,7 +1,5 @@
 """The demo's page says what the run found, also when that is bad news."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from contextlib import nullcontext

@@ -1,7 +1,5 @@
 """Picking a person exists in a trial installation and nowhere else."""
 
-from __future__ import annotations
-
 import html
 import sys
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A machine on which root's commands can be tried, and a site that is set up on it."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 import sys

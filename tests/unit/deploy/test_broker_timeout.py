@@ -1,7 +1,5 @@
 """The broker waits for an acknowledgement for longer than any work may take."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """docker-compose.yml keeps what it promises, as far as that can be read from it."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -4,8 +4,6 @@ Blocks of `console` hold what root (`#`) or a person (`$`) types. Those that nee
 mounts are run on this machine with layers of their own over its folders, which vanish with them.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Callable

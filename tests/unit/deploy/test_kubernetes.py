@@ -1,7 +1,5 @@
 """The manifests: as their tables say, confined, and with no way that the compose file has not."""
 
-from __future__ import annotations
-
 import importlib.util
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Logs are rotated while Lockgate runs: no process ends of it, and no line is lost."""
 
-from __future__ import annotations
-
 import gzip
 import os
 import pwd

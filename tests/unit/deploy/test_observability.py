@@ -1,7 +1,5 @@
 """What watches over Lockgate watches figures that there are, and leads to pages that there are."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """Keys, passwords and certificates of an installation: made once, kept, and kept apart."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

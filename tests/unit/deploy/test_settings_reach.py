@@ -1,7 +1,5 @@
 """Every setting of the reference reaches the services that read it, in Compose and Kubernetes."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from dataclasses import asdict

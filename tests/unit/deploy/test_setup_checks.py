@@ -3,8 +3,6 @@
 Nothing is started here. `tests/runbooks/test_site_life.py` runs the same commands under systemd.
 """
 
-from __future__ import annotations
-
 import shlex
 import sys
 

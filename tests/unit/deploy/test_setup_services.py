@@ -1,7 +1,5 @@
 """What `lockgate setup` starts comes back after a reboot. Its commands are recorded, not run."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A long step of the Makefile shows its progress, and a failed one shows why."""
 
-from __future__ import annotations
-
 import os
 import pty
 import subprocess

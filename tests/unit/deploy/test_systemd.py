@@ -1,7 +1,5 @@
 """The units: whole, confined, and with settings that there are."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """An upgrade downloads through the site's proxy, from a shell that knows of none."""
 
-from __future__ import annotations
-
 import os
 import tarfile
 from pathlib import Path

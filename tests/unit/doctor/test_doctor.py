@@ -1,7 +1,5 @@
 """The doctor finds what is broken, says what to do, and calls nothing well that it has not tried."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,7 +1,5 @@
 """A HEIC picture that this machine cannot decode is not called damaged, and doctor says why."""
 
-from __future__ import annotations
-
 import ctypes.util
 
 import pytest

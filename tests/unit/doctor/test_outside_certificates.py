@@ -1,7 +1,5 @@
 """The doctor trusts the certificates that the services trust."""
 
-from __future__ import annotations
-
 import ssl
 import threading
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The doctor asks whether a pack would leave for the mailbox, and sends nothing."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

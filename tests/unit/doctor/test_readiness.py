@@ -1,7 +1,5 @@
 """The group "ready for real records" finds what a partnership lacks, and lets a trial be."""
 
-from __future__ import annotations
-
 import socket
 import tempfile
 from dataclasses import replace

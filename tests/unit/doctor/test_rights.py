@@ -1,7 +1,5 @@
 """Least rights are tried on real servers: too much is found as surely as too little."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Landlock leaves programs readable, so no data and no secret may lie among them."""
 
-from __future__ import annotations
-
 import sys
 from dataclasses import replace
 from pathlib import Path

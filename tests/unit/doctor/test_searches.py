@@ -1,7 +1,5 @@
 """The doctor and the metrics name a case whose search for a new register is late."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Doctor tries the identity provider and Notify, signing nobody in and sending no text."""
 
-from __future__ import annotations
-
 import uuid
 from dataclasses import replace
 

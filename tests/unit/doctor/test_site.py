@@ -1,7 +1,5 @@
 """`doctor` sees old signatures, units that a reboot would not start, and a pilot's records."""
 
-from __future__ import annotations
-
 import subprocess
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """An agency is called by what its recorded kind says."""
 
-from __future__ import annotations
-
 from services.intake.people.records import AgencyKind
 from shared.domain.organisations.agency_kinds import describe_agencies, word_agencies
 

@@ -1,7 +1,5 @@
 """Types are told from bytes: formats, texts, programs, and ZIP tables read without unpacking."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

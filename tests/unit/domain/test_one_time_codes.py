@@ -1,7 +1,5 @@
 """One-time codes: the right one works once and in time; guessing ends them."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from shared.domain.access import one_time_codes as codes

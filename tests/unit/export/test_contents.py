@@ -1,7 +1,5 @@
 """An export has the merged chronology, and sets quarantined files apart."""
 
-from __future__ import annotations
-
 import csv
 import json
 import subprocess

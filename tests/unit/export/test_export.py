@@ -1,7 +1,5 @@
 """``lockgate export`` on a small installation, and the page on which it is agreed."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime, timedelta
 

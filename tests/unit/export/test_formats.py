@@ -1,7 +1,5 @@
 """What an export declares of the tables, and how it writes text."""
 
-from __future__ import annotations
-
 import csv
 import json
 import random

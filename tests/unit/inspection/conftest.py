@@ -1,7 +1,5 @@
 """The real sandbox around the inspector."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.inspection.client import Inspection, inspect

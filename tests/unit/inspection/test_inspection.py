@@ -1,7 +1,5 @@
 """Uploads are judged by what they are: every bad kind has its own clear refusal."""
 
-from __future__ import annotations
-
 import importlib
 import io
 

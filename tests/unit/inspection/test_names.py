@@ -1,7 +1,5 @@
 """Names: what an ending claims and which paths may not be in an archive."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.inspection.names import extension, is_unsafe_path, known_ending, name_finding

@@ -1,7 +1,5 @@
 """At the front desk, access that is derived ends with its source."""
 
-from __future__ import annotations
-
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Guests: a link and a one-time code lead to one bundle or one request, and nowhere else."""
 
-from __future__ import annotations
-
 import json
 import re
 from functools import partial

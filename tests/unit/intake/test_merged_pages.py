@@ -1,7 +1,5 @@
 """People, Publication and Correspondence: who sees which part, and what old addresses do."""
 
-from __future__ import annotations
-
 import threading
 from contextlib import closing
 from functools import partial

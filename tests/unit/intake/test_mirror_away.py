@@ -1,7 +1,5 @@
 """What people are told while the keyring's mirror cannot be reached."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Intake tells redaction which cases have exact dates, and which agencies a case has asked."""
 
-from __future__ import annotations
-
 import json
 from contextlib import closing
 

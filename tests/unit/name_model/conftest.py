@@ -1,7 +1,5 @@
 """A tiny model takes the published one's place."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """``lockgate models fetch`` installs the pinned model whole or not at all."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """The installed model is used whole, or its fault is told; it is never skipped in silence."""
 
-from __future__ import annotations
-
 import json
 import struct
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Fixtures of notification's tests."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.notification.room import Room, make_room

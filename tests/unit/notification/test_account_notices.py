@@ -1,7 +1,5 @@
 """Notices about accounts: the event names the words and who gets them."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

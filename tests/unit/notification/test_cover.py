@@ -1,7 +1,5 @@
 """The cover says only what is true of the whole pack, and wastes no page."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.notification.pack.date_styles import explain_dates

@@ -1,7 +1,5 @@
 """Staff get at most one email a day about redaction work."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.notification.handlers.daily_email import ask_what_waits

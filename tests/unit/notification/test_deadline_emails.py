@@ -1,7 +1,5 @@
 """An email about a due date says which case it is about, to those who may see the reference."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.domain.deadlines.clocks import ClockCode

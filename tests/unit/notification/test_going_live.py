@@ -1,7 +1,5 @@
 """A practice site's pack says what it is, and reaches the real Panel only on the manager's word."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

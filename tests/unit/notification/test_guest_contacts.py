@@ -1,7 +1,5 @@
 """A guest's address is sealed under the case's key, and goes with it."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.notification.domain.records import Delivery, DeliveryState

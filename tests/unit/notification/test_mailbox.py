@@ -1,7 +1,5 @@
 """The pack goes to a mailbox: one message of ordinary files, through a real SMTP server."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

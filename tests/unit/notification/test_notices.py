@@ -1,7 +1,5 @@
 """Notices to national bodies, from intake through a real SMTP server and back."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256

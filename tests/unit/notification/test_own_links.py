@@ -1,7 +1,5 @@
 """Emails to those who have a link of their own and no password."""
 
-from __future__ import annotations
-
 import json
 
 from services.notification.domain.records import DeliveryState

@@ -1,7 +1,5 @@
 """The Panel pack: complete before it leaves, leaves once, and its receipt is the Panel's."""
 
-from __future__ import annotations
-
 import io
 import itertools
 import json

@@ -1,7 +1,5 @@
 """What stands in for the Panel never passes for it."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """E-mails and deliveries: at most once told, tried again, parked, put on the record."""
 
-from __future__ import annotations
-
 import pytest
 from sqlalchemy import event
 

@@ -1,7 +1,5 @@
 """Deliveries through a relay that refuses, or takes minutes to answer."""
 
-from __future__ import annotations
-
 import threading
 from datetime import timedelta
 

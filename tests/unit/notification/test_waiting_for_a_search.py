@@ -1,7 +1,5 @@
 """A pack waits while storage's real vault says that an annex is not searched yet."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.notification.domain.backoff import PARK_AFTER

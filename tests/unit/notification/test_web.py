@@ -1,7 +1,5 @@
 """Notification's pages and API in every state, for those who may see them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import lxml.html

@@ -1,7 +1,5 @@
 """Opening packages into folders: all of it or nothing, and never anywhere else."""
 
-from __future__ import annotations
-
 import io
 import os
 import signal

@@ -1,7 +1,5 @@
 """The reference receiver over real HTTP, and the client that speaks to it."""
 
-from __future__ import annotations
-
 import json
 import socket
 import subprocess

@@ -1,7 +1,5 @@
 """The consumer loop: what is checked, what takes effect once, and what errors become."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Dead letters can be seen, put back and discarded without a browser."""
 
-from __future__ import annotations
-
 import hashlib
 import threading
 from pathlib import Path

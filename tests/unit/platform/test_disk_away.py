@@ -1,7 +1,5 @@
 """A disk that is not mounted: nothing is written in its place, and nothing is taken for lost."""
 
-from __future__ import annotations
-
 import errno
 import os
 from dataclasses import replace

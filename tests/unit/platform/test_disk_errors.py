@@ -1,7 +1,5 @@
 """What disks say through databases and files: always Unavailable, with what to do about it."""
 
-from __future__ import annotations
-
 import errno
 import io
 import sqlite3

@@ -1,7 +1,5 @@
 """Threads share two heaps, and what stands is not searched for rubbish."""
 
-from __future__ import annotations
-
 import platform
 import subprocess
 import sys

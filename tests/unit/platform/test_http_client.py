@@ -1,7 +1,5 @@
 """Every HTTP client trusts the machine's certificates, and says so when a certificate fails."""
 
-from __future__ import annotations
-
 import shutil
 import ssl
 import threading

@@ -1,7 +1,5 @@
 """Keys and secrets of services, together and apart."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

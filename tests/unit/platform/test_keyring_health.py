@@ -1,7 +1,5 @@
 """A copy of the keyring is called healthy only if it takes new keys and holds the old ones."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

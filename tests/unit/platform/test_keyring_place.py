@@ -1,7 +1,5 @@
 """Where the keyring may lie: apart from whatever is backed up, and each copy apart from the others."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """``lockgate keys``: rotation and recovery of an installation that is stopped."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Health and figures on a port of their own."""
 
-from __future__ import annotations
-
 import pytest
 import requests
 

@@ -1,7 +1,5 @@
 """Logs and metrics cannot tell what they must not."""
 
-from __future__ import annotations
-
 import ast
 import io
 import json

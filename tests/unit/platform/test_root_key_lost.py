@@ -1,7 +1,5 @@
 """Setup, the start and the doctor agree on whether a root key is lost."""
 
-from __future__ import annotations
-
 import shutil
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Relay, supervisor, timers and the runner that starts them."""
 
-from __future__ import annotations
-
 import threading
 
 import pytest

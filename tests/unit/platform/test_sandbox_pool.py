@@ -1,7 +1,5 @@
 """A pool's processes end with their caller."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

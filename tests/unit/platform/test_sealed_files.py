@@ -1,7 +1,5 @@
 """Files sealed to files: whole, authentic and on the disk, or not there at all."""
 
-from __future__ import annotations
-
 import errno
 import os
 from collections.abc import Callable

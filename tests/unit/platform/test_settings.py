@@ -1,7 +1,5 @@
 """Settings are read once, refused when unknown, and never hold a secret."""
 
-from __future__ import annotations
-
 from dataclasses import fields, replace
 from pathlib import Path
 

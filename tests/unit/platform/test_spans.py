@@ -1,7 +1,5 @@
 """Spans reach a collector, and never hold up whoever works."""
 
-from __future__ import annotations
-
 from shared.adapters.spans_otlp import OtlpSpans
 from shared.observe import trace
 from shared.observe.metrics import METRICS

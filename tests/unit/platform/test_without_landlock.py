@@ -1,7 +1,5 @@
 """A kernel without Landlock: said by the doctor and at the start, and refused where it is required."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The real sandbox, because a reader that only works outside it does not work."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.readers.host.client import ReadResult, read_document

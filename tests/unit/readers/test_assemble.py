@@ -1,7 +1,5 @@
 """What readers build is what the trusted side accepts, for any text a file may hold."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from decimal import Decimal

@@ -1,7 +1,5 @@
 """The trusted side takes nothing on trust: one wrong value and the whole reading is refused."""
 
-from __future__ import annotations
-
 import copy
 import json
 from array import array

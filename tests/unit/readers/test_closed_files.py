@@ -1,7 +1,5 @@
 """What cannot be opened, or only says where the records are, is named with what to ask for."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.inspection.client import inspect

@@ -1,7 +1,5 @@
 """A value that a narrow cell or a row of boxes takes apart is read as one; nothing else is."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

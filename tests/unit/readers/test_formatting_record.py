@@ -1,7 +1,5 @@
 """Formatting leaves the sandbox bounded and checked, and is stored only where there is any."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

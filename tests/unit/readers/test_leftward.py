@@ -1,7 +1,5 @@
 """Arabic and Hebrew are read in their own order, so that a name in them is found."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.readers.base.right_to_left import spelled

@@ -1,7 +1,5 @@
 """Protected files in `lockgate redact`."""
 
-from __future__ import annotations
-
 import json
 from datetime import UTC, datetime
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """Sound and video are told by their bytes, and a transcript is asked for."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.inspection.client import inspect

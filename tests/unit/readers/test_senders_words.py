@@ -1,7 +1,5 @@
 """A reader's notes are told from the sender's words by where they are, never by how they read."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,7 +1,5 @@
 """``lockgate redact`` loads no large library that its file has no use for."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

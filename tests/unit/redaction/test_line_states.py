@@ -1,7 +1,5 @@
 """Each line that recognition found is surely read, covered, passed by a person, or unchecked."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Builds that run side by side clean a page once, and no page outlives them."""
 
-from __future__ import annotations
-
 from services.redaction.engine.copies.page_cache import PageCache, share_page_cache
 from services.redaction.readers.host.client import RenderedPage
 

@@ -1,7 +1,5 @@
 """The headings that a reader adds are never proposed, and what stands under them is."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

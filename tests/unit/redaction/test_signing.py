@@ -1,7 +1,5 @@
 """The signature in a PDF: two programs that share no code with it must see each changed byte."""
 
-from __future__ import annotations
-
 import io
 import subprocess
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Antivirus: only a finished scan of every byte says clean."""
 
-from __future__ import annotations
-
 import pytest
 
 from shared.adapters.scanner_clamd import ClamdScanner, clamd_address

@@ -1,7 +1,5 @@
 """What a real clamd leaves out of a scan is refused, or noted on the document; never just clean."""
 
-from __future__ import annotations
-
 import io
 import random
 import re

@@ -1,7 +1,5 @@
 """What "Redaction and sharing" and "Who opened a document" ask of services that run apart."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 from functools import partial

@@ -1,7 +1,5 @@
 """Storage's pages and API: who sees what, what is sent, what is put on record first."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

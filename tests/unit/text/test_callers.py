@@ -1,7 +1,5 @@
 """Every reader of names and sentences passes the same table of awkward inputs."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Keys as releases up to 0.5.0 wrote them. In ``tests/upgrade`` that release writes a case."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A row in the table of identifiers is all that a new kind needs."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Two spellings of a name are one person in ``lockgate redact`` and in a case."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

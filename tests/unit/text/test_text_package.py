@@ -1,7 +1,5 @@
 """The fold, the tokeniser and the sentence splitter themselves."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

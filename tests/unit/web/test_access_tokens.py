@@ -1,7 +1,5 @@
 """Access tokens: only genuine, current ones for this service are read."""
 
-from __future__ import annotations
-
 import base64
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Requests that lost a race in the database run again; nothing else does."""
 
-from __future__ import annotations
-
 import time
 from functools import partial
 

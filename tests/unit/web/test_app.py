@@ -1,7 +1,5 @@
 """The front door with a small service behind it: guard, errors, bodies, logs."""
 
-from __future__ import annotations
-
 import json
 import re
 

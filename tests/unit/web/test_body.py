@@ -1,7 +1,5 @@
 """A chunked body is read as it was sent, whatever the sizes, and nothing else is taken for one."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Forms: values when all is well, one message per field when not, secrets never given back."""
 
-from __future__ import annotations
-
 from marshmallow import Schema, fields, validate
 from werkzeug.datastructures import MultiDict
 

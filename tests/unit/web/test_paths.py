@@ -1,7 +1,5 @@
 """Where one may be sent: only to paths of this site."""
 
-from __future__ import annotations
-
 from urllib.parse import urljoin, urlsplit
 
 import pytest

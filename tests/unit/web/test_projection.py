@@ -1,7 +1,5 @@
 """Access learned from events: newest wins, removal stays, order does not matter."""
 
-from __future__ import annotations
-
 import itertools
 
 import pytest

@@ -1,7 +1,5 @@
 """The web server: one request never becomes part of the next."""
 
-from __future__ import annotations
-
 import socket
 import threading
 from collections.abc import Callable, Iterator

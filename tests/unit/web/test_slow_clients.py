@@ -1,7 +1,5 @@
 """Slow senders and slow readers keep only some of the threads, and hold nothing else."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,7 +1,5 @@
 """The footer, and the privacy, accessibility and cookie pages, from the settings to the page."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from pathlib import Path

@@ -4,8 +4,6 @@ Phone numbers are from the ranges kept for drama, NHS numbers from the 999 range
 issued, e-mail addresses under example.org.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -5,8 +5,6 @@ Everything is tried again while Lockgate does not answer, so that the story goes
 cannot be verified ends the story at once.
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable

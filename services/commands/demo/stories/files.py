@@ -6,8 +6,6 @@ and headers in a letter, a hidden sheet, an attachment.
 reportlab is imported where it is used: ``lockgate run`` loads this module without the extra.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Mapping
 from datetime import UTC, date, datetime

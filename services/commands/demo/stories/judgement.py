@@ -1,7 +1,5 @@
 """What the story's officer and second reader decide where a person must judge."""
 
-from __future__ import annotations
-
 import secrets
 
 from services.commands.demo.stories.client import Player

@@ -3,8 +3,6 @@
 Each function can be begun again after an interruption.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from typing import Any

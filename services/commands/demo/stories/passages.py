@@ -1,7 +1,5 @@
 """How the story's officer chooses each father's passages, on the screen that people use."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from typing import Any
 from urllib.parse import urlencode

@@ -4,8 +4,6 @@ Their passwords and sign-in secrets are drawn at random for each installation an
 that only its owner can read, so that no two installations share a way in.
 """
 
-from __future__ import annotations
-
 import json
 import secrets
 import sys

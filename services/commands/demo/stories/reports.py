@@ -3,8 +3,6 @@
 The fathers and the public read a report, so it retells none of ``passages.SECRETS``.
 """
 
-from __future__ import annotations
-
 LOCAL = {
     "Why this review was held": (
         "Tilly Doyle was taken to hospital with a serious head injury. Her school and her health "

@@ -1,7 +1,5 @@
 """A local or national review, from its terms of reference to the public page."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Sending one file of a case's folder through the API."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 from typing import IO

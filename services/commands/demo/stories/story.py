@@ -4,8 +4,6 @@ Each step is a method that can be begun again after an interruption: it looks wh
 there before it acts.
 """
 
-from __future__ import annotations
-
 import hashlib
 import io
 import secrets

@@ -1,7 +1,5 @@
 """One case from referral to a completed recommendation, then a national review of two cases."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from datetime import UTC, datetime

@@ -5,8 +5,6 @@ step looks before it acts, so loading that was cut off goes on where it was. A f
 finished example keeps it from being touched again.
 """
 
-from __future__ import annotations
-
 import io
 import threading
 from collections.abc import Callable, Mapping

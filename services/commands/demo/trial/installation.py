@@ -4,8 +4,6 @@ There a visitor may be any of them without password or code. The settings are ju
 the people at every use.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from urllib.parse import urlsplit
 

@@ -1,7 +1,5 @@
 """The secret link of a trial in a container, whose visitors do not come from loopback."""
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Iterable
 from typing import Any

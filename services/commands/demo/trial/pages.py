@@ -1,7 +1,5 @@
 """The pages of the trial installation, which ``lockgate run`` alone adds to the front desk."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import Any, cast
 from urllib.parse import urlsplit

@@ -1,7 +1,5 @@
 """Trying a file in a trial: the form, and the wait until the file can be previewed."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """The API of every kind of record, at the address of its page under ``/api/v1``."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Response

@@ -1,7 +1,5 @@
 """Cases, their facts and their clocks; the board."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import request

@@ -1,7 +1,5 @@
 """The notices of a case to national bodies."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

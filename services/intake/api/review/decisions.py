@@ -1,7 +1,5 @@
 """The partners' decision: write, send for checking, pass false alarms, sign; and its seats."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from dataclasses import asdict

@@ -1,7 +1,5 @@
 """The API that brings in an existing case and its folder of files."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import request

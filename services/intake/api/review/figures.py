@@ -1,7 +1,5 @@
 """The API of the dashboard, the yearly figures, a case's timeline and the files made of them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

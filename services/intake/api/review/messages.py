@@ -1,7 +1,5 @@
 """The API of readers' messages and the partnership's answers."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

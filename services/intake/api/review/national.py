@@ -1,7 +1,5 @@
 """National reviews and the pool of reviewers."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

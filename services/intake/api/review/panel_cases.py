@@ -1,7 +1,5 @@
 """The secretariat's list of the rapid reviews that the Panel has."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -1,7 +1,5 @@
 """Where a review's publication stands. Its steps are kinds of record."""
 
-from __future__ import annotations
-
 from flask_smorest import Blueprint
 from marshmallow import Schema, fields
 

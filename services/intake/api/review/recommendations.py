@@ -1,7 +1,5 @@
 """The API of an owner's own recommendations."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

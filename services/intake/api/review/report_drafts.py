@@ -1,7 +1,5 @@
 """The outline, the check of facts and the draft that an agency is asked to check, for programs."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Response, request

@@ -1,7 +1,5 @@
 """The API of a review's task list."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -1,7 +1,5 @@
 """The API that sends the terms of reference or the briefing, and says where each stands."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -1,7 +1,5 @@
 """Referrals, the threshold as it stands, and the notification pack."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Taking part in a review, for programs: a relative's own steps, and the manager's."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -4,8 +4,6 @@ A clock is a row of ``RULES``. It is never stored as running or stopped: it is r
 facts, the holidays and the present every time, so that it cannot drift from its evidence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime

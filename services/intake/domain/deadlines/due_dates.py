@@ -5,8 +5,6 @@ C16) is shown as such. C6 may be changed per request, C8 and C16 by a setting; t
 negotiable in the product.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum

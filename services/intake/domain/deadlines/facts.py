@@ -5,8 +5,6 @@ is a later fact of the same kind; the earlier one stays. A fact that was never t
 ``evidence``, by a later one of the kind ``TAKEN_BACK``, and counts as if it had not been recorded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from datetime import date, datetime

@@ -4,8 +4,6 @@ Tasks, letters, notices and the dashboard all ask ``was_done``. A step that was 
 rests on the manager's word: it sends nothing, and it is never a signature.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 
 from services.intake.domain.deadlines.facts import FactKind, Timeline

@@ -4,8 +4,6 @@ Closing the case does not stop them. While clarification is awaited they have no
 gains every day from that of asking to that of the reply, both included, and C14 starts again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """What was last said about each clock, so that a change is told once and the old date is kept."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

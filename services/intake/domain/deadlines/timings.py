@@ -1,7 +1,5 @@
 """How long each stage took, in a form that can be counted without reading any case."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -11,8 +11,6 @@ content hash; a complete decision never changes; without the notification's refe
 prepared or completed. A dissent is a signature with reasons: the split goes to the Panel with it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """What is kept around the text that partners sign: drafts, marks, and the Panel's copies."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """A document that was accepted, its receipt, and what other rooms report about it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -11,8 +11,6 @@ and of its sealed object are fixed when the upload starts, so that whatever is r
 crash lands on the same ones.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime, timedelta
 from enum import StrEnum

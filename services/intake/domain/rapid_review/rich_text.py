@@ -3,8 +3,6 @@
 The JSON is ProseMirror's, limited to the node types below. It holds no HTML, link or picture.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

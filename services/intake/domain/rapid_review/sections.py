@@ -1,7 +1,5 @@
 """The sections of a rapid review: ours, or those of a partnership's own file."""
 
-from __future__ import annotations
-
 import re
 import tomllib
 from dataclasses import dataclass

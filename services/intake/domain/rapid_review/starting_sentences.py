@@ -1,7 +1,5 @@
 """The sentences with which a rapid review starts, made from labels, ages and chosen answers."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date

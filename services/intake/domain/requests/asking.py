@@ -1,7 +1,5 @@
 """What agencies are asked for and how they answer without sending anything."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

@@ -3,8 +3,6 @@
 This advises the writer. An agency may read names, so the check of typed text lets them pass.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The stage and the dates of a case that began outside Lockgate."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ The Department for Education publishes no list of the form's fields. These follo
 start page and the breakdowns of its statistics. Every question may stay open for now.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from datetime import date
 

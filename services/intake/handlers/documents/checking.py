@@ -8,8 +8,6 @@ clear answer the file waits and is asked about again. Nothing unread is ever pas
 A password-protected file waits for its password; its unlocked copy then passes the same checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta

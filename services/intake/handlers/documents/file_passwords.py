@@ -5,8 +5,6 @@ copies are sealed as parts of the upload, for the checks that follow. A process 
 way leaves the upload as it was, to be given the password again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

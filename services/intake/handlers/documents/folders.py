@@ -1,7 +1,5 @@
 """Files that the partnership already holds, brought in as a folder, and the account of them."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from enum import StrEnum

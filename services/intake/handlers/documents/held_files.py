@@ -1,7 +1,5 @@
 """The manager's decision on a file that is held because it is the twin of a wrong child's."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values

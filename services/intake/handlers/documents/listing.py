@@ -1,7 +1,5 @@
 """Documents as lists show them, with what redaction reports about each."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

@@ -5,8 +5,6 @@ correction: redaction keeps the decisions, the old copies close, and the new one
 agency. Until the one transaction that accepts the new version, the old one is untouched.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.documents.accepted import Document, DocumentState, WithdrawReason

@@ -1,7 +1,5 @@
 """Every document gets a short reference, such as H-03, which the other services learn."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from services.intake.domain.case_records import CaseRecord

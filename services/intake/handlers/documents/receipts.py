@@ -4,8 +4,6 @@ A receipt holds ids, hashes, sizes and times, the log entry's leaf hash, its inc
 the signed checkpoint it leads to. Nothing in it can be read as being about a person.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 

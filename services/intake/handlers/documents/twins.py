@@ -4,8 +4,6 @@ Intake sees only uploads. Redaction hears each decision, applies it to the files
 and reports those with ``file.access-changed``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

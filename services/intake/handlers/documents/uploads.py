@@ -5,8 +5,6 @@ that dies in between leaves an announced part that the sweep discards; what was 
 lost, and the next call is told the offset to go on from.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 

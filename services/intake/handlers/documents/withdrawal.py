@@ -1,7 +1,5 @@
 """Pulling a document back, and answering who may have seen it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.intake.domain.documents.accepted import (

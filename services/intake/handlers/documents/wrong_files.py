@@ -1,7 +1,5 @@
 """Two people's agreement to delete a wrong child's file, and storage's answer to it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values, WrongFields

@@ -4,8 +4,6 @@ It is scanned and inspected like any file, but it becomes no document: so it is 
 annexed or released. It stays an accepted upload with a sealed object.
 """
 
-from __future__ import annotations
-
 from services.intake.domain.documents.accepted import OwnDocument
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.requests.asking import AgencyRequest, RequestDetails

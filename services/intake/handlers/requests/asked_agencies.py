@@ -1,7 +1,5 @@
 """The agencies that a case has asked, for the wording of the partnership's own papers."""
 
-from __future__ import annotations
-
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.desk import service_actor
 from services.intake.people.records import Agency

@@ -1,7 +1,5 @@
 """Asking agencies, giving them more time, and taking their signed nil returns."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace

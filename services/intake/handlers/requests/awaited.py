@@ -1,7 +1,5 @@
 """Whether anybody still waits for the answer to a request."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.clocks import is_over
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.deadlines import timeline

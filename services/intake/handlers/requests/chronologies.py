@@ -1,7 +1,5 @@
 """Chronologies as the front desk knows them, and what redaction is told once a case has one."""
 
-from __future__ import annotations
-
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.people.records import Agency

@@ -1,7 +1,5 @@
 """Who a request is about, whom to ask about it, and the identity sheet that the agency reads."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

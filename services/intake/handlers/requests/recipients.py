@@ -1,7 +1,5 @@
 """Sending a request's links, and knowing who at the agency has been told of it."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Receipts, and taking a document back."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The page that takes a protected upload's password, from its agency or from the case's manager."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

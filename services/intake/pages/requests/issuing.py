@@ -1,7 +1,5 @@
 """Asking agencies: one letter to many; more time for one, or other people to search for."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any

@@ -1,7 +1,5 @@
 """A link to one request, for somebody at the agency who has no account."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A request as its agency and its manager see it: what is asked, what came, and how it ends."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

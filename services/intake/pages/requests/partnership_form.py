@@ -1,7 +1,5 @@
 """The partnership's own form: the manager uploads it, the agencies asked download it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

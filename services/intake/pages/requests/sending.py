@@ -1,7 +1,5 @@
 """Files that come by a plain form: an agency's own, and those that a manager got by email."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any

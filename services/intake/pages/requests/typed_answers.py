@@ -1,7 +1,5 @@
 """An agency answers a reviewer's question by typing."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, request

@@ -1,7 +1,5 @@
 """The data breaches of a case: their clocks, who saw the document, and the form that stops one."""
 
-from __future__ import annotations
-
 from flask import Blueprint, render_template
 
 from services.intake.domain.documents.accepted import Document

@@ -1,7 +1,5 @@
 """The page of every kind of record: what is on record, and the form for those who may add to it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """The case's own address for its correspondence, which is a page of notification."""
 
-from __future__ import annotations
-
 from flask import Blueprint, get_flashed_messages, redirect
 from werkzeug.wrappers import Response
 

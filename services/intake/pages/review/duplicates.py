@@ -1,7 +1,5 @@
 """The page that shows the children of two cases before one is closed as the other's duplicate."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from datetime import date

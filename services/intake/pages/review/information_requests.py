@@ -1,7 +1,5 @@
 """A case's subject access and freedom of information requests, each with its next step."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

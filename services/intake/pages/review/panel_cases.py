@@ -1,7 +1,5 @@
 """The secretariat's list of the rapid reviews that the Panel has."""
 
-from __future__ import annotations
-
 from flask import Blueprint, render_template
 
 from services.intake.front import Front

@@ -1,7 +1,5 @@
 """The rapid review: the whole draft, writing its sections, sending it, and other papers."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """An owner's own recommendations, and the form by which they report on one."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template

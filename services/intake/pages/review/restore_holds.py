@@ -1,7 +1,5 @@
 """The page on which what a restore closed is reopened or ended."""
 
-from __future__ import annotations
-
 from flask import Blueprint, flash, redirect, render_template, request
 from flask.typing import ResponseReturnValue
 

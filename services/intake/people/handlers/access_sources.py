@@ -1,7 +1,5 @@
 """Limits a role on a case, or a guest's link, to what its source allows now."""
 
-from __future__ import annotations
-
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.documents.accepted import ReleaseNote
 from services.intake.people.guest import Guest

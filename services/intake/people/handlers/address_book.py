@@ -1,7 +1,5 @@
 """Agencies' contacts, names and the usual list. Every change is on the log."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection
 from dataclasses import asdict, dataclass, replace

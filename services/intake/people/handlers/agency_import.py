@@ -1,7 +1,5 @@
 """The address book from the rows of a sheet: all of it or nothing, and nothing twice."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """API tokens of agencies' systems: shown once, kept as a digest, bounded in time and in rights."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta

@@ -4,8 +4,6 @@ A newcomer's link goes by email to the address that she typed and is never shown
 therefore belongs to whoever reads that mailbox, also for the next manager who types the address.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.notices import send_notice

@@ -1,7 +1,5 @@
 """Agencies, people, what they may be, and the roles they hold on cases."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace

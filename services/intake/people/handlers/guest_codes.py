@@ -1,7 +1,5 @@
 """A guest's way in: the link finds them, a code by text or telephone begins their session."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """What a manager does with a guest's link: make it, replace it, stop it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Keeping guests apart from accounts, putting their steps on the log, ending their way in."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

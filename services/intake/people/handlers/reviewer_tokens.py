@@ -5,8 +5,6 @@ a case that she joins later. A token that has ended never works again, whatever 
 Whether a document may be downloaded is not decided here: storage asks that as for her browser.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime, timedelta
 from enum import StrEnum

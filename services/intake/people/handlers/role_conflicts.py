@@ -1,7 +1,5 @@
 """Finds roles that do not go together: from an earlier release, or at an address in a text."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection

@@ -3,8 +3,6 @@
 Nothing is ticked off or stored: each step is read from the people, agencies and roles there are.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

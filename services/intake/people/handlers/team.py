@@ -1,7 +1,5 @@
 """Changing who is on the standing team: each change is logged, and the other managers are told."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Who has left the standing team by losing a role, worked out anew at each use."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from enum import StrEnum

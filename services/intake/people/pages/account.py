@@ -1,7 +1,5 @@
 """One's own account: the first page after signing in, sessions, password."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, cast
 

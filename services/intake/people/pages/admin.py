@@ -1,7 +1,5 @@
 """People and API tokens: for the administrator, the manager and agencies' officers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, cast
 

@@ -1,7 +1,5 @@
 """The address book. Administrators add agencies; only managers see or change their contacts."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

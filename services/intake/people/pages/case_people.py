@@ -4,8 +4,6 @@ The part about partners and their signatories belongs to the review process, whi
 package. The template gets it from ``draw_partners``, which the review's pages register.
 """
 
-from __future__ import annotations
-
 from flask import render_template
 
 from services.intake.domain.cases import Case

@@ -1,7 +1,5 @@
 """What a guest sees before they are in: their link, asking for a code, typing it."""
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from flask import Blueprint, Response, make_response, render_template, request, session

@@ -1,7 +1,5 @@
 """A manager's pages about guests: inviting a relative, reading out a code, stopping a link."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

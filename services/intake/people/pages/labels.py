@@ -1,7 +1,5 @@
 """The words shown for roles, kinds of agency and what an agency's system may do."""
 
-from __future__ import annotations
-
 from services.intake.people.domain import CASE_ROLES, TOKEN_SCOPES
 from services.intake.people.records import AgencyKind, Change
 from shared.domain.access.policy import Action, Role

@@ -1,7 +1,5 @@
 """Changes to accounts, and the page on which a second person agrees to a link or stops it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, cast
 

@@ -1,7 +1,5 @@
 """Who holds which role on a case: the manager gives and takes them here."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, cast
 

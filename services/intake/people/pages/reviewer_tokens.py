@@ -1,7 +1,5 @@
 """The page on which a reviewer makes a token, and she or the case's manager revokes it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, cast
 

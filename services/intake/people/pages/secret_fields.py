@@ -1,7 +1,5 @@
 """Form fields for passwords and codes."""
 
-from __future__ import annotations
-
 from marshmallow import fields, validate
 
 

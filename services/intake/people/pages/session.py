@@ -1,7 +1,5 @@
 """The session's own addresses: renewing access, signing out, leaving quickly."""
 
-from __future__ import annotations
-
 from typing import cast
 from urllib.parse import quote
 

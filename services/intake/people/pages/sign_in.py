@@ -1,7 +1,5 @@
 """Signing in, setting up the second factor, and taking up an invitation."""
 
-from __future__ import annotations
-
 from flask import (
     Blueprint,
     Response,

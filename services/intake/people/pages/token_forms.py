@@ -3,8 +3,6 @@
 Other forms answer with a redirect. These cannot, because the answer shows the token this once.
 """
 
-from __future__ import annotations
-
 from typing import cast
 
 from flask import Response, flash, redirect, request

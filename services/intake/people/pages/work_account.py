@@ -5,8 +5,6 @@ way back is a page that moves on by itself, because a browser sends no strict co
 that another site caused. So neither the content policy nor a cookie is any weaker for this.
 """
 
-from __future__ import annotations
-
 import secrets
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """Typed text shows only while redaction's check of it stands: answers, and all other texts."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.messages import Message, MessageState

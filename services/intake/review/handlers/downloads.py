@@ -1,7 +1,5 @@
 """A file that is made for whoever asks; that it was taken out is on the log, with its hash."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from hashlib import sha256
 

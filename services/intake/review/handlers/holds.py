@@ -1,7 +1,5 @@
 """Whether a hold keeps a copy from its audience. Every way out of intake asks ``find_hold``."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.intake.domain.case_records import CaseRecord

@@ -1,7 +1,5 @@
 """Parallel proceedings can hold back what the family reads, or publication."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from shared.ports.unit_of_work import UnitOfWork
 

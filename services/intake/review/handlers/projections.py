@@ -1,7 +1,5 @@
 """What other rooms report, kept for the board. Events may come late, twice or out of order."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """The values of a record as people read them."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """A manager reopens or ends what a restore closed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from services.intake.handlers.case_records import Recording

@@ -1,7 +1,5 @@
 """The seats of a case: one for each partner, and further ones where a case crosses borders."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 

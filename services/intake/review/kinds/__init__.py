@@ -4,8 +4,6 @@ Each module here declares some in ``KINDS``; nothing else lists them. Start with
 small one.
 """
 
-from __future__ import annotations
-
 import importlib
 import pkgutil
 from types import ModuleType

@@ -1,7 +1,5 @@
 """A data breach and its outcome; they stand with their handlers, since a withdrawal adds one."""
 
-from __future__ import annotations
-
 from services.intake.handlers.breaches import BREACH, OUTCOME
 from services.intake.handlers.documents.held_files import HELD_FILE
 from services.intake.handlers.documents.wrong_files import DELETION

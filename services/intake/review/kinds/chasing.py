@@ -1,7 +1,5 @@
 """Chasing an agency for its return, and escalating to the safeguarding partners."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from services.intake.domain.case_records import (

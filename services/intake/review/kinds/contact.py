@@ -1,7 +1,5 @@
 """The telephone number that relatives are given for their contact."""
 
-from __future__ import annotations
-
 import re
 
 from services.intake.domain.case_records import CaseRecord, Field, Values, WrongFields

@@ -1,7 +1,5 @@
 """Parallel proceedings, delay notices, and a notice that a person sent another way."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date, datetime
 

@@ -1,7 +1,5 @@
 """The six months count from the decision, which a meeting may have taken before it was signed."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields

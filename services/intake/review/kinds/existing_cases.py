@@ -1,7 +1,5 @@
 """What was done before a case was brought in, and a partner's word that the decision was theirs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import Field, FieldType, Values

@@ -1,7 +1,5 @@
 """Why a relative, or the whole family, is not told yet; and when to look at that again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Closing a case whose duties go on elsewhere: in another case, or in another area."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 from functools import partial

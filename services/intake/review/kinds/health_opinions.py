@@ -1,7 +1,5 @@
 """The form for a health professional's opinion on a subject access request."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import Field, FieldType

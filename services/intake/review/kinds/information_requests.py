@@ -1,7 +1,5 @@
 """Subject access and freedom of information requests: receipt, more time, answer and closure."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A rapid review has learning too, so none of these waits until a review is commissioned.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from math import ceil
 

@@ -1,7 +1,5 @@
 """Meetings and practitioner events, with their papers and actions."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

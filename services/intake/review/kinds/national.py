@@ -1,7 +1,5 @@
 """The decision on a national review, and a linked case's answer to its terms of reference."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import (

@@ -1,7 +1,5 @@
 """What the notification pack is made of, and telling the partners of the notification."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import datetime
 from functools import partial

@@ -1,7 +1,5 @@
 """Regulation 14: the partners check a review's time and quality, and ask things in writing."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

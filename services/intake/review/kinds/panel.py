@@ -1,7 +1,5 @@
 """What a person knows of the pack: that it went another way, that the Panel acknowledged it."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields

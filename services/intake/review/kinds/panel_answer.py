@@ -3,8 +3,6 @@
 The secretariat enters them, or the manager records them from the Panel's letter.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """From the plan to publish to the end of a review's time online."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from services.intake.domain.case_records import (

@@ -1,7 +1,5 @@
 """A question about a request, from the agency or to it, and its answer."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import (
     CaseRecord,
     Field,

@@ -1,7 +1,5 @@
 """How a case is read. It is declared among the handlers, since opening a case records one."""
 
-from __future__ import annotations
-
 from services.intake.review.handlers.start.reading import READING
 
 KINDS = (READING,)

@@ -1,7 +1,5 @@
 """The reviewer hands in drafts; agencies check the facts; each comment gets an answer."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

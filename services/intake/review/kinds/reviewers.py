@@ -1,7 +1,5 @@
 """A reviewer is appointed or removed; the Panel, the Department and Ofsted are told."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Immediate safety: what must be done at once, which the partners can be told before the rest."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values

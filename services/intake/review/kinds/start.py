@@ -1,7 +1,5 @@
 """The start of a case and its end: the referral, the partners' views on the threshold, closing."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import (

@@ -1,7 +1,5 @@
 """A relative's part in a review. The manager records each step here; a relative, their own."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import partial

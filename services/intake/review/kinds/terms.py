@@ -1,7 +1,5 @@
 """Terms of reference, and the agreement of each party to one version of them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.case_records import (

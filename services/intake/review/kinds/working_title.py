@@ -1,7 +1,5 @@
 """The words by which a case's manager and partners recognise it."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import Field
 from services.intake.handlers.case_records import Kind
 from shared.domain.access.policy import Action

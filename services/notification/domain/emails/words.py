@@ -1,7 +1,5 @@
 """What an email is made of, and the words that end every email."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """Values that run over a seam of the layout. Each piece of one becomes a span of its own."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Container, Iterator, Sequence

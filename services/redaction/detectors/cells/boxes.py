@@ -1,7 +1,5 @@
 """Values that a form has written one character, or one piece, to a cell."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from string import ascii_uppercase

@@ -6,8 +6,6 @@ In doubt a cell is given a heading, which can only add to what is found, and is 
 which would excuse it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache

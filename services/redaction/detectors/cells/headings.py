@@ -1,7 +1,5 @@
 """What a heading says about the cells it stands for, and whether a cell can be a heading at all."""
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A kind that hides more needs only a likely heading. The kind that spares, a code
 that sorts things into classes, or values that cannot be names.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 from enum import Enum, auto

@@ -5,8 +5,6 @@ What they made of ordinary figures in that way is taken back here. What the regi
 across every gap.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

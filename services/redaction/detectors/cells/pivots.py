@@ -1,7 +1,5 @@
 """The cells that a spreadsheet program writes into a pivot table, in the language of its menus."""
 
-from __future__ import annotations
-
 _BY_LANGUAGE = (
     ("Row Labels", "Column Labels", "Grand Total", "(Multiple Items)"),
     ("Zeilenbeschriftungen", "Spaltenbeschriftungen", "Gesamtergebnis", "(Mehrere Elemente)"),

@@ -1,7 +1,5 @@
 """The rows of a text: those that a reader found, and lines that tabs or bars part into columns."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -7,8 +7,6 @@ that each keeps a label of its own. Each column then has its say, by its kind (`
 register holds is never excused.
 """
 
-from __future__ import annotations
-
 import re
 from array import array
 from bisect import bisect_right

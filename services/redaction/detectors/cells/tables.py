@@ -1,7 +1,5 @@
 """The rows, headings and columns of a text, which a detection works out once and hands on."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

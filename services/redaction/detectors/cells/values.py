@@ -1,7 +1,5 @@
 """What one value of a table looks like: an identifier, a code, or a name among codes."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.known_names import is_given_name, is_listed_name, is_town

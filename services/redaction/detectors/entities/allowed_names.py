@@ -5,8 +5,6 @@ still proposed. So is a given or a famous name that does something or is somebod
 namesake's. Others are listed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

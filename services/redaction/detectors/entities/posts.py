@@ -5,8 +5,6 @@ headteacher. A post that only stands near a name ("Tom Reid - GP appointment") i
 one in another cell: ``people.row_posts`` reads those by their headings. Initials are no post.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Sequence
 from itertools import takewhile

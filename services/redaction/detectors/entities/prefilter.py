@@ -4,8 +4,6 @@ Most capitals in a text begin a sentence or dress a common noun. Each word's ver
 once; only runs with a word that may matter are read with every rule.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import pairwise

@@ -8,8 +8,6 @@ The rules stand in tables, each under the name that its spans carry. Their order
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@
 each later "Stone" or "stone" is read from what stands beside it, as a registered name is.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -1,8 +1,6 @@
 """A run of capitalised words, and what each of its words may be."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ address; "Bevis's farm" is one place with the word for its kind.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

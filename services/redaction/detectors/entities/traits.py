@@ -1,8 +1,6 @@
 """Occupations and sums of money, which single a person out without naming them."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@ back from training (docs/measurements.md). A rule's doubtful span that the model
 repeated with the confidence of both. Nothing a rule found is ever taken back.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence

@@ -4,8 +4,6 @@ A word is described by itself alone (its features are worked out once and kept),
 at fixed distances, and by pairs and triples of classes of words that stand together.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Sequence
 from typing import NamedTuple

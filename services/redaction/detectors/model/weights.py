@@ -5,8 +5,6 @@ and triples of classes of words, and for telling kinds of finding apart. It hold
 documents it was trained on: a word has a weight of its own only when it stood in several of them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Sequence

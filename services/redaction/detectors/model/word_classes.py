@@ -5,8 +5,6 @@ needs not have seen each word of it.
 """
 # ruff: noqa: E501 - running lists
 
-from __future__ import annotations
-
 from services.redaction.detectors.word_lists.heads import BODIES, OCCUPATIONS, RELATIONS
 from services.redaction.detectors.word_lists.nations import COUNTRIES, FAITHS, PEOPLES
 from services.redaction.detectors.wordlist import words

@@ -1,7 +1,5 @@
 """Abbreviations of words that stay readable: "Child Arrangements Order (CAO)" hides nothing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

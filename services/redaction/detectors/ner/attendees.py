@@ -5,8 +5,6 @@ Gail Porter or the doctor, so it goes under a label that claims neither. "The GP
 column headed "Initials" says whose they are.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import defaultdict

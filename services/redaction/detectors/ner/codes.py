@@ -6,8 +6,6 @@ is still proposed if a list or the model knows it, if it is the only unknown wor
 if the text shows it to be a name elsewhere.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

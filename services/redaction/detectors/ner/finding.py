@@ -4,8 +4,6 @@ It learned from news, so it takes a name that stands alone for a body's, and a t
 a person's. Where it knows only that a word is a name, the label says no more.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

@@ -6,8 +6,6 @@ itself, or the other half of its neighbour. Figures that only spell a reference 
 across a gap are none. What the register holds is found across every gap.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence

@@ -3,8 +3,6 @@
 Where one part is known to be somebody's, the parts beside it go too, unless they are plain words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import groupby

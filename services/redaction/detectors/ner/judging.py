@@ -5,8 +5,6 @@ and it is listed among the words that could be names. The judge is asked only wh
 word's look made the guess. Whatever else shows a name protects that word in the whole text.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise

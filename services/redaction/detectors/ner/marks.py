@@ -6,8 +6,6 @@ beside a name that lacks its other half, and where boxes spell something. What t
 is never excused.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Rules and models read "Amy & Tom" or a line of a list as one name. It is cut, an
 a title that they share.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -3,8 +3,6 @@
 A word that is only unknown may be a town, a firm or a system. It is taken out as a "Name".
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from services.redaction.detectors.model import detector as learned

@@ -1,7 +1,5 @@
 """What a named-entity model says of a word."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Sequence
 from operator import attrgetter

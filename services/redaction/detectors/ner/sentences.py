@@ -1,7 +1,5 @@
 """Which sentences the model need not read: it costs a hundred times what the rules do."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Names and postcodes that are spelt out: each is joined, and read in its sentence as any word."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Sequence

@@ -8,8 +8,6 @@ A short name is listed with the way it was written: "al" with "AL" if it was ini
 if it was a word. One that an earlier release stored has neither, and is sought in any case.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """Guesses that their own place speaks against. They are listed for a person, not proposed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

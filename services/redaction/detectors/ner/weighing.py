@@ -4,8 +4,6 @@ Nothing is erased: what is not proposed after all is listed, with the confidence
 The model lowers only a guess from a word's own look, never what a cue or another mention shows.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Sequence
 

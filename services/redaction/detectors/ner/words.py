@@ -1,7 +1,5 @@
 """What a word may be, whatever its case, before its sentence is read."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.context import (

@@ -1,7 +1,5 @@
 """The one list of a case's people, registered or not, and how well a name fits each."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Sequence
 

@@ -1,7 +1,5 @@
 """The names of one text, each with what the words beside it say of its person."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Sequence

@@ -5,8 +5,6 @@ and each row of a list start another person. In doubt fields are left apart, bec
 many is better than one person's label on another.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence

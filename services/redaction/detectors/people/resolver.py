@@ -6,8 +6,6 @@ else appears in the text. Evidence that disagrees leaves a doubt, and so do a ti
 fit two people alike, whoever was named last.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import NamedTuple

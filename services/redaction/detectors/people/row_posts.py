@@ -4,8 +4,6 @@ A cell gives somebody a post only under a heading such as "Role", in that person
 Letters that are the initials of anybody in the file are no post.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Container, Iterator, Sequence

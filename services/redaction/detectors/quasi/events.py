@@ -6,8 +6,6 @@ what might happen, what training or policy is about, and what services offer sta
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -5,8 +5,6 @@ places one person in one family: kin of kin, a side of the family, an order of b
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -5,8 +5,6 @@ the acronym somebody, it stays where it is only like the name, and goes under a 
 nothing where it is the name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator
 

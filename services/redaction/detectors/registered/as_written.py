@@ -4,8 +4,6 @@
 writes "Żółkiewski" as "?ó?kiewski", and "Siobhán" as "SiobhÃ¡n".
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator

@@ -6,8 +6,6 @@ mention where the part beside it leaves no doubt whose it is.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

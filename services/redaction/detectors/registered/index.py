@@ -1,7 +1,5 @@
 """A register as tables: which entries each written form, initial and letter may stand for."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ Beside somebody whom the register knows that makes a third person of two, and sa
 what the mother did. So does "in June Sarah rang", read as somebody called June Sarah.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -5,8 +5,6 @@ decides how sure the match is. Mentions that touch ("Amelia" and "Okafor") becom
 surname that several people share is given to the one that title or given name point to.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence

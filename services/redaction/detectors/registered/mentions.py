@@ -4,8 +4,6 @@
 before a name belong to it.
 """
 
-from __future__ import annotations
-
 import re
 from operator import itemgetter
 from typing import NamedTuple

@@ -5,8 +5,6 @@ such a key is at most one edit (or one swap of neighbours) away. Only distinct w
 looked up, so cost hardly depends on either size.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Iterable, Iterator
 from itertools import product

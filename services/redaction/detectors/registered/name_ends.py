@@ -4,8 +4,6 @@ The rules read a run of capitals as one name, and would make a stranger of "Amel
 A word that may be one more surname is left in the run, and goes with it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

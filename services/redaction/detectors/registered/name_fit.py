@@ -1,7 +1,5 @@
 """What is known of a person, and how well a name or a title fits them."""
 
-from __future__ import annotations
-
 import re
 from enum import IntEnum
 from functools import lru_cache

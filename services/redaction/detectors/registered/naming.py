@@ -1,7 +1,5 @@
 """Whose a mention is: category, reason and label of a span over something registered."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@
 The register is also asked about the text with them: a raised figure may be part of a value.
 """
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.registered.matcher import REGISTERED

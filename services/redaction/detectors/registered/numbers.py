@@ -5,8 +5,6 @@ stands; a shorter one, and a postcode, unless it is plainly a piece of something
 everything the verifier stops, and a little more.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator

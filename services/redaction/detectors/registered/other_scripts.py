@@ -1,7 +1,5 @@
 """Where a name may begin and end in scripts that do not set it apart with spaces."""
 
-from __future__ import annotations
-
 import re
 
 _UNSPACED = re.compile("[\u0e01-\u0e4e\u3041-\u9fff]")  # Thai, kana and Chinese

@@ -1,8 +1,6 @@
 """Given names cut short or made into pet names that no table holds ("Zeph" for Zephyr, "Tempi")."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@
 name. Where no everyday word comes of it, the register is asked about both readings.
 """
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.registered.matcher import REGISTERED

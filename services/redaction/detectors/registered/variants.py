@@ -5,8 +5,6 @@ their number costs memory, not time.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import IntEnum

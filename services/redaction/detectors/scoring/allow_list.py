@@ -5,8 +5,6 @@ writer on practice counts only where the words round it speak of theory, or cite
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 import string
 from bisect import bisect_left, bisect_right

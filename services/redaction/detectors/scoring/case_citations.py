@@ -6,8 +6,6 @@ elsewhere is somebody here, whatever was reported about them.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence

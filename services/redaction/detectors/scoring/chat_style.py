@@ -6,8 +6,6 @@ what it is known to go with, or the place of a verb or an adjective in the sente
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.vocabulary import MONTH_NAMES, ordinary

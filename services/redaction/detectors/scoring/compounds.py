@@ -1,7 +1,5 @@
 """Whether a word stands in something made of names: a file name, an address, a user name."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.context import used_as_word

@@ -1,8 +1,6 @@
 """How sure a name is, from the words around it."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator
 

@@ -4,8 +4,6 @@ The rules and the small model take an unknown word for a name. Here its shape or
 what else it is. Register values, identifiers, dates and addresses never pass through this.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Names that fold to a function word ("Thế", "Đỗ", "Can"): where grammar shows the word."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring import context

@@ -1,7 +1,5 @@
 """Web addresses of the government's and the NHS's guidance, which forms send every reader to."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.vocabulary import ordinary

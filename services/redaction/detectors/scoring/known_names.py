@@ -1,7 +1,5 @@
 """What the lists of names say of a folded word. Tables and the name model both ask."""
 
-from __future__ import annotations
-
 from services.redaction.detectors.scoring.vocabulary import surname_word
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 from services.redaction.detectors.word_lists.places import CITIES, TOWNS

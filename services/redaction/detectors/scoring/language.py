@@ -4,8 +4,6 @@ Welsh is known by its function words; any other language by a sentence of words 
 not have. A row of names in small letters is unknown words too, and is not taken for a language.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum, auto

@@ -5,8 +5,6 @@ sentence speaks for the name then, and the answer is never more than a doubtful 
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.chat_style import addressed, apart, is_word, unkempt

@@ -4,8 +4,6 @@ Kin, a post or a field's name announces somebody. What follows may still be a ve
 WAS", and a word for a people may be what somebody is called, as in "Uncle Dutch".
 """
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.context import VERBS, after, before, is_deed

@@ -1,8 +1,6 @@
 """The forms in which each part of a person's name is written."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,8 +1,6 @@
 """Words that are names too, where the word beside them settles that nobody is meant: days, looks."""
 # ruff: noqa: E501 - running lists
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.wordlist import words

@@ -1,7 +1,5 @@
 """What a template leaves open: "{{section_1}}", "<<hearingVenue>>", "child(ren)"."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.scoring.vocabulary import listed, ordinary

@@ -1,7 +1,5 @@
 """Where a text is typed without capitals, so that a small letter says nothing against a name."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

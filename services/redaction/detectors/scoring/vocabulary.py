@@ -1,7 +1,5 @@
 """Questions about single words: is this an ordinary word, a name, a place?"""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -6,8 +6,6 @@ find dates, numbers and names on scanned pages too. Clean text comes back as the
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 import string
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """The words in a heading, or in a name that a program gave a field."""
 
-from __future__ import annotations
-
 import re
 
 from shared.text.folding import fold

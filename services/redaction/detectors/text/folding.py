@@ -1,7 +1,5 @@
 """Forms of folded text that the detectors share."""
 
-from __future__ import annotations
-
 from services.redaction.detectors.text.windows import once
 from shared.text.folding import fold
 

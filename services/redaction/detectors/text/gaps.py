@@ -5,8 +5,6 @@ plain space there, so the gap is measured from the boxes of its words. Every sto
 those, and no offset moves.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Each module names the words its rules begin from; ``standing`` answers with wher
 pass is made once a text, whoever asks first, and nothing of it is held when detection has ended.
 """
 
-from __future__ import annotations
-
 from array import array
 from collections.abc import Iterator, Mapping
 from functools import cache, lru_cache

@@ -5,8 +5,6 @@ signature. Where a line merely was full, or a typist left two spaces, that parts
 title and a number from its last figures. Each answer is as long as the text, so offsets hold.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 

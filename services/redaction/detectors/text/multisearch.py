@@ -1,7 +1,5 @@
 """Every place where any of a set of words stands: one by one if few, else all in one pass."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from operator import itemgetter
 

@@ -1,8 +1,6 @@
 """What a word looks and sounds like: keys that a misread or misheard name shares with the name."""
 # ruff: noqa: E501 - tables are easier to check on one line
 
-from __future__ import annotations
-
 LOOKS_LIKE = {
     "0": "odcqu", "1": "liltjf", "2": "z", "3": "eb", "4": "a", "5": "s", "6": "bg", "7": "tyz",
     "8": "bgs", "9": "gqp", "|": "litj", "!": "lij", "$": "s", "]": "ji",

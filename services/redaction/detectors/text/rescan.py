@@ -1,7 +1,5 @@
 """A second reading of the few places where a text was mended, not of the whole text."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 
 from services.redaction.domain.detection.overlap import moved

@@ -4,8 +4,6 @@ Nothing says for certain where a page's body ends, so every line near a break is
 likely it is that two pieces belong together, the less is believed of what they spell.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

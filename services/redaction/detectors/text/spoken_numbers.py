@@ -5,8 +5,6 @@ eight" is a day in January.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

@@ -1,7 +1,5 @@
 """Stretches of text worth a closer look, so that costly patterns see little of it."""
 
-from __future__ import annotations
-
 import re
 import string
 from collections.abc import Callable, Iterable, Iterator, Mapping

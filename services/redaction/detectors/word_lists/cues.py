@@ -4,8 +4,6 @@ A rule takes a whole list or a part that is named here. The trained model keeps 
 (``model/word_classes.py`` and ``heads.RELATIONS``), which change only when it is trained.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

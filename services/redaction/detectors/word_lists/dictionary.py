@@ -3,8 +3,6 @@
 It only ever spares a weak guess. Where it is not installed, those guesses are proposed.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from importlib.resources import files
 

@@ -4,8 +4,6 @@
 Those with a word for their kind, or that are called after their town, are known by that.
 """
 
-from __future__ import annotations
-
 from services.redaction.detectors.wordlist import WordFile
 
 _FILE = WordFile("hospitals")

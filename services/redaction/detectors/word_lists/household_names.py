@@ -5,8 +5,6 @@ Written for this project from general knowledge. A name that somebody in a case 
 letters too, as people type them ("sara lee gateau").
 """
 
-from __future__ import annotations
-
 from services.redaction.detectors.wordlist import WordFile
 
 HOUSEHOLD = WordFile("household_names").phrases()

@@ -5,8 +5,6 @@ town or a surname, national bodies and charities, reviews named after a child, s
 are surnames of writers on practice: public only beside a theory, a report or one another.
 """
 
-from __future__ import annotations
-
 from services.redaction.detectors.wordlist import WordFile
 
 _FILE = WordFile("public_names")

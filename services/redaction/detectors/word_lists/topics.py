@@ -1,7 +1,5 @@
 """What finds the words that say whom and what a paragraph is about."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.word_lists import cues

@@ -5,8 +5,6 @@ what a ward, a school office, a police station or a high street knows. A word th
 somebody's name stands here only in a phrase ("pandora bracelet").
 """
 
-from __future__ import annotations
-
 from services.redaction.detectors.wordlist import WordFile
 
 _FILE = WordFile("trade_names")

@@ -4,8 +4,6 @@ They say nothing of how firmly they are hidden: that follows from today's decisi
 and on its row. This module does no I/O.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import lru_cache
 from typing import NamedTuple

@@ -5,8 +5,6 @@ words that a second reader saw and agreed to, and never for what the register ma
 does no I/O.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Dates and ages have no row: they follow each recipient's rules. Nor has what a s
 the verifier read, which is decided in its place. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

@@ -3,8 +3,6 @@
 It holds places, codes and keyed hashes, and no words.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from enum import StrEnum

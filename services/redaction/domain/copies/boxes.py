@@ -5,8 +5,6 @@ that entry's details reads what is under it. A box that was put in the place of 
 like the mark. Any other box covers for everybody.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

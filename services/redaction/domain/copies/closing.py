@@ -7,8 +7,6 @@ To *close* a copy is to withdraw its edition.
 Nothing here knows what was changed or by whom, and nothing here does I/O.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """A source beside what recipients read of it, and where they read different things. No I/O."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """What recipients see a file called: a standard title from fixed words, or one that was typed."""
 
-from __future__ import annotations
-
 import hashlib
 import unicodedata
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 Whatever quotes a reading to anybody but its officer and second reader takes its text from here.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Keeps a copy from saying that somebody is known by her own label. No I/O here."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise

@@ -3,8 +3,6 @@
 All boxes are left, top, right and bottom in pixels of the upright page, right and bottom excluded.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

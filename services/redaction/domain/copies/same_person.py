@@ -1,7 +1,5 @@
 """Whether a label still belongs to the same person after a change of the register."""
 
-from __future__ import annotations
-
 from itertools import product
 
 from rapidfuzz import fuzz

@@ -1,7 +1,5 @@
 """In which ways a copy of one file differs from its original. This module does no I/O."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from services.redaction.domain.ranges import Covered

@@ -1,7 +1,5 @@
 """What a copy writes in place of an age: a band that holds it, or nothing. No I/O here."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.domain.dates.parsing import parse_age

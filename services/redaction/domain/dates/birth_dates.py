@@ -4,8 +4,6 @@ All of them have the category ``DATE_OF_BIRTH``, so no recipient reads their day
 remark in brackets is written without the remark and, unless it is confirmed, without a month.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from dataclasses import replace

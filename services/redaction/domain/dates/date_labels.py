@@ -1,7 +1,5 @@
 """What a copy writes in place of a date: something true, or nothing. No I/O here."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import Counter

@@ -1,7 +1,5 @@
 """Ages as people write them, and dates as spreadsheets keep them."""
 
-from __future__ import annotations
-
 import re
 from datetime import date
 

@@ -4,8 +4,6 @@ A word is kept as its *key*: a hash under the case's salt, which is sealed under
 it means nothing in another case, or once that key is destroyed.
 """
 
-from __future__ import annotations
-
 import hmac
 import struct
 from collections.abc import Iterable

@@ -8,8 +8,6 @@ What a beaten proposal covered beyond the winner is never lost: the remainder st
 own, so the union of all proposals is covered afterwards.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, insort
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """The notes with which a reading names the marks on a page. The page does not print them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

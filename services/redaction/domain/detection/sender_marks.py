@@ -4,8 +4,6 @@ No detector would find such words: the sender's mark is the only sign that they 
 spans overlap those of the detectors, so a name stays out when an officer shows the rest.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

@@ -4,8 +4,6 @@ A later release may find that the word after a registered name is that person's 
 word is hidden either way, and a longer mark would close every approved copy that has the pieces.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.detection.overlap import PEOPLE

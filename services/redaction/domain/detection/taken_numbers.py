@@ -4,8 +4,6 @@ A later release may call it something else, or take less of the text around it. 
 either way, and another label would close every approved copy that has this one.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 

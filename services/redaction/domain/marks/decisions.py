@@ -6,8 +6,6 @@ to content, not to a version: the same words in the same surroundings keep it. N
 they decided or submitted. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

@@ -4,8 +4,6 @@ Doubtful ones form groups of their own, so that deciding a person never sweeps a
 module does no I/O.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 

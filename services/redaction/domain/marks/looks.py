@@ -4,8 +4,6 @@ This module has no rules about who may read what. It is given what each recipien
 place of what, and puts that into one of four looks and one sentence.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Mapping, Sequence
 from enum import StrEnum

@@ -3,8 +3,6 @@
 Two spots are the same picture only if their pixels are equal. This module does no I/O.
 """
 
-from __future__ import annotations
-
 from services.redaction.domain.records import Proposal, ProposalState, Spot, SpotState
 
 PICTURE = "picture"

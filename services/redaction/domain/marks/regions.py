@@ -5,8 +5,6 @@ its place. On any other page a person draws it again. A page without words is ne
 same. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

@@ -5,8 +5,6 @@ is a keyed hash. The table's rows are gathered from terms at each use, so that a
 its words when labels are joined, parted or changed.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

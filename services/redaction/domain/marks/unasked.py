@@ -4,8 +4,6 @@ Such a mark stays open, so that choosing another recipient can make it a decisio
 document is sent on, it is taken out in nobody's name. This module does no I/O.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from services.redaction.domain.recipients.policy import Treatment, treatment

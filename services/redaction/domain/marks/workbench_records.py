@@ -1,7 +1,5 @@
 """What the workbench keeps: pages shown or repeated, decisions for the case, and changes made."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import datetime

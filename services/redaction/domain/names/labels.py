@@ -6,8 +6,6 @@ of meeting and say nothing about age, birth order or initials. People are labell
 ``person_labels``, which knows the forms of a name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from enum import StrEnum

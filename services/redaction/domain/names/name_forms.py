@@ -5,8 +5,6 @@ one person, nor are "Mr" and "Mrs". A label too many can be mended by an officer
 wrong person's mouth mislead a review.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -14,8 +14,6 @@ All of it is kept in ``Labeller.assigned``, beside the keys of places and bodies
 * ``~||firth naylor``: no label, but a name as an earlier release parsed it (see ``name_forms``).
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ The register's matcher, the resolver, the labels and the case's table all start 
 so that they agree on which words are the surname.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ with two labels stay two, and each decision stays with its name. A spelling that
 becomes the stored word that it folds alike with, if there is only one.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable

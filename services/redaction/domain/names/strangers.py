@@ -4,8 +4,6 @@ A stranger is whoever has one label in the editions (see ``person_labels``).
 Values are read from the documents and stay with the caller; this module does no I/O.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

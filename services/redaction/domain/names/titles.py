@@ -1,7 +1,5 @@
 """The titles that stand before a person's name. The list is model-written."""
 
-from __future__ import annotations
-
 # polite: says nothing of a post. plain: is never anything but a title.
 # formal: taken out together with a registered name. name: somebody may be called so ("Di Lee").
 _BY_TAGS = {

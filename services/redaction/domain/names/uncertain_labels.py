@@ -1,7 +1,5 @@
 """The label of a name that may be more than one person's: "Father or Person 3?"."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 UNCERTAIN = "not sure who"

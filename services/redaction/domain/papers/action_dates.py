@@ -4,8 +4,6 @@ A day that is shown both exactly and as "Day 0 + 3" gives Day 0 away. So a due d
 it is after the incident and is mentioned nowhere else.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable
 from datetime import date

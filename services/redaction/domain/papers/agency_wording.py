@@ -4,8 +4,6 @@ An agency that the case has asked is called what its recorded kind says. Nothing
 name: it counts only where the author wrote it whole, or without its legal form.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple

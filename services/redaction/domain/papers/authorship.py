@@ -1,7 +1,5 @@
 """Who wrote a document of the partnership's own, and whom it is for."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

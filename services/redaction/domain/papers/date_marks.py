@@ -1,7 +1,5 @@
 """Tells what a rule did to a mark of the partnership's own papers from what a person did."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from services.redaction.domain.marks.decisions import BY_RULES, span_of

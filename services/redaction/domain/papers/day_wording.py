@@ -5,8 +5,6 @@ becomes "a day in August", which can stand wherever the date stood and claims no
 The words around the date are looked at only to make good English of that.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

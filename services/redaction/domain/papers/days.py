@@ -3,8 +3,6 @@
 Only the date itself is looked at. No rule guesses from its sentence whose date it is.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from datetime import date

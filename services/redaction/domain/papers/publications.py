@@ -1,7 +1,5 @@
 """Which of the partnership's documents are set as publications, and what their covers say."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from enum import StrEnum
 

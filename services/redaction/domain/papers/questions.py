@@ -1,7 +1,5 @@
 """What the second reader is asked about one of the partnership's own papers. No I/O here."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

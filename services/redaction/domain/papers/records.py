@@ -1,7 +1,5 @@
 """What is stored about one of the partnership's own papers, besides its marks."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

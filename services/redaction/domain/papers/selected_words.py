@@ -4,8 +4,6 @@ A selection is a mark of her own, whose label says that words are withheld. A wo
 for it stands in the label's place, as it does for any other mark of a paper.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.case_table.terms import MarkKey

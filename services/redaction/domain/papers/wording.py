@@ -4,8 +4,6 @@ It starts from the labels of an agency's record, and puts a typed wording or pla
 place. Each is returned in brackets as labels are. The layout of a publication drops those.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

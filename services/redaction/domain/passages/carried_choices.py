@@ -1,7 +1,5 @@
 """Finds, in another file, the passages that are unchanged, with their choices. No I/O here."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence

@@ -4,8 +4,6 @@ These rules look at layout, never at meaning. A wrong guess only makes a passage
 the officer sees all that it holds, and can choose a part of it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise

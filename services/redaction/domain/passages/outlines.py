@@ -1,7 +1,5 @@
 """Where a passage stands on printed pages. A relative gets no more than the officer is shown."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

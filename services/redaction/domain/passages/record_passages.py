@@ -5,8 +5,6 @@ characters, so it is given a position after the end of the text. Choosing it is 
 choosing a range of words. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections import defaultdict

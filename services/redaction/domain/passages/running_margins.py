@@ -5,8 +5,6 @@ A wrong guess here would hide a real gap, so a line must both recur and lie at t
 These rules never change what is left out. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ A secret is sought in the whole case. A note's field names, date and author stan
 notes, which would be withheld or asked about for them. So they are left out, but are no secret.
 """
 
-from __future__ import annotations
-
 from services.redaction.domain.passages.record_passages import RecordPassage
 from services.redaction.domain.ranges import Covered
 from shared.text.sentences import split_sentences

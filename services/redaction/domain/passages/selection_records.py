@@ -1,7 +1,5 @@
 """What is stored of the passages that were chosen for relatives: places and hashes, no words."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import StrEnum
 

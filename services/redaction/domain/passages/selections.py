@@ -3,8 +3,6 @@
 ``list_unchosen`` is the one place that turns choices into ranges. This module does no I/O.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

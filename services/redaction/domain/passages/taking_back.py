@@ -4,8 +4,6 @@ A passage is *taken back* if it was approved for a relative, and people then lea
 module does no I/O.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

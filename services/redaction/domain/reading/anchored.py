@@ -1,7 +1,5 @@
 """The footnotes, comments, captions and words of pictures that hang on a part of a text. No I/O."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

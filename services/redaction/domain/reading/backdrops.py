@@ -5,8 +5,6 @@ offers for the picture leaves them. A box that a person drew, or one over a pict
 chosen, takes them.
 """
 
-from __future__ import annotations
-
 from typing import Protocol
 
 from services.redaction.domain.reading.model import Reading, Spot, Word

@@ -1,7 +1,5 @@
 """The cell that the reader adds after a sheet's row to say which comments are on it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

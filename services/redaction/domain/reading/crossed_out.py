@@ -4,8 +4,6 @@ A name or a number of which only a part is crossed out is written twice, as it s
 "aunt Sue [before crossing out: aunt Carol Sue]".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

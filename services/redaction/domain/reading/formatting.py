@@ -3,8 +3,6 @@
 Colours are six hexadecimal digits, or empty. Lengths are in points.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, NamedTuple

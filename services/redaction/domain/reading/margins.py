@@ -1,7 +1,5 @@
 """Finds the running headers and footers of printed pages. This module does no I/O."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections import defaultdict

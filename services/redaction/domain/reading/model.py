@@ -12,8 +12,6 @@ the canonical ``text`` by half-open character ranges ``[start, end)``:
   its text is made by the reader from a fixed vocabulary, never from the file.
 """
 
-from __future__ import annotations
-
 from array import array
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass

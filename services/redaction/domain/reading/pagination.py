@@ -4,8 +4,6 @@ A paged file has its own; what stands on none of them (notes, form fields) is on
 Any other file is cut between blocks: at its page breaks, and into runs of about one printed page.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Where the pictures and attachments of a file are in its text. No I/O here."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from services.redaction.domain.ranges import Covered

@@ -4,8 +4,6 @@ Unlike a note, a heading is shown to the detectors, because it says what stands 
 known by its place in the reading, so those that earlier releases stored need nothing more.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from enum import StrEnum
 

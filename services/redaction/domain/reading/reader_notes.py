@@ -4,8 +4,6 @@ They are no words of the sender's. A reading records where they are; only for on
 because an earlier release stored it, are they guessed from their wording.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """What text recognition only guessed: handwriting, and words that it doubts. No I/O here."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from operator import itemgetter

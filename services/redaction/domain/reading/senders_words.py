@@ -1,7 +1,5 @@
 """A reading without its reader's notes, with the way from each of the two texts to the other."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

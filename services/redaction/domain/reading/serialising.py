@@ -1,7 +1,5 @@
 """A reading as bytes and back, for keeping it sealed. Canonical: equal readings, equal bytes."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import asdict, replace

@@ -1,7 +1,5 @@
 """Where a sheet of paper lies in a photograph, and the light that fell on it."""
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 

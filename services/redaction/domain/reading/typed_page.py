@@ -4,8 +4,6 @@ A page's *ground* is the page drawn without those words. Places and sizes are po
 left of the upright page, and colours are ``0xRRGGBB``.
 """
 
-from __future__ import annotations
-
 import json
 import zlib
 from collections.abc import Iterable

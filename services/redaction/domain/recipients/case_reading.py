@@ -1,7 +1,5 @@
 """Whether a case's manager and partners read its documents with names."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

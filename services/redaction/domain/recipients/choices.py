@@ -1,7 +1,5 @@
 """Who is to get each document, and who is to work on it. A corrected version inherits both."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """What is kept of the names that a reviewer may know. No name is stored."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

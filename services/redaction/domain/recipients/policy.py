@@ -19,8 +19,6 @@ band, the outward code), REMOVE writes nothing. The table is data; the exception
 What is written never depends on the length of what it hides.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Sequence
 from datetime import date

@@ -5,8 +5,6 @@ given by ``name_for``. An adult's is given by ``keep_for``, of which the policy 
 only the name. Earlier releases read both in the same way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from enum import StrEnum

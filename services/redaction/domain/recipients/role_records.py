@@ -1,7 +1,5 @@
 """Which version of the roles of a case's table is the newest."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from shared.ports.records import Record

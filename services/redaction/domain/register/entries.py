@@ -5,8 +5,6 @@ same in every document of the case. This module reads and writes its JSON form. 
 value in an error: a refusal names the place (``entries[3].dob``) or the unknown key, nothing else.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

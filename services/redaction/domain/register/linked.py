@@ -4,8 +4,6 @@ Detection and proof use all of it. People see and edit only the own entries. A c
 nobody and has a label of its own, which tells nothing that a person typed on the linked case.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Sequence

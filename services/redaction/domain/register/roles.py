@@ -1,7 +1,5 @@
 """The roles people have in a case: who is family, who acts in a professional role."""
 
-from __future__ import annotations
-
 import re
 
 PROFESSIONAL = frozenset(

@@ -6,8 +6,6 @@ answers its values; a plain value comes back as it is. Only a remark is dropped:
 value is kept as one.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 

@@ -1,7 +1,5 @@
 """Tells a change of the register that only adds people from one that may take from a reader."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ The words stay hidden. But the label may go to something else, and the entry say
 so the mark keeps neither.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Adding people to a register without changing those that it holds."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from itertools import chain, count

@@ -4,8 +4,6 @@ Only cells that differ from what was shown are applied. Whatever else an entry h
 does what somebody else changed meanwhile.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Decisions on one file, as they apply to the same words in another. No I/O here."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Whether a page hides all that the same page of another file hides. No I/O here."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import datetime

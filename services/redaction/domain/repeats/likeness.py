@@ -14,8 +14,6 @@ only in the same surroundings, since "last week" means nothing elsewhere, and so
 kept: "in the hope that" is no Hope. What stands open in both copies is no difference. No I/O here.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 import struct

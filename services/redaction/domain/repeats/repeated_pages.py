@@ -8,8 +8,6 @@ its reading has, such as a scan or a page with a picture, is the same only in an
 Any other page of which much stands elsewhere is a *near copy*, with its differences.
 """
 
-from __future__ import annotations
-
 import re
 from array import array
 from bisect import bisect_right

@@ -1,7 +1,5 @@
 """In which column a word stands: equal words say different things under "Yes" and "No"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cached_property

@@ -1,7 +1,5 @@
 """What picks a word out: equal words say different things where another of them is ringed."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ A confirmation is of the source's words and pictures, and not of a page. So it h
 fall later, and when more is left out. It stores places and keyed hashes, and no words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import NamedTuple

@@ -4,8 +4,6 @@ An answer is kept by the place and the words of its sentence. So a file keeps th
 release that read it, and an upgrade asks nothing again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from services.redaction.domain import earlier_text

@@ -1,7 +1,5 @@
 """What is kept of the second reading of a document, and of the deadlines that it works to."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 from enum import StrEnum

@@ -9,8 +9,6 @@ A risk's id follows from its places; ``engine.passage_keys`` says which risks ta
 The list helps a person to look; that it is empty promises nothing. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Words of a text for signature that a second reader found to identify nobody."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 

@@ -1,7 +1,5 @@
 """What must not stand in a text that goes to the Panel word for word."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Compares the passages that were withheld with those that are withheld now."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A secret is either words that an officer took out everywhere, or a withheld passage.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum

@@ -6,8 +6,6 @@ public read that something was withheld and never why: "an informant" would say 
 module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """A finished page of a page edition, in a form that can be kept, and what decides it."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Collection, Container, Sequence

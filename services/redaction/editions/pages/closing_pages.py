@@ -1,7 +1,5 @@
 """The pages that close a page edition: remarks on the copy, and the original's comments."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -17,8 +17,6 @@ Refuses rather than guesses: words without a place, pages that do not match, box
 When it raises, what has been written to ``out`` is not a PDF and the caller throws it away.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace

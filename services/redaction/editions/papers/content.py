@@ -1,7 +1,5 @@
 """What the publication layout is given: a paper's cover, text, notes and figures as plain data."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 Every other label keeps its brackets: the reader must see that its words are not the author's.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace

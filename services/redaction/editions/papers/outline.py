@@ -4,8 +4,6 @@ Every block has a role or a reason to be left out. Only the source's text is ask
 that an earlier release stored, or one of a PDF, is understood as well as a new one.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ It has the guarantees of a text edition, and no notices: names read as words, an
 publication rightly drops is told to the people who approve it (``list_left_out``).
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Takes the typesetter's links out of a paper, since an edition may hold no annotation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -3,8 +3,6 @@
 It takes no input, so it is the same in every copy and tells nothing of any text.
 """
 
-from __future__ import annotations
-
 import zlib
 from functools import cache
 from struct import pack, unpack

@@ -4,8 +4,6 @@ The PDF library holds two kilobytes for every object of a file that it writes it
 page has thirty. So each section of a long edition is copied out while it alone is open.
 """
 
-from __future__ import annotations
-
 import re
 
 from pikepdf import Dictionary, Object, Pdf, Stream

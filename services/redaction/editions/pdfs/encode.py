@@ -1,7 +1,5 @@
 """Encodes a page's picture afresh, with nothing in it but the pixels."""
 
-from __future__ import annotations
-
 import io
 import zlib
 from dataclasses import dataclass

@@ -7,8 +7,6 @@ those of the section before, and the outline goes on. Nothing is written that wa
 Only the first section stays open, as the frame of the whole; any other is written out in its turn.
 """
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Numbered objects written one after the other, and the table that makes a PDF of them."""
 
-from __future__ import annotations
-
 from typing import BinaryIO
 
 

@@ -1,7 +1,5 @@
 """Sorts a page's text layer into the reading's headings, paragraphs, lists and table cells."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -1,7 +1,5 @@
 """Puts a page of letters, lines and flat fills into a palette. A photograph does not go in."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import cv2

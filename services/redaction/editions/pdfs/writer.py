@@ -6,8 +6,6 @@ layer: its character map is the identity over whole blocks of 256 characters, so
 say which letters a document ever held.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from codecs import utf_16_be_encode

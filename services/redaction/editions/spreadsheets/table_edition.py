@@ -8,8 +8,6 @@ Guarantees:
   stands on a sheet of its own that says so. The same input gives the same bytes.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

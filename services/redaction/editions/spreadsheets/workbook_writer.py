@@ -5,8 +5,6 @@ to the output as they come, so that memory does not grow with the number of rows
 gives the same bytes.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

@@ -4,8 +4,6 @@ Columns share the paper by need: a column of dates stays narrow, a column of sen
 room, and no column becomes narrower than its longest word (up to a limit, from which words break).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any, TypeVar
 

@@ -7,8 +7,6 @@
   where one ends depends on what is shown only, never on what was taken out.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A record's genograms and ecomaps in its copy. Lines tell kinship, so none is shown in part."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

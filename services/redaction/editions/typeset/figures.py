@@ -4,8 +4,6 @@ The typesetter gets no pixels, which it would hold decoded. It sets one dot for 
 colour is the picture's position in the list, and the dots are exchanged in its file.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ A mark stands between blocks, never inside one, and only beside something that i
 stands between words of its own, so that it makes no date or number with what follows.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """How a stretch of text or a label is given to the template, in colours that can be read."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from functools import lru_cache

@@ -5,8 +5,6 @@ shows only in which column something stands. Plain text in fixed-width columns d
 ``fixed_width`` has made its rows already.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterator, Sequence

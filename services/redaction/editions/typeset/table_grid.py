@@ -4,8 +4,6 @@ Every row fills the grid. Only a cell with words takes several places, because o
 be found again in the tags of a page; empty ones are drawn without the lines between them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

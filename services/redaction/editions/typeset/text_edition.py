@@ -11,8 +11,6 @@ Guarantees:
 * A long document is typeset in sections, so that memory stays within bounds.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The words of a file that nothing proposed and that could be names. No model runs here."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 

@@ -8,8 +8,6 @@ and of the letters at each word's edges. It says whether the file may hold some 
 other file is opened. The lowest bit of a key says whether those words are proposed there already.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from array import array

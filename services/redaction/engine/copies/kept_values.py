@@ -5,8 +5,6 @@ matches the register, and also when the verifier's own search finds a value in i
 that spells a name, or a name that was registered after the words were kept.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from functools import lru_cache
 

@@ -5,8 +5,6 @@ Such a line is covered when all its words are hidden, or the whole spot is; else
 person confirmed its page or decided on its spot. What remains has been checked by nobody.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -1,7 +1,5 @@
 """A scan's straightened and cleaned pages, shared by the editions that are built side by side."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable
 

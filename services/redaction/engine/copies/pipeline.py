@@ -4,8 +4,6 @@ The verifier runs as a process of its own and gets the edition through an anonym
 so that neither the edition nor the register touches a disk.
 """
 
-from __future__ import annotations
-
 import io
 import os
 from collections.abc import Callable, Collection, Iterator, Sequence

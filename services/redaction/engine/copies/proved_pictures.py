@@ -1,7 +1,5 @@
 """The proved copies of a file's pictures, from which alone its typeset copy gets pixels."""
 
-from __future__ import annotations
-
 import io
 import math
 import os

@@ -1,7 +1,5 @@
 """How finely a file's pages are drawn for its copies."""
 
-from __future__ import annotations
-
 from statistics import median
 
 from services.redaction.domain.reading.model import PageSource, Reading

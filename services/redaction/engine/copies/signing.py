@@ -6,8 +6,6 @@ signed. The file is taken apart no further than our own writers make necessary: 
 table, catalogue, first page; a file in another form is refused, never guessed at.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ The verifier quotes the copy, whose pages need not be the source's. Its words ar
 source's text as that copy has it: with labels in place of what was taken out for its recipient.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections import defaultdict

@@ -4,8 +4,6 @@ Lockgate's own detectors, then an operator's recognisers, then whatever else the
 stop. It stands outside ``detectors``, which knows nothing of the verifier.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.detectors.ner.scores import Model

@@ -1,7 +1,5 @@
 """What detection may claim of a scanned page, whose words can be misread."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, insort
 from collections.abc import Iterator, Sequence

@@ -8,8 +8,6 @@ A model that cannot be loaded stops the start, and one that fails on a text hold
 It stands outside ``detectors``, which reads no file and reaches no network.
 """
 
-from __future__ import annotations
-
 import re
 import threading
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@
 What is written twice because a part of it is crossed out is searched once in each form.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right, insort
 from collections.abc import Iterator, Sequence
 from itertools import groupby

@@ -6,8 +6,6 @@ place, or a spot where those do not reach over it. Neither says whose value it i
 disagree about it, so either may be wrong.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -7,8 +7,6 @@ keep. Where the two differ there is doubt, and doubt is a proposal (decision 000
 learns nothing from this, and looks at every edition as before.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Finds all the cells of the column in which a place of a file lies, for an officer to take out."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import groupby, pairwise
 from operator import attrgetter

@@ -4,8 +4,6 @@ A name is a folded word, or two words that were found as one person's name. The 
 identifier is a name too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import combinations
 

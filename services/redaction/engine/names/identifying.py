@@ -7,8 +7,6 @@ A name that only a form joins to a registered person gets that person's label an
 so nobody may read it as their own or as their child's.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ Its author has anonymised it already, so her words are the copy. A mark that nee
 *line* on the page where the paper is checked. Every other mark stays as she wrote it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass

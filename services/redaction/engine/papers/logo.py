@@ -1,7 +1,5 @@
 """The partnership's logo: decoded in the sandbox, and kept as pixels only."""
 
-from __future__ import annotations
-
 import io
 from pathlib import Path
 

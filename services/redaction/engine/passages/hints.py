@@ -4,8 +4,6 @@ A guess gives a passage its kind in the API. The screens show no guess, because 
 has one. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from enum import StrEnum

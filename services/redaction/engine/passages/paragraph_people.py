@@ -1,7 +1,5 @@
 """Whom the words of a record mean, as one relative must see it: her, her child or somebody else."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ Case, accents, punctuation and line breaks make no difference. Any other change 
 sentence can also be hashed and sought with labels in place of its names.
 """
 
-from __future__ import annotations
-
 import hashlib
 import struct
 from bisect import bisect_left

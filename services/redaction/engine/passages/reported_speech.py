@@ -7,8 +7,6 @@ In agencies' records people choose each passage; this serves own papers and subj
 This helps a person to look: other wording is not found.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Sequence

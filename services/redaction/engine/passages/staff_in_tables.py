@@ -3,8 +3,6 @@
 It only spares an officer a highlight on every row. No label changes, and nothing is shown for it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

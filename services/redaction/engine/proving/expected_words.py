@@ -1,7 +1,5 @@
 """The words that a typeset copy must have, counted apart from the code that lays it out."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Container, Sequence

@@ -3,8 +3,6 @@
 They are unredacted: hold them only to build, or sealed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from base64 import b64decode, b64encode

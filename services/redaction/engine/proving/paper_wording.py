@@ -4,8 +4,6 @@ It is cut from the source's text, apart from the code that lays the paper out. T
 says what each block is. It is not believed about order, nor about what may be left out.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence

@@ -5,8 +5,6 @@ from which editions are built and against which the verifier proves them. They a
 hold them only to build, or sealed.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import threading

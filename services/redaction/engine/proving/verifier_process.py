@@ -3,8 +3,6 @@
 One server serves all threads of this process and ends with it; a dead one is replaced.
 """
 
-from __future__ import annotations
-
 import os
 import signal
 import socket

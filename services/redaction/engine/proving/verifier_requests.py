@@ -1,7 +1,5 @@
 """One request to the verifier's process, and its failures as errors."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

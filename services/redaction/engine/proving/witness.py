@@ -1,7 +1,5 @@
 """What the verifier is told of a page edition: the source's pages, and the builder's claims."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, Self
 

@@ -1,7 +1,5 @@
 """The paragraphs and table rows of a file, and which of them may not be a requester's alone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from services.redaction.domain.ranges import Covered

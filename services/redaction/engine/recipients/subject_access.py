@@ -6,8 +6,6 @@ the dates and professionals of all but the sentences about somebody else, and he
 person took out by hand stays out, and so does whatever the verifier would stop.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence

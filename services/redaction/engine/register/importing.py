@@ -1,7 +1,5 @@
 """A register from a file as people keep it: JSON, CSV, copied cells or a workbook."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -4,8 +4,6 @@ It starts from the copy, so no word of it is passed over. One that is not found 
 still listed, by itself. What the source has and the copy does not print is never listed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ around its place as that recipient reads them, and whose words they are. Questio
 take one answer, wherever in the case they are.
 """
 
-from __future__ import annotations
-
 import hmac
 import re
 from bisect import bisect_left, bisect_right

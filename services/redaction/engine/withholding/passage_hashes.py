@@ -5,8 +5,6 @@ overlap. If they did, somebody with the key who knew three words could guess the
 read the whole passage word by word.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Sequence

@@ -3,8 +3,6 @@
 Files are added one at a time, so only the counts and the best sentences so far need to be kept.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -4,8 +4,6 @@ Texts are compared as bare letters and digits. Short exact seeds of the secret l
 and an alignment judges each (seed and extend). This module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from bisect import bisect_right

@@ -4,8 +4,6 @@ Approval is per audience: nothing is built for a recipient before a second perso
 that recipient. An approval is bound to the decisions as they stood, by their hash.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """What approving a record for a relative asks of the passages that were chosen for her."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 

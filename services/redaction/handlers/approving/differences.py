@@ -4,8 +4,6 @@ They would keep the second reader from approving either document. A mark that wa
 document is none, since its officer is still to be asked.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence

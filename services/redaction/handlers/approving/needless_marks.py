@@ -1,7 +1,5 @@
 """Finds the open marks that need no decision, for the recipients who are chosen now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Where a document stands with its second reader: recipients, their copies, and the last look."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Collection, Sequence

@@ -5,8 +5,6 @@ refers to them, and other code or another resolution starts a series of its own,
 be out of date. They go when the source documents are destroyed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Hears whether a case allows reading with names. Until it has said so, it does not."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.recipients.case_reading import CaseReading

@@ -1,7 +1,5 @@
 """Gives an edition its title, its place in a list of contents, and the pages it is cited by."""
 
-from __future__ import annotations
-
 from functools import partial
 from itertools import takewhile
 

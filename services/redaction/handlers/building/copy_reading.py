@@ -3,8 +3,6 @@
 ``require_read`` is the one check: no copy may show anything that she has not confirmed.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace

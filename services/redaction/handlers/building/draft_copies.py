@@ -3,8 +3,6 @@
 A draft is not signed, proved or stored. Whatever is still undecided is hidden in it.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace

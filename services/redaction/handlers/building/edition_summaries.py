@@ -3,8 +3,6 @@
 It is noted when the edition is built, because a schedule opens no document.
 """
 
-from __future__ import annotations
-
 from services.redaction.domain.copies.comparison import under_boxes
 from services.redaction.domain.copies.taken_out import list_taken_out
 from services.redaction.domain.marks.decisions import accepted_spans

@@ -9,8 +9,6 @@ document is opened for decisions again, with the places and, sealed, the words t
 A typeset edition is made together with those of its pictures, and all are stored at once.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack

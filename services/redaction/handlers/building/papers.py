@@ -1,7 +1,5 @@
 """Whether an edition is set as a publication, and under whose name."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 

@@ -5,8 +5,6 @@ else, or when they ask for it, a redacted copy that was approved and checked. A 
 withdrawn, replaced or held back does not open at all.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ No document is opened, so this works after the sources are destroyed. Reasons fo
 in this service: the schedule says in which ways each copy differs, and no more than it shows.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The guessed words by which a recipient's search finds a page: only of writing that they see."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from services.redaction.domain.copies.boxes import find_moved_marks

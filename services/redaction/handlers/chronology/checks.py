@@ -1,7 +1,5 @@
 """What was understood of a document's tables, for its agency and whoever confirms the columns."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

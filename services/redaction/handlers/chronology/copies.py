@@ -1,7 +1,5 @@
 """The lines of a chronology for the audience of each proved edition: made, proved and sealed."""
 
-from __future__ import annotations
-
 from services.redaction.chronology.copies import Copy, copy_of, on_pages
 from services.redaction.chronology.export import kept_in
 from services.redaction.chronology.lines import read_lines, sort_lines

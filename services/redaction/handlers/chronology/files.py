@@ -1,7 +1,5 @@
 """Finding the chronology in an agency's files, and a person's word on what its columns hold."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 

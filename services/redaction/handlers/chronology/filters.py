@@ -1,7 +1,5 @@
 """What somebody asks of the chronology, as a form or the API gives it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 

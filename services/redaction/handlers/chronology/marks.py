@@ -1,7 +1,5 @@
 """Key practice episodes, which those who work on a review share, and each one's own notes."""
 
-from __future__ import annotations
-
 from services.redaction.domain.chronology_records import RowMark, RowNote
 from services.redaction.handlers.building.editions import Workshop
 from services.redaction.handlers.chronology.views import Chronology, Viewer

@@ -1,7 +1,5 @@
 """The agencies' files that a reader of the chronology can open now."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -4,8 +4,6 @@ The manager and the partners have it as they have the documents (see ``reader``)
 the rows of the editions that storage says are in their open release.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field

@@ -5,8 +5,6 @@ otherwise since, their decision stands and the change reports a conflict. Whatev
 what it decides then spreads as ``term_decisions`` says, and it ends in ``reconcile_change``.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

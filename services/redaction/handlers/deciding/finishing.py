@@ -1,7 +1,5 @@
 """The end of every change that a person makes on a page or in the table."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from datetime import datetime
 from itertools import starmap

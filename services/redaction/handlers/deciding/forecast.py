@@ -6,8 +6,6 @@ own values are sought, which is quick enough for a page. So the worker may close
 Where the sources are destroyed, the copies themselves are read, just as the worker reads them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial

@@ -7,8 +7,6 @@ An entry also names its row's ``document``, and a proposal's has the fingerprint
 It is ``followed`` if the case's rules wrote the row after the change, and not the person.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import fields, replace
 from datetime import datetime

@@ -9,8 +9,6 @@ the case that was used longest ago goes whole. The case at hand always stays, ho
 every request needs all its facts.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """The files of a case that are under review, and their bare text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial

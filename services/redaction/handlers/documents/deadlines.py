@@ -1,7 +1,5 @@
 """The next deadline of a case, as far as the front desk has told it."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from services.redaction.domain.second_reading.records import Deadline

@@ -4,8 +4,6 @@ The change reads what is stored. What it writes stays in memory, where only it f
 A transaction that is rolled back would not do: it holds the write lock, and the log has no undo.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

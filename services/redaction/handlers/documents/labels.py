@@ -4,8 +4,6 @@ A label is kept when it is first shown to anybody, so the workbench, a preview a
 agree, and two that are made side by side never give one label to two people.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace

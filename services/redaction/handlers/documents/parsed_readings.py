@@ -4,8 +4,6 @@ Nothing here can be had without the reading's bytes, which only the vault gives.
 still checked and logged, and none is possible once the case's key is destroyed.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar, TypeVarTuple, cast

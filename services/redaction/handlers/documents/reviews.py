@@ -1,7 +1,5 @@
 """The version of a document under review: its files, and what was found in them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from operator import attrgetter
 

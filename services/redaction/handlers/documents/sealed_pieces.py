@@ -1,7 +1,5 @@
 """JSON that is too long for one sealed value, in pieces."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Sequence

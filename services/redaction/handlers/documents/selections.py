@@ -4,8 +4,6 @@ Building, previews, the chronology, the second reader's questions and the compar
 all ask ``DocumentOmissions``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 

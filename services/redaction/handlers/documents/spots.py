@@ -1,7 +1,5 @@
 """Decides a region without words, together with its box and its page's check."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

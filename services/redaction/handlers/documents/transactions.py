@@ -1,7 +1,5 @@
 """Small aids for reading within a transaction that is open."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from contextlib import nullcontext

@@ -1,7 +1,5 @@
 """Follows a corrected document back to the one that its agency first sent."""
 
-from __future__ import annotations
-
 from services.redaction.domain.recipients.choices import walk_versions
 from services.redaction.domain.records import Review
 from shared.ports.unit_of_work import UnitOfWork

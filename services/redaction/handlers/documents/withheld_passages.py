@@ -1,7 +1,5 @@
 """What is withheld in one document, and from whom."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Sequence
 

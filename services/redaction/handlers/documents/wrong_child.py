@@ -1,7 +1,5 @@
 """Says which files of a case are closed or held because they are about the wrong child."""
 
-from __future__ import annotations
-
 from services.redaction.domain.closed_items import ClosedItem
 from services.redaction.domain.records import Item, Review, ReviewState
 from shared.domain.wrong_child import FileAccess

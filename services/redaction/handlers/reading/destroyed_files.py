@@ -1,7 +1,5 @@
 """Forgets the hashes of destroyed files, and holds their surviving copies to the rules."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from functools import partial

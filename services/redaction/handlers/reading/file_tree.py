@@ -4,8 +4,6 @@ A file's path says where it is: "0" is the document, "0.2" its second attachment
 first file inside that. A file that cannot be read is quarantined with its reason.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence

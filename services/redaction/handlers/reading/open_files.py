@@ -4,8 +4,6 @@ The vault is still asked for each person and page, once a minute at most, so tha
 the log and nothing is shown of a case whose key was destroyed.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from services.redaction.cache import MINUTE, Cache

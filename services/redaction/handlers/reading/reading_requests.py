@@ -4,8 +4,6 @@ That makes the next version of its review from the same original, so everything 
 withdrawn as for a version that an agency sends. The earlier reading and its decisions stay stored.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 from dataclasses import replace

@@ -8,8 +8,6 @@ Reading is slow, so it is done outside any transaction, while other documents of
 and decided. One transaction at the end stores the result, if the document still waits for it.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress

@@ -5,8 +5,6 @@ another are withdrawn. So are those whose kept words now need a second reader's 
 stay, and count as approved under the new register.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Sealed objects that only spare work: where one is damaged, the work is done again."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

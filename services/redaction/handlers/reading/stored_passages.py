@@ -1,7 +1,5 @@
 """What a destruction and a deletion do to the passages that a case has stored."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

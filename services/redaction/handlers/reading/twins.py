@@ -7,8 +7,6 @@ A twin is held back as an unreadable file is, which keeps it out of every list, 
 marks and answers stay stored. Storage is told, and then refuses to open it for any person.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime

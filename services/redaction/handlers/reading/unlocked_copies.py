@@ -1,7 +1,5 @@
 """The unlocked copy that is read and drawn in place of a password-protected file."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from shared.domain.errors import Invalid

@@ -3,8 +3,6 @@
 Marks, typed text, titles, labels, roles and the verifier's request all ask ``CaseRules``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from functools import cached_property
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The worker's way into ``reconciling``: ``catch_up`` does whatever changes have left undone."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Callable, Collection
 from datetime import datetime

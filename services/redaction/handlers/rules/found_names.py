@@ -6,8 +6,6 @@ name turns up after a document was sent on, it cannot be proposed there, so this
 into a question for the second reader.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace

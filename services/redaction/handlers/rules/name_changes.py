@@ -4,8 +4,6 @@ The names go to storage in the list of roles. From the announcement of a change 
 new list, storage shows none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 A program that calls the functions of those releases still stores the older kinds.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.case_table.rows import RowState

@@ -10,8 +10,6 @@ No other module withdraws a copy because the rules have changed. Explicit acts w
 a document that is withdrawn or replaced, a recipient who is taken off one, and a new approval.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime

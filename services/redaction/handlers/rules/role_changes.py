@@ -4,8 +4,6 @@ A role says who a label is, such as "the lodger" for Person 1. From the announce
 the new list, storage shows no role of the case.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """What the second reader is asked about the case's secrets, and what the verifier looks for."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ digest of drawing program and meaning (``pdfs.fonts``), so one that was read her
 wherever its digest turns up. Nothing of any case goes into the reference.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 from services.redaction.proof.control import run_control

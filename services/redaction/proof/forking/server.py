@@ -10,8 +10,6 @@ channel come descriptors, one with each ``HANDLE``, then ``REQUEST`` and the JSO
 describes, in which an ``fd`` is a position among those descriptors. The report goes back on it.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import os

@@ -1,7 +1,5 @@
 """The messages between the verifier's fork server and its caller; see ``server``."""
 
-from __future__ import annotations
-
 import struct
 
 FORK, FORK_FOR_PDF, FORK_FOR_PAGES, END = b"F", b"P", b"G", b"E"

@@ -5,8 +5,6 @@ copy could move the word: it stands alone in its cell, it begins or is centred e
 another row, and that row is unchanged in the copy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

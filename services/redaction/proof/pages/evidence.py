@@ -5,8 +5,6 @@ the file's words. Its changes are the builder's claim. Nothing is believed befor
 pixels are compared. A page whose evidence is missing, damaged or does not fit is read afresh.
 """
 
-from __future__ import annotations
-
 import hashlib
 import mmap
 import zlib

@@ -5,8 +5,6 @@ new ink says what is claimed, and ``staying_words`` which of the source's words 
 whose evidence is missing or does not fit is not proved here, and the caller reads it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field, replace

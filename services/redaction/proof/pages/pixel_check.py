@@ -5,8 +5,6 @@ its coding may change. Under a cover even a few levels of the source's ink are a
 claimed as written is left to ``written_check``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -12,8 +12,6 @@ Nothing here says that a word was read rightly: ``sample`` chooses lines of the 
 read all the same, by a key that whoever made the source cannot know.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -9,8 +9,6 @@ be too. Writing that is sideways, aslant or pale (``rotated_and_faint``) is read
 whatever the evidence says.
 """
 
-from __future__ import annotations
-
 import io
 from collections import defaultdict
 from collections.abc import Collection, Generator, Iterable, Iterator, Sequence

@@ -4,8 +4,6 @@ Geometry only: that a cover hides what lies under it is shown by ``pixel_check``
 in its word is estimated from the usual widths of letters, so one letter more or less is no finding.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby, pairwise

@@ -1,7 +1,5 @@
 """The typed lines of a page, which are taken from the file, apart from a sample."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PIL import Image

@@ -5,8 +5,6 @@ must be the installed subsets byte for byte, and its one picture is compared wit
 this verifier read. So the page shows what the extractors find, and what stays of that reading.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ The text is drawn again in the installed typefaces and compared piece by piece. 
 matches must be read by an engine; if it is ink that a cover was to hide, it is a finding anyway.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterator
 from functools import cache, lru_cache

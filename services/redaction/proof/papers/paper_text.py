@@ -5,8 +5,6 @@ that runs from the right, signs are left out too, because a page mirrors and reo
 Hebrew if it has vowel points, for which the typesetter repeats letters in a page's text.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter, defaultdict

@@ -3,8 +3,6 @@
 The tags give only order and grouping. Every character comes from a page's content.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

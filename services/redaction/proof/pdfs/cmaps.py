@@ -1,7 +1,5 @@
 """The maps from a font's codes to characters: what a font says its letters are."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from functools import lru_cache

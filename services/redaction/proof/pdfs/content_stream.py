@@ -5,8 +5,6 @@ page or outside a clipping is shown to it like any other: it asks what a stream 
 eye sees.
 """
 
-from __future__ import annotations
-
 import codecs
 import math
 import re

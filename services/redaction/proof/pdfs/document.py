@@ -4,8 +4,6 @@ Nothing is decided by the cross-reference table. Pages are walked only to know w
 together; a stream that no page leads to is read all the same.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cached_property, lru_cache

@@ -1,7 +1,5 @@
 """What the codes of a font mean and how far each moves the pen, by this package's own reading."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Hashable
 from functools import lru_cache

@@ -5,8 +5,6 @@ is then known in the other. Only the plainest kind of font is understood, a comp
 set of hints keyed by CID; every glyph of any other font is its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 from hashlib import sha256

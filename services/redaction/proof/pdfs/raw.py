@@ -4,8 +4,6 @@ Not a PDF library: it never follows the cross-reference table to decide what exi
 orphan, an earlier revision or a hidden stream is seen like anything else.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 import string

@@ -6,8 +6,6 @@ gap, and in the gap is one DER value with nothing but zeros behind it: there is 
 else. What the DER value says is looked at as bytes of unknown meaning, like any picture.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass

@@ -7,8 +7,6 @@ that draws anything else, a picture or a shape that could be a letter, is read w
 not for pictures that are proved by themselves (``pictures``).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Sequence
 from dataclasses import dataclass

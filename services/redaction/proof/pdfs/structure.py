@@ -5,8 +5,6 @@ attachments, no forms, no annotations, and fonts with no more letters than its t
 let by is a signature over the whole file, in its exact form.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator

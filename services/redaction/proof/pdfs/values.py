@@ -4,8 +4,6 @@ Lenient: what is damaged ends the value early instead of failing, because the by
 are searched as bytes anyway.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any, NamedTuple
 

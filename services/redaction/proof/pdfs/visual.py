@@ -4,8 +4,6 @@ Built on a PDF library's decoding of fonts and positions. Characters on one base
 read from left to right, so that a word drawn in pieces, at any time, is one word again.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Collection, Iterator
 from itertools import pairwise

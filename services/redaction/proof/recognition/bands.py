@@ -4,8 +4,6 @@ Most of a ground is bare paper and ruled lines, on which an engine would spend m
 Sizes are pixels of a page at 150 dots an inch.
 """
 
-from __future__ import annotations
-
 import cv2
 import numpy as np
 from numpy.typing import NDArray

@@ -1,7 +1,5 @@
 """Tesseract's library, which the fork server loads once, so that no reading starts a program."""
 
-from __future__ import annotations
-
 import ctypes
 import os
 import re

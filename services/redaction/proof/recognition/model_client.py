@@ -1,7 +1,5 @@
 """Asks ``model_program`` to read pictures. One such process serves this one and ends with it."""
 
-from __future__ import annotations
-
 import atexit
 import json
 import os

@@ -1,7 +1,5 @@
 """Finds lines on a picture and reads them with the PP-OCR models. Runs in ``model_program``."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator

@@ -7,8 +7,6 @@ Each request is a line ``width height layout`` and then the grey pixels; each an
 the picture's lines, each a list of words as text, confidence of 100, box and way.
 """
 
-from __future__ import annotations
-
 import importlib
 import json
 import sys

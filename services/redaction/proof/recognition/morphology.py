@@ -1,7 +1,5 @@
 """Measures ink without reading it. In all pictures here ink is white and paper is black."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -9,8 +9,6 @@ On any other whole page the same is done with each stretch of a line that the en
 What it passes over altogether is found by ``rotated_and_faint``, and read by itself.
 """
 
-from __future__ import annotations
-
 import io
 import os
 import shutil

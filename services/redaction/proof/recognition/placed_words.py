@@ -3,8 +3,6 @@
 Sizes are pixels from the top left of the page.
 """
 
-from __future__ import annotations
-
 import cmath
 import json
 import math

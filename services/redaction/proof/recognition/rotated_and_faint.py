@@ -7,8 +7,6 @@ page plays no part, so neither can vouch for it; on a page of level print there 
 Sizes are pixels of a page at 150 dots an inch.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from itertools import accumulate

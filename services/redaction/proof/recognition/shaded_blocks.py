@@ -1,7 +1,5 @@
 """Shaded blocks, which tesseract takes for pictures: it passes over the words in them."""
 
-from __future__ import annotations
-
 from PIL import Image, ImageOps
 
 from services.redaction.proof.recognition import ocr

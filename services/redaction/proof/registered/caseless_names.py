@@ -4,8 +4,6 @@ Chinese and Thai have no spaces, Arabic joins "and" or "to" to the front of a na
 languages join case endings to its end.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ All days of a text are read once and compared with the days looked for, so that 
 grow with the number of people on a register.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

@@ -5,8 +5,6 @@ rashes" Sandra, "adjusting" Justin. Those are told apart by how they are written
 end; whatever else spells the name is a hit.
 """
 
-from __future__ import annotations
-
 import re
 
 _GAP = r"(?>[^\w',;:!?()\[\]]|_)*+"  # what ends a clause or a label is inside no name

@@ -5,8 +5,6 @@ bare letters, in which "Whitaker's" and "is Whitaker" spell that too. Only a let
 belongs to another word is passed, and only where the surname by itself may be read or is sought.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -5,8 +5,6 @@ registered value is let by only between the words it was kept between; where a l
 text ends, the word on the other side is enough. Everything else in the text is looked at as ever.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 A PDF writer may store any character for a ligature. Those that are known are undone in ``fold``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

@@ -4,8 +4,6 @@ An answer here is a candidate. ``search`` judges each where it stands; what has 
 no judging, which is nearly every page of nearly every file.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache

@@ -5,8 +5,6 @@ are, that neither the register nor a person has kept and that the same text does
 word. A last letter more or less, or another vowel at the end, is another name (Daniel, Daniela).
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Iterator

@@ -11,8 +11,6 @@ Strict by default: each part of a person's name alone counts. What is looked for
 * ``names``: single parts of names, for what typing and scanning make of them (see ``near``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ is, the more often other figures spell it, and the more is asked of the place wh
 docs/formats/register.md has the table.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

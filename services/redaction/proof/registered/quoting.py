@@ -4,8 +4,6 @@ The search says only that a view holds something. It is run again on ever shorte
 every kind of search is quoted in the same way and none of them needs to know of places.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable, Iterator, Sequence

@@ -5,8 +5,6 @@ blind the verifier as well. Anything unexpected is refused, because a value that
 is a value that is not looked for.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from datetime import date

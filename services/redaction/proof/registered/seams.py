@@ -5,8 +5,6 @@ joined to each of the first after it. So only what unrelated words do not spell 
 number, a code or a date of birth in whole words, and a name that a hyphen divides.
 """
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Looks for needles in one view of a file: a piece of text and how far its words can be trusted."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

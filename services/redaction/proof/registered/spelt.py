@@ -3,8 +3,6 @@
 Letters with nothing but white space between them are not dictated. They may be a table's cells.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

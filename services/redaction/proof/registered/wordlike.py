@@ -4,8 +4,6 @@ A short table of the verifier's own. Lower case is never a name; with a capital 
 one of the narrow contexts here applies. Doubt is a hit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.proof.fold import Token, word_set

@@ -6,8 +6,6 @@ number is the next in order, so that none can carry a value. Any other tag stays
 does all text.
 """
 
-from __future__ import annotations
-
 import re
 
 _SHEET = re.compile(rb"(?:<\?xml [^<>]{0,80}>\s?)?<worksheet ")

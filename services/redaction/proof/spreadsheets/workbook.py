@@ -4,8 +4,6 @@ Values on visible sheets and nothing else: no part that is not needed for that, 
 hidden row, column or sheet, no comment on an entry, no times.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

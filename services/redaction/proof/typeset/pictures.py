@@ -4,8 +4,6 @@ The verifier is given those editions, and reduces and codes their pages again. A
 its bytes are the same and it has no mask or other entry that changes what it shows.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 from hashlib import sha256

@@ -6,8 +6,6 @@ whether the copy has each word as often as its source, in whatever order.
 Latin letters and figures are compared; spaces, signs and other scripts are not.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from bisect import bisect_left

@@ -1,7 +1,5 @@
 """What can be read from bytes as they are: plain, UTF-16, hexadecimal, base64 and escaped text."""
 
-from __future__ import annotations
-
 import binascii
 import html
 import quopri

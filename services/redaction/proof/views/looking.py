@@ -1,7 +1,5 @@
 """One door to every view of a file: dispatches parts to what can open them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from services.redaction.proof.registered.search import View, as_syntax

@@ -1,7 +1,5 @@
 """Views of everything that is not a PDF: archives, office files, mail, pictures, plain text."""
 
-from __future__ import annotations
-
 import io
 import re
 import warnings

@@ -4,8 +4,6 @@ Dispatches by what the bytes are, not by name, and follows containers into what 
 cannot be opened is reported as ``Unreadable``: unknown is not clean.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 

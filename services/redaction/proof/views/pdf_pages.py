@@ -6,8 +6,6 @@
   two do not find the same letters, or which one of them cannot read.
 """
 
-from __future__ import annotations
-
 import io
 import logging
 import re

@@ -4,8 +4,6 @@ The first extractor is a library that renders; the second is this package's own 
 bytes (``pdf_pages``). A page on which they differ is read by two more libraries.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

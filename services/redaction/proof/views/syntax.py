@@ -5,8 +5,6 @@ Each is passed over only whole, in its own capitals and with the marks that make
 where bytes are read as they are: never in the text of a page, and never as a string of its own.
 """
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.proof.fold import word_set

@@ -1,7 +1,5 @@
 """The case's secrets, from any of its documents, as runs of words that an edition must not hold."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import defaultdict

@@ -7,8 +7,6 @@ A source of fewer words is one run. Any PDF spells such a run by chance, in its 
 what it says of its own making, so a short one is looked for only where a copy has its content.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ line feed between them, cells parted by one tab, clean characters only. Nothing 
 that has already been sent, so a long document costs no more than its longest page.
 """
 
-from __future__ import annotations
-
 from array import array
 from base64 import b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

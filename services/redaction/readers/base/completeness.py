@@ -8,8 +8,6 @@ Order and repetition do not count, and a word may be part of a longer one, becau
 into runs. So it finds text that is gone, and not text that has changed its place.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@ A colour is design if it only ever fills heading rows, labels or every other row
 is named wherever it occurs, so that a key reads like the cells that it explains.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise

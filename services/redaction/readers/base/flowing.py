@@ -4,8 +4,6 @@ A table inside a cell is a table of its own, between what stands before and afte
 Styles, lines that are wholly bold, and places where a page began, are noted beside the text.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """A file's formatting, collected while its blocks are written. What is too much is counted lost."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Hashable, Sequence
 from typing import Any

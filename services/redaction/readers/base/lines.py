@@ -3,8 +3,6 @@
 Geometry only, shared by extracted and recognised text. Coordinates are points from the top left.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -3,8 +3,6 @@
 They are nowhere in the text, but the text refers to them, as judgments do to their paragraphs.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element

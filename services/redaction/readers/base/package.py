@@ -4,8 +4,6 @@ Nothing is unpacked before the table of contents was judged, no entry yields mor
 and names are only ever looked up, never used as paths.
 """
 
-from __future__ import annotations
-
 import posixpath
 import zipfile
 import zlib

@@ -1,7 +1,5 @@
 """Hashes of the pictures on a page, by which the same picture is known elsewhere in its case."""
 
-from __future__ import annotations
-
 import hashlib
 import math
 from collections.abc import Callable, Iterable

@@ -4,8 +4,6 @@ Only what the document shows of a picture is handed out. One that is small on th
 an ornament, unless it holds words. Bytes and dots decide only where that size is not known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
 from io import BytesIO

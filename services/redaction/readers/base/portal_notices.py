@@ -1,7 +1,5 @@
 """Notices of secure mail and file-sharing services, which agencies send in place of the records."""
 
-from __future__ import annotations
-
 import re
 
 LONGEST_NOTICE = 3_000

@@ -4,8 +4,6 @@ The extractor's own order depends on how a program drew them: of a browser's it 
 backwards and others not, and nobody would find a name in that.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

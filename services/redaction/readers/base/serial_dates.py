@@ -5,8 +5,6 @@ Most of a column's numbers must be able to be dates, and something must say that
 heading, dates that were typed among them, or an event's name in a table that has other such dates.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """The rows of CSV files and sheets as a reading's tables: title, headings, and how many may be."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import chain, islice
 

@@ -1,7 +1,5 @@
 """Setting upright a page that lay askew in a scanner: its pixels, its size and boxes on it."""
 
-from __future__ import annotations
-
 import math
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Times of mail and calendars as UK times, so that days are counted as people here lived them."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from email.utils import format_datetime, parsedate_to_datetime
 from zoneinfo import ZoneInfo

@@ -1,7 +1,5 @@
 """Every warning a reading may carry, and the sentence shown to the person who works on it."""
 
-from __future__ import annotations
-
 from types import MappingProxyType
 
 WARNINGS = MappingProxyType(

@@ -6,8 +6,6 @@ colours or shows pictures, it is the text. A signed message is read as what was 
 cannot be read here is handed out, so that it holds back only itself.
 """
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from binascii import a2b_qp

@@ -4,8 +4,6 @@ The fields are those of MS-OXOCAL. Dates, weekdays and the place are written as 
 that the detectors judge them. Only fixed words are notes, and those tell no day.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator, Mapping
 from datetime import date, datetime, timedelta

@@ -6,8 +6,6 @@ A message attached to the message is read in place, because the container cannot
 file of its own. So is a signed message, which Outlook keeps whole as its only attachment.
 """
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterable
 from typing import IO, Any, cast

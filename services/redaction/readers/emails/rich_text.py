@@ -4,8 +4,6 @@ Outlook wraps a message's HTML in RTF (MS-OXRTFEX), and that is unwrapped. Of re
 paragraphs, tables, colours, and what is hidden, raised or crossed out. It needs no other program.
 """
 
-from __future__ import annotations
-
 import codecs
 import re
 import struct

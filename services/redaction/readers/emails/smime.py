@@ -1,7 +1,5 @@
 """What a signed S/MIME envelope holds (RFC 5652). The signature is not checked."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """winmail.dat (TNEF, MS-OXTNEF): a message that Outlook packed, with its text and its files."""
 
-from __future__ import annotations
-
 import struct
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta

@@ -1,7 +1,5 @@
 """Checks on what the sandbox says: types, ranges, order. One wrong value and nothing is taken."""
 
-from __future__ import annotations
-
 import math
 import re
 from array import array

@@ -5,8 +5,6 @@ against what ``services.redaction.domain.reading.model`` promises; anything else
 program, because an honest one never sends it.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Whether what the sandbox says of a file's formatting has the form of ``dump_formatting``."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Has the sandbox part typed pages into grounds and words, and checks all that comes back."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any

@@ -4,8 +4,6 @@ A reader's sandbox decodes a file and asks for each page. The pixels pass throug
 their size, so the models never meet a file and no file's parser meets another file's pages.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from functools import partial

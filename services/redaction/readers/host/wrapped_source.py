@@ -1,7 +1,5 @@
 """The base of the sources that also answer their sandbox's questions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from shared.ports.source import Source

@@ -4,8 +4,6 @@ The system's library, because the wheels that bring one are under the GPL or LGP
 system keeps it patched. Only the main picture's pixels are taken, turned as the file says.
 """
 
-from __future__ import annotations
-
 import ctypes
 from ctypes import byref, c_int, c_size_t, c_void_p
 from typing import Any

@@ -3,8 +3,6 @@
 Nothing of the file but its pixels is used: no metadata, thumbnail or profile goes on.
 """
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Sequence
 from functools import partial

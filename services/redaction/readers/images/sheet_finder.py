@@ -1,7 +1,5 @@
 """Decides whether a picture is a photograph of one sheet and of nothing else."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import NamedTuple
 

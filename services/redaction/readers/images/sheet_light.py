@@ -4,8 +4,6 @@ The light is one smooth surface over the whole sheet. It cannot follow a highlig
 a printed photograph, so dividing by it bleaches none of them. A sharp shadow stays for that reason.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import cv2

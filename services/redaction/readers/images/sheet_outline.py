@@ -1,7 +1,5 @@
 """Finds the four corners of a light sheet that lies whole within a photograph."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import cv2

@@ -1,7 +1,5 @@
 """Reads the sheet in a photograph by itself, if the photograph is of that sheet alone."""
 
-from __future__ import annotations
-
 from statistics import median
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ differs from the rest by more than the rest differs from itself. No object is re
 in the wood counts too: a wrong answer must leave the photograph whole.
 """
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import Any, NamedTuple
 

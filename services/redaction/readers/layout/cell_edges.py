@@ -1,7 +1,5 @@
 """Where cells part single letters, so that the marks of a register are not made into a word."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace

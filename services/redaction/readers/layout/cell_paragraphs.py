@@ -4,8 +4,6 @@ A wrong break parts a name in two, so each needs evidence: room above the line, 
 first word on the line before.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 

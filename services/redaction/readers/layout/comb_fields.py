@@ -1,7 +1,5 @@
 """Answers written one character to a box, as forms ask for names and numbers: each is one word."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise

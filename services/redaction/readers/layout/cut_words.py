@@ -5,8 +5,6 @@ one hide a name just as well. So pieces are joined only where the first fills it
 is drawn after it, and they make a date, a number, an address or a word that they are not apart.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Sequence

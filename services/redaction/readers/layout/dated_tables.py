@@ -5,8 +5,6 @@ may begin inside a row or without the headings. Where it is not clear which row 
 the page is left to ``page_tables``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

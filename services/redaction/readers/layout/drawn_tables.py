@@ -3,8 +3,6 @@
 The places of words alone cannot tell where cells are narrow, empty or hold several paragraphs.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ A word torn in two is found by no list, and each half is easily taken for a name
 nothing and hide nothing: "paediatri-" and "cian" become one word with one between.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import pairwise

@@ -3,8 +3,6 @@
 Programs draw a running header, and what somebody typed into a form, when all else is drawn.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

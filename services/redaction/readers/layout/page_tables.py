@@ -4,8 +4,6 @@ Two ways, because producers draw tables in two ways: line by line across all col
 cell, each with as many lines as it needs.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from bisect import bisect_left

@@ -4,8 +4,6 @@ Placing words into the canonical text keeps every word's character range, becaus
 is composed from the words themselves.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise

@@ -4,8 +4,6 @@ They differ from a table in that sentences run on downwards in every column, and
 begin side by side. In doubt the lines are left as they are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from statistics import median

@@ -5,8 +5,6 @@ whole row or of a first column is design. So are an empty panel, a pale grey beh
 the ground of a whole column unless it is red, amber or green.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from functools import reduce

@@ -1,7 +1,5 @@
 """A mark on a page, and how it lies to the words."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ one: detection would miss it. Where the remark therefore cannot say which word o
 marked, it says so.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

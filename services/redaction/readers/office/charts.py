@@ -3,8 +3,6 @@
 The values are those that the file keeps for drawing it, in their number format.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 from xml.etree.ElementTree import Element, SubElement

@@ -1,7 +1,5 @@
 """Shapes, pictures and theme colours as Word, Excel and PowerPoint store them (DrawingML, VML)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass

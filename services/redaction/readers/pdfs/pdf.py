@@ -6,8 +6,6 @@ its pages. One of the partnership's papers is typeset again if all its pages are
 plain prose.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace

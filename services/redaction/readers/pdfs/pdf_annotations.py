@@ -1,7 +1,5 @@
 """What a page's annotations mean beyond their look: comments, and marks for redaction."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The answers of a PDF form, and a drawing for those that the file leaves to its reader to draw."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator
 from typing import Any, BinaryIO, NamedTuple

@@ -1,7 +1,5 @@
 """Calling pdfium where it is called for every word."""
 
-from __future__ import annotations
-
 import ctypes
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What a PDF holds beside its pages: notes, field values, bookmarks, layers, attached files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any, BinaryIO, cast
 

@@ -1,7 +1,5 @@
 """Opening a PDF with pdfium, drawing its pages, and what is drawn on them."""
 
-from __future__ import annotations
-
 import ctypes
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

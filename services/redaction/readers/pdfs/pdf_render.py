@@ -1,7 +1,5 @@
 """Drawing the pages of a PDF: one page in memory at a time, in grey where it has no colour."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, cast
 

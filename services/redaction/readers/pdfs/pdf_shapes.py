@@ -1,7 +1,5 @@
 """The lines and small shapes that a PDF page draws, which may say something of its words."""
 
-from __future__ import annotations
-
 import ctypes
 from bisect import bisect_left, bisect_right
 from collections.abc import Callable, Iterable

@@ -3,8 +3,6 @@
 It is never asked of a record, which keeps its pages.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import pairwise

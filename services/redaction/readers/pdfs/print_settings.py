@@ -1,7 +1,5 @@
 """Knows the printer's settings that Acrobat Distiller attaches to a PDF. They are no record."""
 
-from __future__ import annotations
-
 import re
 
 _ENDING = ".joboptions"

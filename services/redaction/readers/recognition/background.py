@@ -4,8 +4,6 @@ None of this changes what anybody is shown: it lets text recognition read such w
 keeps their ground from being taken for a picture.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import reduce
 from itertools import compress, islice

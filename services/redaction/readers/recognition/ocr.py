@@ -4,8 +4,6 @@ In the sandbox the pixels go to the caller, whose long-lived process reads them 
 Without an answer the page counts as read by nobody.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Recognises the next pages of a scan while the reader is at one, so that all cores work."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
 

@@ -4,8 +4,6 @@ Pieces at one height make one line, as a question and its answer do. Columns of 
 parted later, as on typed pages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from statistics import median

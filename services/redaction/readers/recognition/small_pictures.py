@@ -1,7 +1,5 @@
 """Whether a picture that is small enough for a logo says something, as a screenshot does."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from io import BytesIO
 

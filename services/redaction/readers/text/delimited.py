@@ -1,7 +1,5 @@
 """CSV and its relatives: every record a table row, whatever the delimiter and encoding."""
 
-from __future__ import annotations
-
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly
 from services.redaction.readers.base.tables import MAX_CELLS, MAX_ROWS, Tables, check_size
 from services.redaction.readers.text.plain import decode

@@ -5,8 +5,6 @@ Their signs stand amid names, where nobody would look for a person: ``O&#39;Brie
 on with ``skas``.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from binascii import a2b_qp

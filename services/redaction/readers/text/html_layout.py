@@ -1,7 +1,5 @@
 """What a reader of HTML keeps track of for a copy's look: tables' grids, and who is writing."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

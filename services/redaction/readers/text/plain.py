@@ -1,7 +1,5 @@
 """Plain text: paragraphs parted by empty lines, whatever the encoding."""
 
-from __future__ import annotations
-
 import codecs
 import re
 

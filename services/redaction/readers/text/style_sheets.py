@@ -4,8 +4,6 @@ Selectors of tags, classes, ids and ancestors are followed. Others, and rules fo
 are passed by.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """HTML as text: what a browser without scripts and pictures would show, hidden parts apart."""
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """The API of a case's board: where each document stands, its recipients, and who works on it."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -3,8 +3,6 @@
 Everybody who may see the case may open it. Each part asks the policy for its own action.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence

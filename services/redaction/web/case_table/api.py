@@ -1,7 +1,5 @@
 """The API of a case's table: its rows, and what officers and second readers decide there."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -1,7 +1,5 @@
 """What the table of a case shows, and the way by which changes to it come in."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field, replace

@@ -3,8 +3,6 @@
 It is plain forms. ``case_table.js`` adds the keys, and sends them without loading the page again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The address of a case's table, and putting somebody from it on the register."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

@@ -4,8 +4,6 @@ An address is never read from the request. It is built here, from a part of the 
 of the case and rows of the table.
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

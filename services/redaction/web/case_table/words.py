@@ -1,7 +1,5 @@
 """The last part of a case's table: the words that nothing proposed and that could be names."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, redirect, render_template, request, url_for

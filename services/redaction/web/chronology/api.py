@@ -1,7 +1,5 @@
 """The API of the integrated chronology."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict
 from typing import Any

@@ -1,7 +1,5 @@
 """Agencies' chronologies: the template, what was understood, and confirming the columns."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

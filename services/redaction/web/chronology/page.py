@@ -1,7 +1,5 @@
 """The integrated chronology: its rows, the timeline, duplicates, gaps, episodes and downloads."""
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The page on which an officer gives a document's files better titles than the standard ones."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The preview: the file that would leave for a recipient, built anew and shown as they read it."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

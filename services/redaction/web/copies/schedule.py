@@ -1,7 +1,5 @@
 """The redactors' page for an information request: its documents, and the schedule to hand over."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

@@ -1,7 +1,5 @@
 """The workbench's API: a document's marks, its pages one at a time, search, and changes."""
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """The API with which a program decides on a document's proposals and regions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import Schema, fields, validate

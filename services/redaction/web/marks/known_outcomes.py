@@ -4,8 +4,6 @@ Working them out plans a copy for every recipient. Redacting an open mark, which
 changes no copy's plan, because what is undecided counts as taken out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Draws the four looks on the picture of a page, for the list that works without JavaScript."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from PIL import Image, ImageChops, ImageDraw, ImageOps

@@ -1,7 +1,5 @@
 """One document's page: the workbench, and the forms that do its work without JavaScript."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Collection, Sequence
 from functools import partial

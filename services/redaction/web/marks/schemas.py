@@ -3,8 +3,6 @@
 Offsets count code points into a file's text; boxes are in points from a page's top left.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What the workbench shows of a document, and the way by which an officer's changes come in."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 from collections.abc import Callable, Iterable, Mapping, Sequence

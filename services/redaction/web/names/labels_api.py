@@ -1,7 +1,5 @@
 """The API for labels of people whom nobody registered, and for what a change would withdraw."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

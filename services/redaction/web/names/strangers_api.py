@@ -1,7 +1,5 @@
 """The API that lists the people whom nobody registered, and puts one on the register."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import Schema, fields

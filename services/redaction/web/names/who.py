@@ -1,7 +1,5 @@
 """A document's doubtful names by their form, each place with its own answer."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from functools import cache
 

@@ -3,8 +3,6 @@
 Start with ``__init__.py``.
 """
 
-from __future__ import annotations
-
 from flask import Blueprint
 
 from services.redaction.web import queue_page, relatives_links

@@ -4,8 +4,6 @@ A key has one row, so it has one meaning. Each screen's list of keys is made fro
 static/frame/keys.js lets only the keys on that list work.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from flask import Blueprint

@@ -1,7 +1,5 @@
 """The page on which both readers check one of the partnership's own papers against its case."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """What the page of one of the partnership's own papers shows: its lines, and the paper itself."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

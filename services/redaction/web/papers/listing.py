@@ -1,7 +1,5 @@
 """The partnership's own papers: their list, and the addresses of older pages."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

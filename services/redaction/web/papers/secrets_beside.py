@@ -1,7 +1,5 @@
 """The list of withheld passages that stands beside a paper while it is checked."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """Reads which words of a paper the officer selected, and what is to stand in their place."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The pages that show how a copy of one of the partnership's papers differs from its source."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from urllib.parse import urlencode
 

@@ -1,7 +1,5 @@
 """The second reader's page for a relative's copy of a record: the copy beside its source."""
 
-from __future__ import annotations
-
 import textwrap
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass

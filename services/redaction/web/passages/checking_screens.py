@@ -3,8 +3,6 @@
 A screen has one page of the copy itself, beside the passages of the source that are on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 

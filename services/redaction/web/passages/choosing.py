@@ -4,8 +4,6 @@ Every key presses a button of one form, and the answer is the page again, at the
 works without scripts, and only the server decides what a key may show.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """The address of release 0.5.0's page of paragraphs, which leads to the page that replaced it."""
 
-from __future__ import annotations
-
 from flask import Blueprint, flash, redirect, request, url_for
 from flask.typing import ResponseReturnValue
 

@@ -1,7 +1,5 @@
 """What the officer's and the second reader's pages both show of a relative's record."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """The manager's list of relatives' older copies with a passage that nobody was asked about."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from functools import partial
 

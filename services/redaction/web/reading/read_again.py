@@ -1,7 +1,5 @@
 """The page that says what reading a document again will do, and has it done."""
 
-from __future__ import annotations
-
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response as Redirect
 

@@ -1,7 +1,5 @@
 """The page that shows and sets whose names a relative reads: the last step of an invitation."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

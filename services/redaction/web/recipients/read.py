@@ -1,7 +1,5 @@
 """A document as the manager and the partners of its case read it: rendered, never the file."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

@@ -1,7 +1,5 @@
 """The page on which a manager chooses the names that a reviewer may know, and a reader agrees."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

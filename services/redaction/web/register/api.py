@@ -1,7 +1,5 @@
 """The API that reads and saves a case's register."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

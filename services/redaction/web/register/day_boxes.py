@@ -1,7 +1,5 @@
 """Days as people type them, in three boxes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 

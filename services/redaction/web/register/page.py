@@ -1,7 +1,5 @@
 """The case identity register on screen: a list, a form for one entry, and imports."""
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from dataclasses import replace

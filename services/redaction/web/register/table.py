@@ -1,7 +1,5 @@
 """The people of the register as one table to type into."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from flask import Blueprint, flash, redirect, render_template, request, url_for

@@ -1,7 +1,5 @@
 """What the second reader's page saves as they go: answers, and the pages that were shown."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -4,8 +4,6 @@ All of it is one form, so that choosing another recipient or part loses no tick,
 Its script sends the same form with the header ``X-In-Place`` and shows the answer without a load.
 """
 
-from __future__ import annotations
-
 import unicodedata
 from collections.abc import Callable
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The API for submitting a document, answering for what remains visible, and approving."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import Schema, fields, validate

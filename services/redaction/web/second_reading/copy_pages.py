@@ -1,7 +1,5 @@
 """The pages of the copies themselves, as any screen shows them to a second reader."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Any

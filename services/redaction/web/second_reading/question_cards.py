@@ -1,7 +1,5 @@
 """The second reader's questions as ``static/approval/questions.js`` shows them, one at a time."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ It is for the public, and for a relative whose passages a program chose. A paper
 that an officer chose, show their copies on their own pages.
 """
 
-from __future__ import annotations
-
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 

@@ -6,8 +6,6 @@ A subject access requester's questions can also be answered for the whole docume
 Once every one is answered and no copy differs, the document can be approved from here.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace

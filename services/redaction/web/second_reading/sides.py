@@ -1,7 +1,5 @@
 """The document on the second reader's page: for the viewer, and as source beside result."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any

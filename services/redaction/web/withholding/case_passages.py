@@ -1,7 +1,5 @@
 """The list of a case's withheld passages, where two people lift one whose document is gone."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, partial

@@ -3,8 +3,6 @@
 A passage is named by its words, or by its first and last words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import cache

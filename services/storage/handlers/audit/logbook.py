@@ -1,7 +1,5 @@
 """The log as an auditor asks about it: who opened what, and when."""
 
-from __future__ import annotations
-
 import csv
 import io
 from collections.abc import Iterable, Iterator

@@ -4,8 +4,6 @@ What cannot be looked up is an error of its field and never an empty answer, whi
 "nobody".
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any

@@ -5,8 +5,6 @@ editions of it; all of these count. An opening that names no pages was of everyt
 services open for their own work counts only if it is asked for.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 from collections.abc import Iterable, Iterator

@@ -1,7 +1,5 @@
 """Who opened a document, told to the front desk for the page of the document."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from services.storage.handlers.audit.seen import Sought, who_saw

@@ -1,7 +1,5 @@
 """Editions' titles as sealed values, so that a list of documents opens no object for each."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import NamedTuple
 

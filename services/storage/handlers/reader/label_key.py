@@ -4,8 +4,6 @@ A role is shown only from the newest list. From the moment that anything it rest
 redaction has checked it again, the key has no roles.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

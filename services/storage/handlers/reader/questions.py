@@ -1,7 +1,5 @@
 """Which passages a reviewer has asked an agency about, and which documents answer them."""
 
-from __future__ import annotations
-
 from services.storage.domain.reader_records import QuestionFact
 from shared.contracts.envelope import Event
 from shared.ports.unit_of_work import UnitOfWork

@@ -1,7 +1,5 @@
 """What a recipient may read, checked anew at every request and for every file."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace

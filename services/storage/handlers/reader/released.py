@@ -1,7 +1,5 @@
 """What a recipient may read now, told to redaction for their chronology."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from services.storage.domain.records import Release

@@ -1,7 +1,5 @@
 """Finds what the relative's release allows, which is the most that their advocate's may."""
 
-from __future__ import annotations
-
 from services.storage.domain.reader_records import AdvocateFact
 from services.storage.domain.records import ItemState, Release, ReleaseItem, ReleaseState
 from services.storage.handlers.releases import download_rules

@@ -3,8 +3,6 @@
 Each version only ever rises, so the events may come in any order and any number of times.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.records import CopySearch, EditionFact

@@ -1,7 +1,5 @@
 """Telling readers that a document was taken out to be corrected, and that it is back."""
 
-from __future__ import annotations
-
 from services.storage.domain.corrections import Correction
 from services.storage.domain.records import (
     DocumentFact,

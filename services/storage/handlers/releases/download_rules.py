@@ -1,7 +1,5 @@
 """Whether a release may be downloaded: its own rule, else its case's, else the default."""
 
-from __future__ import annotations
-
 from services.storage.domain.reader_records import DownloadRule
 from services.storage.domain.records import Release
 from services.storage.transparency.log import Log

@@ -1,7 +1,5 @@
 """Holds on what joins a relative's release: for parallel proceedings, and for health records."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

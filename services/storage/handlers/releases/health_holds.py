@@ -1,7 +1,5 @@
 """Keeps health records out of a subject access requester's release until intake clears them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

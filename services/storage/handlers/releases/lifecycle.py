@@ -5,8 +5,6 @@ which the log does not know. ``settle`` brings a case's releases in line with th
 run at any time and any number of times.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """What the Panel's secretariat may read: the annexes of a pack that is ready."""
 
-from __future__ import annotations
-
 from services.storage.domain.reader_records import PackFact
 from services.storage.handlers.releases.lifecycle import settle
 from services.storage.transparency.log import Log

@@ -5,8 +5,6 @@ fingerprint, as the recipient told it by another way. So somebody who has only t
 cannot put a key of their own in place, and cannot take the sealing off either.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.records import RecipientKey, Release

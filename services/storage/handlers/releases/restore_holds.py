@@ -1,7 +1,5 @@
 """Applies a manager's decision to the releases that a restore closed."""
 
-from __future__ import annotations
-
 from services.storage.domain.records import Release, ReleaseState
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import recall_one

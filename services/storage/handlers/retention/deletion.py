@@ -3,8 +3,6 @@
 No key is destroyed, so a backup from before still opens it.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.storage.domain.reader_records import MarkedPassage, ReaderNote

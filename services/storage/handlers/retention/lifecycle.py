@@ -5,8 +5,6 @@ from proposed over confirmed and destroying to destroyed; nothing but a person t
 steps. A legal hold stops one that has not yet reached the keys.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

@@ -1,7 +1,5 @@
 """A published review starts its case's time of retention, and keeps the case from destruction."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from services.storage.domain.records import CaseEnd, PublicationFact

@@ -1,7 +1,5 @@
 """The API of the log: its entries, its proofs, and who opened a document."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Response

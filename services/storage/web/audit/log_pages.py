@@ -1,7 +1,5 @@
 """The page on which an auditor searches the log, and its export and checkpoint."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from flask import Blueprint, Response, render_template, request

@@ -4,8 +4,6 @@ The layout is that of https://c2sp.org/tlog-tiles, below ``tlog``. A plain web s
 folder as well; here a partial tile that was overtaken is also answered, from the wider one.
 """
 
-from __future__ import annotations
-
 from flask import Blueprint, Response
 
 from services.storage.transparency import tiles

@@ -1,7 +1,5 @@
 """Answers who saw a document, and hands the answer out signed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import asdict, dataclass
 from datetime import datetime

@@ -4,8 +4,6 @@ Auditors and managers search a case's openings. An agency sees those of its own 
 that tells with whom the case was shared.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ The same files and roles give the same bytes at each download: entries are store
 under a fixed date, in order of their numbers. Layout: docs/formats/releases.md.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any

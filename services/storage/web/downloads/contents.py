@@ -1,7 +1,5 @@
 """The contents and key of a download, as a PDF. It says only what its recipient's pages say."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

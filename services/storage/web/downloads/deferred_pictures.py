@@ -3,8 +3,6 @@
 Each picture is joined as a short note of where it is, and follows in an incremental update.
 """
 
-from __future__ import annotations
-
 import io
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """A temporary file that is encrypted under a key which only this process holds."""
 
-from __future__ import annotations
-
 import io
 import os
 import secrets

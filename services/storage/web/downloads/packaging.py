@@ -3,8 +3,6 @@
 The key that signs is for packages alone. Layout: docs/formats/package.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 

@@ -5,8 +5,6 @@ itself: the contents, and one in the place of each spreadsheet. The result is re
 only if each page draws what its copy's page draws, and its number.
 """
 
-from __future__ import annotations
-
 import errno
 import hashlib
 import io

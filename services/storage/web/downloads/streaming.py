@@ -1,7 +1,5 @@
 """Files sent while they are read."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """The API of the keys: their state, and starting a rotation or resealing."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

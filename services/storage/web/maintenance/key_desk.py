@@ -1,7 +1,5 @@
 """What the page and the API of the keys work with, and the forms that both take."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any

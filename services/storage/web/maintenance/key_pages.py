@@ -1,7 +1,5 @@
 """The administrator's page of the keys: jobs, their progress, and what is outstanding."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

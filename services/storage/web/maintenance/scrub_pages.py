@@ -1,7 +1,5 @@
 """The administrator's page of the store: what scrubbing read, and what it found."""
 
-from __future__ import annotations
-
 from flask import Blueprint, render_template
 
 from services.storage.maintenance.scrubbing import Scrubber

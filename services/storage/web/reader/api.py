@@ -1,7 +1,5 @@
 """The reader's API: contents, pages, search, notes and the kept place of a release to oneself."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from marshmallow import Schema, fields, validate

@@ -1,7 +1,5 @@
 """The API with which a recipient lists and downloads what was released to her."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Response, request

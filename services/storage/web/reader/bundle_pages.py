@@ -1,7 +1,5 @@
 """A recipient's list of what was shared with her, and the links that download it."""
 
-from __future__ import annotations
-
 from functools import partial
 
 from flask import Blueprint, Response, render_template

@@ -1,7 +1,5 @@
 """Whom a reader's pages name as their contact."""
 
-from __future__ import annotations
-
 from flask import Blueprint
 
 from shared.domain.access.policy import Action, Role, Target

@@ -1,7 +1,5 @@
 """A recipient's private notes, one to a page. Nobody else has a way to them."""
 
-from __future__ import annotations
-
 import csv
 import io
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """The reader's pages: contents, a document, search, the key to the labels, notes."""
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ No quotation is kept. It is read from the recipient's copy as it is now, so word
 out or withheld since cannot be read through a note.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Sequence

@@ -1,7 +1,5 @@
 """The API of the passages that a recipient marks."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from typing import Any
 

@@ -4,8 +4,6 @@ Everything comes from the released editions, and access is checked anew by every
 and no snippet of one is given out before its opening is on the log.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

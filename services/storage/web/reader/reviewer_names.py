@@ -5,8 +5,6 @@ reader. A name is no part of a ``Label`` or a ``ReleaseView``, from which downlo
 made.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from services.storage.domain.records import Release

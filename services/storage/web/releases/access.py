@@ -1,7 +1,5 @@
 """Says who has access to a case's copies, for the pages that list it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import asdict
 

@@ -1,7 +1,5 @@
 """The API with which a manager recalls or reopens a release, or changes its terms."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The last day of access that the manager's form proposes for a reviewer."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from services.storage.domain.records import Release

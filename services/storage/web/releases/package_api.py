@@ -1,7 +1,5 @@
 """The API about packages: a recipient's key, and its confirmation for a release."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask_smorest import Blueprint

@@ -1,7 +1,5 @@
 """Pages about packages: a recipient gives their key, a manager confirms it for a release."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from flask import Blueprint, Response, flash, redirect, render_template, url_for

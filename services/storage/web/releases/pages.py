@@ -1,7 +1,5 @@
 """A manager's pages for a release: removing access, its last day, and who can download."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import date
 from typing import Any

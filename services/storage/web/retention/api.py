@@ -1,7 +1,5 @@
 """The API of retention, holds and destruction."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

@@ -1,7 +1,5 @@
 """What the pages and the API of retention work with, and the forms that both take."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """What the forms and the API of retention take and give."""
 
-from __future__ import annotations
-
 from datetime import date
 from typing import Any
 

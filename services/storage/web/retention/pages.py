@@ -1,7 +1,5 @@
 """Retention on pages: what is due, legal holds, and destroying a case by two people."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

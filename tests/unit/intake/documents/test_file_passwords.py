@@ -1,7 +1,5 @@
 """A protected upload waits for its password, and its unlocked copy is checked like any file."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 import pytest

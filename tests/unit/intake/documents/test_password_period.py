@@ -1,7 +1,5 @@
 """An upload waits a stated time for its password, and is then given up."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

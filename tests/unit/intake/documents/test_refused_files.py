@@ -1,7 +1,5 @@
 """A file that was not accepted is the first thing on its sender's page, without scripts too."""
 
-from __future__ import annotations
-
 import io
 
 import lxml.html

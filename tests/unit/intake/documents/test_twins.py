@@ -1,7 +1,5 @@
 """What intake does with the other documents that have a wrong child's bytes."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

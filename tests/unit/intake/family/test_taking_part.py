@@ -1,7 +1,5 @@
 """A relative chooses whether and how to take part, and who helps them."""
 
-from __future__ import annotations
-
 from services.intake.domain.documents.accepted import OwnDocument
 from services.intake.people.handlers import directory
 from shared.contracts.envelope import Event

@@ -1,7 +1,5 @@
 """Agencies check the facts in a redacted draft, and the reviewer answers each comment."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import re

@@ -1,7 +1,5 @@
 """A reviewer's question goes through the manager to an agency, and comes back as a document."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A reader writes, a manager answers, and redaction's real detectors and verifier read the answer."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A guest who asks to be rung is on the manager's Today."""
 
-from __future__ import annotations
-
 from shared.domain.access.policy import Role
 from tests.builders.intake.taking_part import family  # noqa: F401
 from tests.builders.intake.tasks import list_duties

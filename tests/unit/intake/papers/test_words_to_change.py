@@ -1,7 +1,5 @@
 """An author is told of the words to change in her paper, and only she can read them."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """The front desk to test with."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.intake.people import Site

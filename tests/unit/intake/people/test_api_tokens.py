@@ -1,7 +1,5 @@
 """Agencies' systems: what their tokens may do, where, and for how long."""
 
-from __future__ import annotations
-
 from itertools import count
 
 import lxml.html

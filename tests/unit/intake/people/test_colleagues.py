@@ -1,7 +1,5 @@
 """A manager brings people to her own cases, sees only those, and never holds their password."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """People, invitations, roles on cases: rules, events, and what rests where."""
 
-from __future__ import annotations
-
 import json
 import re
 

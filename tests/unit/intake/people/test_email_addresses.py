@@ -1,7 +1,5 @@
 """What is taken as somebody's email address."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.intake.people.domain import clean_email

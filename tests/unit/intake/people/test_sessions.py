@@ -1,7 +1,5 @@
 """Sessions: how long they live, how they end, and what is left of access afterwards."""
 
-from __future__ import annotations
-
 from urllib.parse import unquote
 
 from services.intake.people.handlers import directory

@@ -1,7 +1,5 @@
 """Signing in through the pages, with everything that must not work."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.intake.people import PASSWORD

@@ -1,7 +1,5 @@
 """What an administrator cannot do to an account alone, and who hears of what they can."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

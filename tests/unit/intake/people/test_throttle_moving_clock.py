@@ -1,7 +1,5 @@
 """A successful attempt is taken back even though time moves while it is judged."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 from services.intake.people.handlers.signing_in import throttle

@@ -1,7 +1,5 @@
 """What a reset, a new password and shutting out end: half-done sign-ins, links and API tokens."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from types import SimpleNamespace
 

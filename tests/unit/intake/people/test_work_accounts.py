@@ -1,7 +1,5 @@
 """Staff sign in at an identity provider, which says who they are and nothing else."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from html import unescape

@@ -1,7 +1,5 @@
 """Nothing is published or given out while storage's real vault says that it is not searched."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import closing
 

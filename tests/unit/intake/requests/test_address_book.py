@@ -1,7 +1,5 @@
 """The address book, asking everybody in it, and knowing who was told."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """A request that an agency can answer: who it is about, its form, questions, chasing, its end."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

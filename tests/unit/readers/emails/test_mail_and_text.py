@@ -1,7 +1,5 @@
 """Reading e-mail, Outlook, HTML, CSV, text, pictures and archives."""
 
-from __future__ import annotations
-
 import io
 import re
 import struct

@@ -1,7 +1,5 @@
 """A meeting says when and where it is, whichever way it was saved."""
 
-from __future__ import annotations
-
 from datetime import date, datetime
 
 import pytest

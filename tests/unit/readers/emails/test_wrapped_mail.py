@@ -1,7 +1,5 @@
 """Messages whose text is wrapped: in RTF, in a signature, in winmail.dat."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Lines through words and drawn boxes to tick keep their sense; decoration says nothing."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

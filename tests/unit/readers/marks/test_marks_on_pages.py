@@ -1,7 +1,5 @@
 """Whatever a page shows besides its words is in the reading, and decoration is not."""
 
-from __future__ import annotations
-
 import io
 import random
 

@@ -1,7 +1,5 @@
 """Moving one tick makes two files different: for the officer, and in a recipient's contents."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 

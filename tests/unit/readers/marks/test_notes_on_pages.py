@@ -1,7 +1,5 @@
 """A reader of pages records the words that it wrote itself, and no word of the sender's."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A tick or a cross in a box is an answer and never a picture, however it is drawn."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

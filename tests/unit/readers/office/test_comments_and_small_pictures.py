@@ -1,7 +1,5 @@
 """A sheet's comment is found from its row, and a small picture with words is handed out."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """What an author crossed out in Word, Excel, a web page or an email is never simply asserted."""
 
-from __future__ import annotations
-
 import io
 from email.message import EmailMessage
 

@@ -1,7 +1,5 @@
 """What a copy cannot show of a diagram or a form control is said in its place."""
 
-from __future__ import annotations
-
 import io
 import struct
 import zipfile

@@ -1,7 +1,5 @@
 """Tables as case systems export them: dates as numbers, stray NULs, and Excel's XML format."""
 
-from __future__ import annotations
-
 import io
 import random
 

@@ -1,7 +1,5 @@
 """Older office files, presentations and a telephone's pictures: accepted, read, or held with a reason."""
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

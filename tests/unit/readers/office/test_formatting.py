@@ -1,7 +1,5 @@
 """What colours, shapes and pictures say in office files and mail is kept, marked or reported."""
 
-from __future__ import annotations
-
 import io
 import random
 import struct

@@ -1,7 +1,5 @@
 """Word files and web pages say in a reading what they show: signs, powers, lists, charts, pages."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

@@ -1,7 +1,5 @@
 """Reading Word and Excel: every place that can hold text, each under its own name."""
 
-from __future__ import annotations
-
 import base64
 
 import pytest

@@ -1,7 +1,5 @@
 """Tables as people save them, and cells as Excel shows them."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from decimal import Decimal

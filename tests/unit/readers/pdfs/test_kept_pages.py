@@ -1,7 +1,5 @@
 """Only a paper of plain prose is typeset again, and design is shown without being put into words."""
 
-from __future__ import annotations
-
 import io
 import re
 

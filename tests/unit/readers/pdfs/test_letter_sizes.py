@@ -1,7 +1,5 @@
 """Letters of very different sizes on a PDF's page are not one word."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Chronologies without borders keep their rows and columns, however they are drawn."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Sequence
 

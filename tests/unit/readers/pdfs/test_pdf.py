@@ -1,7 +1,5 @@
 """Reading PDF: words with places, hidden things apart, pictures read or admitted unread."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """A PDF's cells, and the paragraphs in them, are known before its words are put together."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Joined letters are read as the page shows them, whatever the file stores for them."""
 
-from __future__ import annotations
-
 import pypdfium2
 import pytest
 

@@ -1,7 +1,5 @@
 """A page of text pays for recognition of a sample and of its pictures, not of the whole page."""
 
-from __future__ import annotations
-
 import io
 import string
 

@@ -1,7 +1,5 @@
 """What a page shows is what is read: answers, signs, bullets, and light words on a dark ground."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

@@ -1,7 +1,5 @@
 """Text that is not level, and text in forms, as browsers print them: whole and in its place."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

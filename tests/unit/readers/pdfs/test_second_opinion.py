@@ -1,7 +1,5 @@
 """The second extractor: confirms by the short way where it can, contradicts only after both."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

@@ -1,7 +1,5 @@
 """A large picture is the page only if it is a sheet of writing, and a shadow on it is no bar."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Bar codes and square codes that a typed page draws with a font."""
 
-from __future__ import annotations
-
 import io
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """The reader of scans: what it reads, what it says it guessed, and where it runs."""
 
-from __future__ import annotations
-
 import io
 import os
 import random

@@ -1,7 +1,5 @@
 """What a pen adds to a printed page: its ticks stay, and its signatures go without the print."""
 
-from __future__ import annotations
-
 import io
 import math
 import re

@@ -1,7 +1,5 @@
 """A region that a machine offers takes no print beside it, and leaves no writing to be read."""
 
-from __future__ import annotations
-
 import io
 import math
 

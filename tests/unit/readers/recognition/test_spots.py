@@ -1,7 +1,5 @@
 """Regions offered to a person: drawn fixtures for each kind, and what must not be offered."""
 
-from __future__ import annotations
-
 import io
 
 import pytest

@@ -1,7 +1,5 @@
 """Plain text in fixed-width columns keeps them, and no gap tells the length of a name."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """A cell is given a heading only where the copy says that it is its column's. Model-written."""
 
-from __future__ import annotations
-
 import io
 
 import docx

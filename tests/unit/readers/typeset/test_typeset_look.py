@@ -1,7 +1,5 @@
 """A typeset copy shows its source's formatting, and tells nothing of what was taken out."""
 
-from __future__ import annotations
-
 import io
 import random
 import re

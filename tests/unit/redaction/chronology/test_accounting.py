@@ -3,8 +3,6 @@
 A file is written as lines: cells have bars between them, and a heading begins with ``#``.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

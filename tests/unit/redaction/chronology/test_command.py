@@ -1,7 +1,5 @@
 """``lockgate chronology``, with the real readers, detectors and verifier."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Chronologies printed to PDF: over several pages, with empty cells and rows that a page cuts."""
 
-from __future__ import annotations
-
 import io
 import random
 

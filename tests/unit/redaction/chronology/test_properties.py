@@ -1,7 +1,5 @@
 """Whatever the tables look like, no row is lost or doubled. Seeded."""
 
-from __future__ import annotations
-
 import random
 from datetime import date, timedelta
 

@@ -1,7 +1,5 @@
 """Chronologies as agencies lay them out, through the command. The rows are model-written."""
 
-from __future__ import annotations
-
 import io
 import random
 from datetime import date, datetime, time

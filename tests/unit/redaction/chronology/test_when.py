@@ -1,7 +1,5 @@
 """Dates and times as people type them."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.chronology.when import When, read_time, read_when

@@ -1,7 +1,5 @@
 """Factories as an operator writes them, and models that misbehave."""
 
-from __future__ import annotations
-
 from types import SimpleNamespace
 
 from services.redaction.detectors.plugged import Brought, Kind

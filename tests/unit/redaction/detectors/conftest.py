@@ -1,7 +1,5 @@
 """Each test runs on the rules alone and, in the gate, with the real name model."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.detectors import detecting

@@ -1,7 +1,5 @@
 """Detection holds for any text: it never raises, and its offsets are always true."""
 
-from __future__ import annotations
-
 import json
 from itertools import pairwise
 

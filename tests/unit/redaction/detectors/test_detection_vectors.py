@@ -1,7 +1,5 @@
 """Every line of tests/vectors/detection: what must be found, as what, and what must be kept."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.register.entries import Register

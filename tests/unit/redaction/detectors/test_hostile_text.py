@@ -1,7 +1,5 @@
 """Numbers, dates, streets, relations and events cost the same for each character, whatever the text."""
 
-from __future__ import annotations
-
 import re
 import time
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Recognisers that an operator brings take part by configuration, and fail closed."""
 
-from __future__ import annotations
-
 import json
 import traceback
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A found value leaves the punctuation of its sentence alone."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.register.entries import Register

@@ -1,7 +1,5 @@
 """The word lists' data files: where each comes from, that each is used, and how one is read."""
 
-from __future__ import annotations
-
 import re
 import runpy
 

@@ -1,7 +1,5 @@
 """Pages that stand in another file: found wherever they stand, and the same only if they are."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from random import Random
 

@@ -1,7 +1,5 @@
 """Dates and ages as written are read into numbers."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

@@ -1,7 +1,5 @@
 """What a paper's copy says in place of a day. The sentences are model-written."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

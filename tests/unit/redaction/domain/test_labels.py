@@ -1,7 +1,5 @@
 """Labels stay the same for one person and tell nothing else."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

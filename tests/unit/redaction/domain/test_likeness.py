@@ -1,7 +1,5 @@
 """Near copies: found by keyed hashes, compared word by word."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """Overlapping proposals become one row of spans, and nothing found is left open."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 from hypothesis import given

@@ -1,7 +1,5 @@
 """The policy table, its exceptions, and what is written in place of a span."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import date

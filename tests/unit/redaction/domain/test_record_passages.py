@@ -1,7 +1,5 @@
 """A record is cut into what a person would take together. The texts are model-written."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.passages.record_passages import PassageKind, split_passages

@@ -1,7 +1,5 @@
 """Boxes and spots go along to unchanged pages, and are asked for again on others."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from services.redaction.domain.marks.regions import carried_regions, cover_id, cover_of, same_pages

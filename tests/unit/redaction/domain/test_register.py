@@ -1,7 +1,5 @@
 """The register's JSON form: read, written back, and refused by place and by name."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 

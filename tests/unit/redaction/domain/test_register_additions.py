@@ -1,7 +1,5 @@
 """Which changes of a register only add people."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

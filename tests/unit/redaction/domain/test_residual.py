@@ -1,7 +1,5 @@
 """What remains visible after everything that was decided, and what must be answered for whom."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 

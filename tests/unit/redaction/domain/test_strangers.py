@@ -1,7 +1,5 @@
 """People nobody registered: who is one person, and who is not."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.marks.decisions import proposed

@@ -1,7 +1,5 @@
 """A register typed the way people type: every value in it is sought, by detection and verifier."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The words of a page, kept by columns: nothing about them changes but the room they take."""
 
-from __future__ import annotations
-
 import pickle
 
 import pytest

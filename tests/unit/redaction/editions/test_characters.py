@@ -1,7 +1,5 @@
 """What the fonts can draw, and what happens to the rest."""
 
-from __future__ import annotations
-
 import json
 
 import typst

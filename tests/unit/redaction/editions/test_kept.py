@@ -1,7 +1,5 @@
 """What the verifier is told of mentions that a person decided to keep."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Replacement

@@ -1,7 +1,5 @@
 """Certificates of verified editions."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

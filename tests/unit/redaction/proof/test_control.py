@@ -1,7 +1,5 @@
 """The positive control: a verifier that has gone blind cannot pass."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The verifier's process, seen from the service that asks it."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

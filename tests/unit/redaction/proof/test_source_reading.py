@@ -1,7 +1,5 @@
 """The verifier's one reading of a source, with either engine: every word has its place."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import zlib

@@ -1,7 +1,5 @@
 """The answer of a verification: report, process and command."""
 
-from __future__ import annotations
-
 import io
 import json
 import os

@@ -1,7 +1,5 @@
 """Reading order on a page, and days in a text."""
 
-from __future__ import annotations
-
 import io
 from datetime import date
 

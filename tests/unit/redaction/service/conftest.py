@@ -1,7 +1,5 @@
 """Fixtures of the redaction service's tests."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.redaction.room import Room, make_room

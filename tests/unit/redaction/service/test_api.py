@@ -1,7 +1,5 @@
 """The redaction API: the same way as the pages, by machine."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.redaction.room import CASE, REGISTER, Room

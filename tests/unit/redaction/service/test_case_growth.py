@@ -3,8 +3,6 @@
 Work is counted and never timed. ``benchmarks.case.growth`` measures what it costs.
 """
 
-from __future__ import annotations
-
 import sys
 from collections import Counter
 from collections.abc import Iterator

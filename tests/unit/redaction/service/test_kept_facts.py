@@ -1,7 +1,5 @@
 """What a process keeps of its cases is bounded, and never at the cost of the case at hand."""
 
-from __future__ import annotations
-
 import gc
 from collections import Counter
 from weakref import WeakSet

@@ -1,7 +1,5 @@
 """Every redaction page in every state, with real readers on real files."""
 
-from __future__ import annotations
-
 import html
 import io
 import json

@@ -1,7 +1,5 @@
 """On SQLite, redaction's pages are read while another process holds the write lock."""
 
-from __future__ import annotations
-
 import sqlite3
 from contextlib import closing
 from dataclasses import replace

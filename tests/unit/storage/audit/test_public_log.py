@@ -1,7 +1,5 @@
 """The public files over HTTP: nobody signs in, and nothing but the log can be had."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The log and "who saw" are asked by name and reference, and never answer "nobody" wrongly."""
 
-from __future__ import annotations
-
 import pytest
 from flask.testing import FlaskClient
 

@@ -1,7 +1,5 @@
 """Who saw document 7, page 3, before 4 February? By the API, on the page, and as a download."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """The account: whole when all is whole, and each fault named in its class."""
 
-from __future__ import annotations
-
 import ast
 import errno
 import hashlib

@@ -1,7 +1,5 @@
 """`lockgate fsck` sees for itself that Lockgate runs on its data folder."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.hosting.composition import RECORDS

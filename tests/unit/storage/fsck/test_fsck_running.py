@@ -1,7 +1,5 @@
 """The account of a system that goes on working while it is read: no false alarm, none missed."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from itertools import count

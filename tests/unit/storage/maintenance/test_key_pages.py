@@ -1,7 +1,5 @@
 """The administrator's page and API of the keys."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.domain.records import Job, JobState

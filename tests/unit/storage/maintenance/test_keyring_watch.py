@@ -1,7 +1,5 @@
 """Storage reports each lasting outage of a copy of the keyring once."""
 
-from __future__ import annotations
-
 from services.storage.domain.records import LogLeaf
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import Site

@@ -1,7 +1,5 @@
 """Rotation of the root and of case keys, and re-sealing: killed anywhere they go on, unnoticed."""
 
-from __future__ import annotations
-
 import errno
 import threading
 from collections.abc import Callable

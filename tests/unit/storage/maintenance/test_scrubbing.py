@@ -1,7 +1,5 @@
 """Scrubbing: every stored byte is authenticated in turn, and what the store lost is found."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import timedelta
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A bundle to work from: the original's pages, contents by date, and the key with its roles."""
 
-from __future__ import annotations
-
 import csv
 import io
 import re

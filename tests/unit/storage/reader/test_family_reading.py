@@ -1,7 +1,5 @@
 """What a relative is told around a document: the brackets, the next one, where to find support."""
 
-from __future__ import annotations
-
 import lxml.html
 import pytest
 

@@ -1,7 +1,5 @@
 """A reader marks passages. A quotation is always read from the copy that they have now."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

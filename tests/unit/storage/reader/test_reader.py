@@ -1,7 +1,5 @@
 """The reader: contents, pages on the record, search, labels, notes, the place, downloads."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

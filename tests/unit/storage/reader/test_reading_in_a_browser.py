@@ -1,7 +1,5 @@
 """A recipient reads a released file as a web page, which is made from that file alone."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The names that a reviewer was given reach two of her pages, and nothing else."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

@@ -1,7 +1,5 @@
 """An advocate's release never gives more than the relative's, or for longer."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Readers are told when a document leaves their release to be corrected, and when it is back."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.notification.domain.templates import names

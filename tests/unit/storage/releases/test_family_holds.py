@@ -1,7 +1,5 @@
 """While proceedings hold the family's reading, nothing new reaches a relative."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

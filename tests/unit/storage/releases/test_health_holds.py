@@ -1,7 +1,5 @@
 """Health records reach a subject access requester only with an opinion, or if she knows them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 from itertools import count

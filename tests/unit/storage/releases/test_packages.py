@@ -1,7 +1,5 @@
 """Releases encrypted to a key of their recipient: given, confirmed by voice, and then nothing else."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

@@ -1,7 +1,5 @@
 """What one more edition, or one more file of a bundle, costs does not grow with the release."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.web.desk import Desk

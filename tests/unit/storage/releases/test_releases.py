@@ -1,7 +1,5 @@
 """Releases: opened by themselves, to the right person, on record, and shut at once."""
 
-from __future__ import annotations
-
 import itertools
 from datetime import date, timedelta
 

@@ -1,7 +1,5 @@
 """A release that a restore closed."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.web.schemas import ReleaseSchema

@@ -1,7 +1,5 @@
 """Destroying a case by two people: on pages, by the API, killed at each step, under a hold."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from datetime import date

@@ -1,7 +1,5 @@
 """What is due when: dates, leap years, holds that win, and who may confirm."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

@@ -1,7 +1,5 @@
 """Source documents have keys of their own: they can go while the case's own record stays."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

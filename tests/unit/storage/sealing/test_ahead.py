@@ -1,7 +1,5 @@
 """Large streams are made ahead by a thread: the same bytes, errors and ends as without it."""
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Iterator

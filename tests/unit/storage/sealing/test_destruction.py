@@ -1,7 +1,5 @@
 """Destroying a case: killed at any step it goes on, and no copy that was away is forgotten."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 import pytest

@@ -1,7 +1,5 @@
 """Key files: made once, whole, private; opened only by the right passphrase."""
 
-from __future__ import annotations
-
 import stat
 import threading
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Case keys in memory: few, for minutes, and none of a case that was destroyed."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.storage.sealing.case_keys import HELD_KEYS, HELD_SECONDS, Ring

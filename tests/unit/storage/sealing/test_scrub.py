@@ -1,7 +1,5 @@
 """Keys of an older installation go to the keyring, and stand in no file of the database after."""
 
-from __future__ import annotations
-
 from functools import partial
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The vault: idempotent, bound to its place, on record before anything is given out."""
 
-from __future__ import annotations
-
 import gc
 import json
 import weakref

@@ -1,7 +1,5 @@
 """The vault over HTTP keeps every promise of the vault called directly, and no half streams."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import asdict
 

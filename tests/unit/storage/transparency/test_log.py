@@ -1,7 +1,5 @@
 """The log: serial under many writers, provable from any entry to any size."""
 
-from __future__ import annotations
-
 import json
 import threading
 

@@ -1,7 +1,5 @@
 """A stranger gets checkpoints and hashes: enough to check the log, and nothing about a case."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

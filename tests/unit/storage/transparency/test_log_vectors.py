@@ -1,7 +1,5 @@
 """The writer and the verifier of the log against tests/vectors/log."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The log's public files: complete at every size, resumed after any crash, never contradicted."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

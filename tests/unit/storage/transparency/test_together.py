@@ -1,7 +1,5 @@
 """Group commit: fewer transactions, each writer its own receipt, nobody spoilt by another."""
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Sequence
 

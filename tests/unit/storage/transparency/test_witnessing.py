@@ -1,7 +1,5 @@
 """Witnesses: asked, checked, remembered; away or at odds, and never in the log's way."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

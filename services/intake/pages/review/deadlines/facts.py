@@ -1,7 +1,5 @@
 """Recording what the clocks run on: awareness, the notification, reasons, delays, holidays."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial

@@ -1,7 +1,5 @@
 """Bank holidays: how far they are known, and those proclaimed since."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

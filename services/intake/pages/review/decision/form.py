@@ -1,7 +1,5 @@
 """Writing the decision: a draft that saves itself, and a version when its author says so."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

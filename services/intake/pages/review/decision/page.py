@@ -1,7 +1,5 @@
 """The decision: read it on a phone, send it for checking, sign or dissent."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

@@ -1,7 +1,5 @@
 """A redaction approver reads marked words of a decision, and passes the false alarms."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

@@ -1,7 +1,5 @@
 """How a decision's states, annexes and marked words read on its pages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from markupsafe import Markup, escape

@@ -1,7 +1,5 @@
 """Telling the family: where each relative stands, and the letter to one of them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

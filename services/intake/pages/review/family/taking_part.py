@@ -1,7 +1,5 @@
 """Taking part in a review: a relative's own page, and the manager's page about all of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Rows for the chart macro: each is a bar in the picture and a line of its table."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date

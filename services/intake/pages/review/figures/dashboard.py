@@ -1,7 +1,5 @@
 """The dashboard, a case's timeline, and the files that can be taken from them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, render_template, request

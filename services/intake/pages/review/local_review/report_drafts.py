@@ -1,7 +1,5 @@
 """The outline and where the check of facts stands; and an agency's page about the draft."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

@@ -1,7 +1,5 @@
 """The pages of the terms of reference and the briefing: the words, agreement, the document."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template

@@ -1,7 +1,5 @@
 """The manager's pages for readers' messages: the list, and one message with its answer."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

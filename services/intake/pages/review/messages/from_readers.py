@@ -1,7 +1,5 @@
 """The page on which a reader writes to the partnership and finds the answers."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

@@ -1,7 +1,5 @@
 """The pool of reviewers: the Panel keeps it, and anybody can read it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, Response, flash, jsonify, redirect, render_template, request

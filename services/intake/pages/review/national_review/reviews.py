@@ -1,7 +1,5 @@
 """The Panel's pages of national reviews, and the page that a review shares with its cases."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template

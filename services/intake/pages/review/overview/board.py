@@ -1,7 +1,5 @@
 """The first screen: cases, what is due, who is late, what is next. And opening a case."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, redirect, render_template, request

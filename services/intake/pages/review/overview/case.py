@@ -1,7 +1,5 @@
 """The pages of a case: its tasks, clocks and record."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, redirect, render_template

@@ -1,7 +1,5 @@
 """The list of cases for a manager or partner who was invited to some, and sees no board."""
 
-from __future__ import annotations
-
 from flask import render_template
 
 from services.intake.domain.cases import Case

@@ -1,7 +1,5 @@
 """The pages of a review's task list, and of a person's reviews."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, render_template

@@ -1,7 +1,5 @@
 """What the pages call the status of a task. The values of ``Status`` belong to the API."""
 
-from __future__ import annotations
-
 from services.intake.domain.next_step import Status, Task
 
 STATUS_WORDS = {

@@ -1,7 +1,5 @@
 """The task list of the case page: what each task is called, where it is done, and by whom."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any

@@ -1,7 +1,5 @@
 """Today: the page on which people land."""
 
-from __future__ import annotations
-
 from flask import Blueprint, render_template
 
 from services.intake.front import Front

@@ -1,7 +1,5 @@
 """The page on which an author reads the words that a redaction officer asks her to change."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from flask import Blueprint, render_template

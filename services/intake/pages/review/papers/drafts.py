@@ -1,7 +1,5 @@
 """What the pages of a section and of a letter share: the form, and saving it as one types."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from typing import Any

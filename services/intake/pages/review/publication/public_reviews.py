@@ -1,7 +1,5 @@
 """Where publication stands, for the case's team; and the published reviews, for anybody."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """The page Publication: each step from the plan to publishing, in the order of the work."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from functools import partial
 

@@ -1,7 +1,5 @@
 """The pages that bring in an existing case: its dates, then its folder and the account of it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, redirect, render_template, request

@@ -1,7 +1,5 @@
 """The notification pack: first one form, then the answers to copy into the government's."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from typing import Any

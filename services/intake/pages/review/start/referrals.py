@@ -1,7 +1,5 @@
 """An agency's page for referring a case, with what became of its earlier referrals."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template

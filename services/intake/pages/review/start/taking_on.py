@@ -1,7 +1,5 @@
 """Reading the referral of a case that nobody manages, and taking the case on."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The threshold: each partner's view, and the local authority's decision in words."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from flask import Blueprint, flash, redirect, render_template, request

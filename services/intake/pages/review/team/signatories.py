@@ -1,7 +1,5 @@
 """The part of People that has a case's partners, who signs for each, and until when."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The standing team's page, and the two buttons that copy between it and a case."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date

@@ -5,8 +5,6 @@ it. It is worked out from the records whenever it is asked for, so it follows ro
 after the link was made, and people who were shut out after they agreed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Changes to accounts: whom they concern, telling those by email, and keeping them for a page."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from datetime import datetime
 

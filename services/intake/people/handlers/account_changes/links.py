@@ -1,7 +1,5 @@
 """Links that still work or wait: finding them, and ending them before they are used."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """What one person is shown of links and changes: their own, their cases' and their agency's."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 

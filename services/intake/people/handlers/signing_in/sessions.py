@@ -1,7 +1,5 @@
 """Sessions: begun at sign-in, renewed while used, ended by their person, by idleness or by age."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 

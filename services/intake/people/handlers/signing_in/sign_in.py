@@ -8,8 +8,6 @@ hold a transaction open. The first counts the attempt; what comes after it outla
 a second attempt would find the first one's code used.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 

@@ -5,8 +5,6 @@ not slip through. A device that signed in before has a count of its own: an atta
 account's count does not keep the person out, and one who is signed in is never touched.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime, timedelta

@@ -10,8 +10,6 @@ there must be more:
 From then on issuer and subject count, until a link resets the account.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import Any

@@ -3,8 +3,6 @@
 Intake writes and seals the words; notification sends them and says what became of each.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """A case's notices to national bodies, for the page Correspondence, which notification serves."""
 
-from __future__ import annotations
-
 from services.intake.domain.dispatch import Mailing
 from services.intake.review.handlers.correspondence.dispatch import open_mailings
 from shared.domain.ids import new_id

@@ -1,7 +1,5 @@
 """The documents that a decision takes to the Panel, and how far the Panel's copy of each is."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import StrEnum

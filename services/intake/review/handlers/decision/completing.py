@@ -1,7 +1,5 @@
 """What goes to the pack besides the signed text: its cover, and at the end the signatures."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import replace

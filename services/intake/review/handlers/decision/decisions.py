@@ -1,7 +1,5 @@
 """Writing the partners' decision: every edit a version, checked for identifiers before signing."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """The decision form as somebody last typed it: sealed, theirs alone, until it is a version."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """A professional's name or work number in typed text, which a second reader can pass there."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.intake.domain.case_records import CaseRecord

@@ -1,7 +1,5 @@
 """Marked words in what partners sign, and the second reader who passes a false alarm."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 

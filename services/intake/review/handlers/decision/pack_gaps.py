@@ -1,7 +1,5 @@
 """What a pack lacks: one account for those who sign and, without names, for the Panel."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from typing import Any

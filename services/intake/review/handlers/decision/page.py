@@ -1,7 +1,5 @@
 """What the partners' list and the page of one decision show."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import date

@@ -6,8 +6,6 @@ same seat signs again in other words, or a second reader passes them. They may b
 were cleared, as long as a seat is missing: a name that was registered since is found then.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256

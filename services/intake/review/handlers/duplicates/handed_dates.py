@@ -1,7 +1,5 @@
 """The dates of awareness and notification that a case takes from its duplicates."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 from datetime import datetime

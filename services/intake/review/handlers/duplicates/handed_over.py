@@ -4,8 +4,6 @@ Neither goes by itself. The child may belong to both cases, and without the regi
 would not be hidden in copies. The date may be the true one, and a later one would give more time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 They are sealed again under the case that continues, so they outlast the duplicate's destruction.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from string import ascii_uppercase
 

@@ -1,7 +1,5 @@
 """Opening a duplicate again takes its referral out of every case that was given a copy."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import datetime

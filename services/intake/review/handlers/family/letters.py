@@ -1,7 +1,5 @@
 """Telling the family why: a letter to each relative, or the reason for not telling them yet."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """The family takes part: where each relative stands, their advocate, and what they contribute."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta

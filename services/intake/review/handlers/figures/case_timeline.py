@@ -1,7 +1,5 @@
 """A case in the order of time: its stages with their days, and what happened."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

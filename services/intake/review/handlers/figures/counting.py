@@ -3,8 +3,6 @@
 The dashboard counts the timings that are kept. A year's figures are reckoned from the facts.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass

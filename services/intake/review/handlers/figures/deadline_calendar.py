@@ -4,8 +4,6 @@ A calendar leaves the partnership's keeping, so an entry holds the case's refere
 no person, no agency, nothing typed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import UTC, date, datetime, timedelta

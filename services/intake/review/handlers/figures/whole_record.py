@@ -3,8 +3,6 @@
 Documents stand in it by reference and hash, never by their file names or content.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime

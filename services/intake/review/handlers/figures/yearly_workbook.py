@@ -1,7 +1,5 @@
 """A year's figures as a spreadsheet. Text is written as text, whatever it begins with."""
 
-from __future__ import annotations
-
 import io
 import re
 from collections.abc import Sequence

@@ -5,8 +5,6 @@ withholding: naming some reasons would give away the others. An answer without d
 as for the public and sent by the manager, because a link to the case would confirm that it exists.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from dataclasses import dataclass
 

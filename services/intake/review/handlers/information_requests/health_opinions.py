@@ -1,7 +1,5 @@
 """Opinions on whether health information would cause a subject access requester serious harm."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, timedelta
 

@@ -3,8 +3,6 @@
 Every record of one request has the request's id as its ``about``.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """What section 17 of the Freedom of Information Act asks of a letter that keeps something back."""
 
-from __future__ import annotations
-
 from services.intake.review.handlers.information_requests.on_record import (
     ANSWER,
     GIVEN,

@@ -1,7 +1,5 @@
 """Tells redaction who has asked for subject access, and storage which documents must wait."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 
 from services.intake.domain.case_records import CaseRecord

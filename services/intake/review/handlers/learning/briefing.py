@@ -1,7 +1,5 @@
 """The learning briefing: one page that can be shared before the report."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.documents.uploads import Upload
 from services.intake.handlers.case_records import Recording, holding, values_of

@@ -1,7 +1,5 @@
 """What an owner sees of their recommendations: the checked words, and their own updates."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 

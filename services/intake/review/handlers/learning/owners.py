@@ -1,7 +1,5 @@
 """Those who own a recommendation or a meeting's action: who may, and their reminders."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import timedelta
 

@@ -1,7 +1,5 @@
 """Recommendations and themes as ids, codes and dates, so that counting them needs no key."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """The steps of a local or national review wait until one is commissioned."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Recording
 from services.intake.handlers.deadlines import timeline

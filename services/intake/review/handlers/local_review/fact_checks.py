@@ -1,7 +1,5 @@
 """Agencies check the facts in a draft. They get the edition proved for the partners, or nothing."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

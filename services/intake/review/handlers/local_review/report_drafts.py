@@ -1,7 +1,5 @@
 """The drafts of a review's report: each is a document that replaces the one before."""
 
-from __future__ import annotations
-
 from services.intake.domain.report_outline import OUTLINE
 from services.intake.review.handlers.papers.own_documents import Sent, last_good, sent_of
 from services.intake.review.handlers.papers.word_files import Passage, word_file

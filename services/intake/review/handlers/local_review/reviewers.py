@@ -1,7 +1,5 @@
 """Who is appointed to carry out a review."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord
 from services.intake.handlers.case_records import holding
 from services.intake.people.handlers.directory import members_of

@@ -1,7 +1,5 @@
 """Texts that are written as records and reach their readers as documents: where each stands."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 

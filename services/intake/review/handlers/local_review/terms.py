@@ -1,7 +1,5 @@
 """Terms of reference: their versions, who must agree to one, and the document they become."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

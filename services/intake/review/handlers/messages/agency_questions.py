@@ -4,8 +4,6 @@ The agency is told its own document and the original's page. It never gets the r
 their words or the passage as redacted: beside the original, labels would say who everybody is.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """A manager answers a reader's message. The answer shows only while redaction's check stands."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A relative, a reviewer or the Panel's secretariat writes to the partnership, and reads back."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta

@@ -4,8 +4,6 @@ The cases' managers and partners read the decision and the terms. The Panel read
 answers. Typed text crosses once it is checked against every linked case's register and secrets.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

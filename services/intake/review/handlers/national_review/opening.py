@@ -1,7 +1,5 @@
 """The Panel decides on a national review, of one case or of a theme that links several."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import UTC, date, datetime, time
 

@@ -4,8 +4,6 @@ An entry is public once it has passed the check of every case. Nobody is told wh
 back, or for which words.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from dataclasses import replace

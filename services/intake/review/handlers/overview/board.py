@@ -4,8 +4,6 @@ A board is read a page at a time, and a page with a fixed number of questions to
 however many cases and documents there are.
 """
 
-from __future__ import annotations
-
 import threading
 import time
 from collections import Counter

@@ -1,7 +1,5 @@
 """What the page of one case shows: its row of the board, its documents and its record."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Which tasks of some cases are done: from ids and codes, in a fixed number of questions."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace

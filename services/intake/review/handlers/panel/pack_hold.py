@@ -1,7 +1,5 @@
 """The manager's hold, which keeps the last signature from sending the pack."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.decision.decisions import Decision, DecisionState, unsigned

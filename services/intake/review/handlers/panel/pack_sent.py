@@ -1,7 +1,5 @@
 """The pack was sent, and the Panel acknowledged it: two facts, from Lockgate or from a person."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """The cases whose pack the Panel has, for its secretariat: references and where each stands."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

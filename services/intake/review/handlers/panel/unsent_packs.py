@@ -4,8 +4,6 @@ Between the last signature and the Panel lie several events, and any of them can
 timer asks again for what such a pack waits for, and pages and metrics look without any worker.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta

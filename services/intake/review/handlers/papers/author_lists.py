@@ -1,7 +1,5 @@
 """The lists of words that a redaction officer asks the authors of papers to change."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Saving and reading what several people write. The log gets one entry a sitting, not a key."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """What the partnership writes or uploads enters as a document; and where each one stands."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import datetime

@@ -1,7 +1,5 @@
 """A Word file of what the partnership wrote, so that it can enter like any other document."""
 
-from __future__ import annotations
-
 import html
 import io
 import json

@@ -1,7 +1,5 @@
 """Keeps C11 in step with the version to publish: each version needs its own copies."""
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from services.intake.domain.cases import Case, CaseState

@@ -1,7 +1,5 @@
 """What publishing today would give the public, for the manager to see first."""
 
-from __future__ import annotations
-
 from services.intake.handlers.case_records import Recording
 from services.intake.review.handlers.holds import require_no_hold
 from services.intake.review.handlers.publication.public_reviews import (

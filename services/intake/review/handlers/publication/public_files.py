@@ -3,8 +3,6 @@
 Nothing here decides whether an edition is public: every request asks ``online`` first.
 """
 
-from __future__ import annotations
-
 import threading
 from collections import OrderedDict
 from collections.abc import Sequence

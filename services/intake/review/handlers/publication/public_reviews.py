@@ -1,7 +1,5 @@
 """What the public can read. Every request asks anew whether an edition still stands."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import dataclass
 from typing import Any

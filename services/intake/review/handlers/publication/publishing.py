@@ -1,7 +1,5 @@
 """Publishing a review: what must come first, going online, and coming down again."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import date
 

@@ -5,8 +5,6 @@ to a subject access request, for what may be nothing. So the manager is told at 
 unpublished report waits for the answer.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.decision.decisions import DecisionVersion

@@ -1,7 +1,5 @@
 """Where a review's publication stands, for its page and the API."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 

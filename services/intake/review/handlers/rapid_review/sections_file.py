@@ -1,7 +1,5 @@
 """The file in which a partnership names its own sections of the rapid review."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from services.intake.domain.rapid_review.sections import SECTIONS, Section, read_sections

@@ -4,8 +4,6 @@ Words that somebody typed are never pasted in. They may hold a name, an address 
 taking those out would be rewording them by a guess. The writer is shown them beside the box.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date

@@ -4,8 +4,6 @@
 blacked out is left out, since no officer could tell it from the rest.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from difflib import SequenceMatcher

@@ -1,7 +1,5 @@
 """The draft of the rapid review as a Word file for a meeting, and that file brought back."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Any

@@ -1,7 +1,5 @@
 """The rapid review: its sections and safety actions as they stand, and sending it for redaction."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import date

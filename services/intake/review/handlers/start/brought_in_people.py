@@ -1,7 +1,5 @@
 """The family that a manager enters on bringing a case in goes to the register, or she is told."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from typing import Any

@@ -1,7 +1,5 @@
 """The child, the family and the incident as last entered, for later forms to offer."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date

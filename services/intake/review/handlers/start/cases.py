@@ -1,7 +1,5 @@
 """Opening a case and recording what its clocks run on."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date, datetime
 

@@ -1,7 +1,5 @@
 """Bringing in a case that began elsewhere. Its earlier steps rest on the manager's word."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date

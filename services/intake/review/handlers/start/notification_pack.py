@@ -1,7 +1,5 @@
 """The notification pack: what is on record, in the order of the government's form, and its gaps."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from datetime import date
 from typing import Any

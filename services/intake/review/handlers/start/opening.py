@@ -1,7 +1,5 @@
 """A new case and its reference, made once for each idempotency key."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.cases import Case, Guidance, YearCount, check_key, hash_key

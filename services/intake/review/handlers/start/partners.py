@@ -1,7 +1,5 @@
 """The safeguarding partners at the start of a case: who speaks for which seat, and telling them."""
 
-from __future__ import annotations
-
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import CaseSeat
 from services.intake.handlers.deadlines import NewFact, record_fact, timeline

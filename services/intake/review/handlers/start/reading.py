@@ -1,7 +1,5 @@
 """Whether the manager and the partners read a case's documents with names, or only redacted."""
 
-from __future__ import annotations
-
 from services.intake.domain.case_records import CaseRecord, Field, FieldType, Values
 from services.intake.handlers.case_records import Kind, Recording, add_record
 from shared.domain.access.policy import Action

@@ -1,7 +1,5 @@
 """An agency refers a case, and learns what became of it and nothing else."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 from datetime import datetime
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Where a case's notification and its identity register disagree."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Offers a case's details to its identity register, and sends redaction those that are chosen."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The threshold as it stands: each partner's view, and what the local authority decided."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass
 from typing import Any

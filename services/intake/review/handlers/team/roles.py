@@ -1,7 +1,5 @@
 """Giving the standing team its roles on a case, and deputies theirs for the days of a leave."""
 
-from __future__ import annotations
-
 from services.intake.domain.cases import Case, CaseState
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import CaseSeat

@@ -1,7 +1,5 @@
 """Adding, naming and removing the seats of a case."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.decision.decisions import (

@@ -1,7 +1,5 @@
 """The standing team's seats and posts, and making a case's team the standing one."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.intake.domain.decision.decisions import CaseSeat, Seat, check_cover_line

@@ -6,8 +6,6 @@ itself is made of (meetings, teams, services) is never a name here.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 import string
 from collections.abc import Iterator, Mapping

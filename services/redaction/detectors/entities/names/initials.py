@@ -4,8 +4,6 @@ Letters that stand for nothing else are taken wherever somebody may be meant; "D
 where the text says whose initials they are, or lists their owner as present (``ner.attendees``).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

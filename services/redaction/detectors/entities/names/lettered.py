@@ -4,8 +4,6 @@
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

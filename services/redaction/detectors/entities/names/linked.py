@@ -6,8 +6,6 @@ phones; what stands after "Dr T." on the next line belongs to the doctor, and on
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 

@@ -6,8 +6,6 @@ that is no name counts only beside one. Initials are read in the same places.
 """
 # ruff: noqa: E501 - running lists
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

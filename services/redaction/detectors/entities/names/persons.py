@@ -1,8 +1,6 @@
 """People nobody registered: titles, roles, kin, given names, and words nothing explains."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.entities.names.cued import NOBODY

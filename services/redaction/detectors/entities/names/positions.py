@@ -6,8 +6,6 @@ that say little; words that can hardly be anything but a name need no such place
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from functools import lru_cache

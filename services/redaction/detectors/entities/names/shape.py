@@ -5,8 +5,6 @@ the "al-" of "al-Jubouri", the "K." and "de la" of "K. DE LA CRUZ", the "He" of 
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

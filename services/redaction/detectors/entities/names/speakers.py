@@ -1,8 +1,6 @@
 """Who speaks in a pasted chat, before a colon at the start of a line, and who a letter greets."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """An address without a number, read back from its postcode."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

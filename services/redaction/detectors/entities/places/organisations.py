@@ -1,8 +1,6 @@
 """Schools, surgeries, courts, companies and streets, told by the word for their kind."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.entities.prefilter import SOLE_BODIES

@@ -1,8 +1,6 @@
 """Addresses without a postcode, house numbers, homes that are no house, and prisons by pattern."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

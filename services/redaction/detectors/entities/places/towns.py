@@ -1,8 +1,6 @@
 """Towns, countries, and words for a people or a faith."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -5,8 +5,6 @@ of the chats themselves ("wagwan", "tbh") are told apart by a list.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

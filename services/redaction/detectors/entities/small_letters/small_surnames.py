@@ -1,7 +1,5 @@
 """The surname after a first name that was found in text without capitals: "robert brown"."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

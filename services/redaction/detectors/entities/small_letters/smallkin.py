@@ -5,8 +5,6 @@ or be a word besides. It is a name where somebody like that is named and what fo
 """
 # ruff: noqa: E501 - running lists
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

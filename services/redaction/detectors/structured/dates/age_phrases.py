@@ -1,8 +1,6 @@
 """Finds ages in years, months, weeks and days, birthdays, and weeks of gestation."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 

@@ -5,8 +5,6 @@ it makes it unclear, so that it is hidden and the officer is asked. Such a word 
 where the text shows that it speaks of something else, because a mistake there would be a leak.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 

@@ -6,8 +6,6 @@ space round a date. A day that the register holds needs no such care: "Okafor/4.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

@@ -4,8 +4,6 @@ A date straight after a name is as often the day on which that person signed or 
 record's other dates tell them apart: a birth is years before them.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

@@ -8,8 +8,6 @@ look for those words. Numbers of laws, clauses, versions, scores and doses are l
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

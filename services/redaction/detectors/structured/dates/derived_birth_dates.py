@@ -1,8 +1,6 @@
 """Phrases that give a birth date away by arithmetic: an exact age, or a birthday, beside a date."""
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence

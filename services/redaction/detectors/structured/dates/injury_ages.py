@@ -4,8 +4,6 @@ Nothing but the injury and its place on the body may stand in the clause before 
 other word there, such as "baby with", the age may be a person's.
 """
 
-from __future__ import annotations
-
 import re
 
 _INJURY = (

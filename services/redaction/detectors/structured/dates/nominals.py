@@ -1,7 +1,5 @@
 """A person as the Police National Computer is asked for one: surname/forename/date of birth."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

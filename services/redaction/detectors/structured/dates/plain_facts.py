@@ -3,8 +3,6 @@
 Each is known by the shape of its whole clause. What might be a person's age counts as one.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

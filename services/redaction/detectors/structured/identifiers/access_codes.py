@@ -4,8 +4,6 @@ The table of identifiers cannot declare their cues: the value may be a word, and
 in the cue's sentence, or in the answer if that is a question.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

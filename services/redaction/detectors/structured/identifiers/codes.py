@@ -4,8 +4,6 @@ Every system numbers its records in its own way: "60-118-427", "LS.26.0771.AK", 
 So many figures in one word are somebody's number, unless they are days, hours or a range.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -4,8 +4,6 @@ Each begins at something rare ("@", "://", ".co", a network's name); only there 
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from operator import itemgetter

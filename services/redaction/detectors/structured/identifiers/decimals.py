@@ -1,7 +1,5 @@
 """Numbers that a program worked out: the many figures of 86.42857143 are nobody's."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.structured.identifiers import labelled_values

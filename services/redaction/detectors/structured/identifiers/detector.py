@@ -8,8 +8,6 @@ A shape alone seldom says whose number it is, so its label is then "number" or "
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence

@@ -6,8 +6,6 @@ word, label or cell. Words, blank fields and answers such as "not known" stay.
 """
 # ruff: noqa: E501 - a table is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -7,8 +7,6 @@ The labels are declared in ``shared.text.identifiers``.
 """
 # ruff: noqa: E501 - a pattern is easier to check on one line
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, replace

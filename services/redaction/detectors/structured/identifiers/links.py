@@ -4,8 +4,6 @@ By the time detectors see a text, a break may have become a space. So what follo
 by its look: the less it looks like a link, the more must speak for a cut.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from urllib.parse import unquote

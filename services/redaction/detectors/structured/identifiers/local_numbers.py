@@ -1,7 +1,5 @@
 """Telephone numbers without an area code, which only their sentence gives away."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

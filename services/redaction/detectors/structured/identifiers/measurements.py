@@ -1,7 +1,5 @@
 """Figures that look like a reference and are a measurement: a blood pressure, or a time stamp."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.detectors.structured.identifiers import labelled_values

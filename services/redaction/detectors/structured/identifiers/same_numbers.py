@@ -7,8 +7,6 @@ A place that may be a dose, a year, a time or a sum is only listed. An officer i
 once the identifier is taken out: see ``engine.taken_words``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple

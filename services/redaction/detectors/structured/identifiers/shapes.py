@@ -6,8 +6,6 @@ look-alike; ``check`` raises the confidence of a value whose checksum holds and 
 The shapes are declared in ``shared.text.identifiers``.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ in a usual spacing, then dates and times, then eleven figures in any spacing, an
 begins like a number.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

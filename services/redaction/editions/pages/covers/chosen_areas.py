@@ -3,8 +3,6 @@
 It starts from what was chosen, so a sketch or a note that no machine noticed is erased too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import cv2

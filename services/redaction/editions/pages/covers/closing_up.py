@@ -4,8 +4,6 @@ The words that follow are the source's own pixels, shifted along the line. That 
 band of plain paper that holds all of the line's ink and no other, with no mark just after its end.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise, zip_longest
 from typing import NamedTuple

@@ -6,8 +6,6 @@ go out: it is replaced by the ground it stands on. A word or spot that the reade
 however pale.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from statistics import median
 from typing import TYPE_CHECKING

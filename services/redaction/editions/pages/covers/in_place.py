@@ -4,8 +4,6 @@ The cover is a box round the value's strokes, cut back from every other stroke a
 is rounded up as far as there is free paper, so it still shows roughly how long the value is.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Collection, Iterable
 

@@ -1,7 +1,5 @@
 """The segments that keep the source's pixels: untouched, closed up or covered in place."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import groupby

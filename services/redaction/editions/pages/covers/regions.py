@@ -1,7 +1,5 @@
 """The covers over the boxes of a page, whether a person or a machine drew them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from statistics import median
 

@@ -3,8 +3,6 @@
 All of the stamp goes, because the print hides where one of its words ends and the next begins.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 

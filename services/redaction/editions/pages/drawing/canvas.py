@@ -1,7 +1,5 @@
 """A page's picture while it is edited. Every change goes through it, and it lists them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Protocol

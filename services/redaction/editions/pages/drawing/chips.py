@@ -4,8 +4,6 @@ A chip's size depends on its text and font only. Many are set side by side, each
 pixel on, and cut apart: a picture for each costs the typesetter more than the setting.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import threading

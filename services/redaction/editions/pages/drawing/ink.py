@@ -5,8 +5,6 @@ connected stroke belongs to the words whose middle band it touches. Where it tou
 sides, or none, the boxes decide. Ruled lines are taken out first, since they join all they touch.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Sequence
 from typing import Any

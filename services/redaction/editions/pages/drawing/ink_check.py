@@ -1,7 +1,5 @@
 """The check that every page passes: outside its covers, it has all the ink of its source."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import cv2

@@ -1,7 +1,5 @@
 """What a page edition is made from: rendered pixels as pictures, and regions a person drew."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

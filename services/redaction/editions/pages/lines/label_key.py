@@ -1,7 +1,5 @@
 """Letters for the labels that have no room where they stand, and the key at their page's foot."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator
 from itertools import count, product
 from string import ascii_lowercase

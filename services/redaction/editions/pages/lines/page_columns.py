@@ -9,8 +9,6 @@ their place would tell the length of a name. This module tells the two apart, by
    its heading is. Its place is rounded, because a typist may have reached it with the space bar.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from bisect import bisect_left, bisect_right

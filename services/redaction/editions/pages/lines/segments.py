@@ -11,8 +11,6 @@ Recognised words are never set again, so a recognised segment has no remnants of
 wide gap ends it.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence

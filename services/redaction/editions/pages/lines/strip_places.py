@@ -10,8 +10,6 @@
 * Size and height come from surviving words only.
 """
 
-from __future__ import annotations
-
 import math
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The hidden values of a line: their words, and the chips that are to stand for them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import compress, pairwise

@@ -3,8 +3,6 @@
 A key holds all that its measurement looks at, so no copy depends on which was built before it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import zlib
 from collections.abc import Collection, Sequence

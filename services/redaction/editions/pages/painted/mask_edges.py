@@ -4,8 +4,6 @@ Both are judged on the masked page, so that they can tell nothing of what is und
 sides of a shaded shape are taken from the source, since its top or bottom shows its width anyway.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import reduce

@@ -1,7 +1,5 @@
 """Paints the pages of a page edition one after the other, and checks each for lost ink."""
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import partial

@@ -1,7 +1,5 @@
 """Whether a typed line may be blanked and set again: only if its strip takes no other ink."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from itertools import pairwise
 from typing import NamedTuple

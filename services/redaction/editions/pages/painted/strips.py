@@ -15,8 +15,6 @@ Of a page that no machine has read, the words are somebody's claim: they may sta
 that was drawn later. They say where to mask, and nothing of them is written anywhere.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import replace

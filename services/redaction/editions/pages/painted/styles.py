@@ -4,8 +4,6 @@ Only words that stay are measured. Of a segment that is hidden whole, only coars
 bold or not, its colours, and its height in steps. No width of a hidden word is used as a size.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Sets a touched line that lies on its side, such as the heading of a narrow column."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from operator import attrgetter

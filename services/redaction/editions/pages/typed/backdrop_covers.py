@@ -1,7 +1,5 @@
 """The cover over a picture that has typed words on it. On a typed page they are set over it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
 

@@ -1,7 +1,5 @@
 """The closing pages as type, for a copy whose other pages are."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

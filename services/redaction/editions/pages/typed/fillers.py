@@ -5,8 +5,6 @@ tells the length of a hidden name, and every row is cut to the same length. A ro
 only up to a place that another line shares, such as a tab stop, which no name has decided.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -7,8 +7,6 @@ That holds only for a line whose ends tell nothing of a hidden name. One that en
 or that may have been pushed along by a name before it, is left to ``ground_room`` to refuse.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from operator import attrgetter

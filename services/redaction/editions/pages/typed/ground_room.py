@@ -1,7 +1,5 @@
 """Where on its ground a typed line can be set again."""
 
-from __future__ import annotations
-
 import math
 
 import numpy as np

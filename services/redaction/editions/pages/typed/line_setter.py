@@ -5,8 +5,6 @@ set afresh, in natural widths, from a start that says nothing of what is hidden 
 Underlines, strikes and highlights are drawn along their words, wherever those now stand.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Hidden words are never drawn. Words that were recognised in the ground, as in a 
 there like those of a scan. A page that cannot be set for this copy is left to ``painting``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """What is set on a typed page: pieces of text, and the bars behind them. All sizes are points."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

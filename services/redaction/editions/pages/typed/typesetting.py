@@ -1,7 +1,5 @@
 """What a page edition needs to keep typed pages as type, and what it makes of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol

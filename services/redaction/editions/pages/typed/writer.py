@@ -3,8 +3,6 @@
 The verifier knows the form of such a page's content, and takes no other (``proof.page_setter``).
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import zlib

@@ -8,8 +8,6 @@
 * Where no edge can make room for a label, its line goes on below, with each cell at its place.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """Fixed-width lines as the text edition's layout is given them: cells, and the gaps between."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 

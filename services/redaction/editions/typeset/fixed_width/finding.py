@@ -4,8 +4,6 @@ Such lines are set in letters of one width. Nothing here needs to know what a ta
 words that stood under each other still do (``columns``). All other lines stay prose.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence

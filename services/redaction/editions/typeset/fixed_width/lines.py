@@ -1,7 +1,5 @@
 """The lines of plain text, with the place at which letters of one width show each word."""
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from bisect import bisect_right

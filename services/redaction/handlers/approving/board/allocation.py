@@ -3,8 +3,6 @@
 Both are logged before the commit, with ids only.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 

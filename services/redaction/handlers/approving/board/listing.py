@@ -1,7 +1,5 @@
 """A case's board: every document with its recipients and progress, and the filters on it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 

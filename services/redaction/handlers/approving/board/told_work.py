@@ -1,7 +1,5 @@
 """Tells intake and the officers where documents that were sent on stand."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.handlers.approving.board.work_queue import Work

@@ -1,7 +1,5 @@
 """Tells intake which documents wait, and notification for whom; it decides when to write."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.records import Review, ReviewState

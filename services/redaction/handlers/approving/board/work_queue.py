@@ -3,8 +3,6 @@
 Any number of documents costs the same number of queries.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

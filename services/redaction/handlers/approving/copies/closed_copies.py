@@ -1,7 +1,5 @@
 """Tells officers and second readers why a document's copies were closed, or are in question."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 
 from services.redaction.domain.copies.approved import ApprovedCopy

@@ -1,7 +1,5 @@
 """What one audience's edition of a file is to hide, by today's decisions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import fields, replace
 from functools import partial

@@ -4,8 +4,6 @@ The answers come from the plans that the copies are built from, for everybody wh
 give a copy. A relative is taken to have been given the passage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Which editions belong together because one file shows the others as pictures."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import Any
 

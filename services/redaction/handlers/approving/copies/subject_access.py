@@ -1,7 +1,5 @@
 """The copy of a file that answers a subject access request, as it is built and approved."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.reading.model import Reading

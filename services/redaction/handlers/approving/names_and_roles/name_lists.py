@@ -1,7 +1,5 @@
 """The manager's choice of the names that one reviewer may know, and a second reader's agreement."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import datetime

@@ -1,7 +1,5 @@
 """Works out whose names a reviewer could be given today, and which of them she may read."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Finds the people who are named in a case's withheld passages."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import chain
 

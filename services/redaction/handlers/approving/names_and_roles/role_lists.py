@@ -5,8 +5,6 @@ so no relative reads one. It can also tell what a passage says, so nobody reads 
 a person who is named in a passage that is withheld from them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from services.redaction.domain.case_table.rows import Row

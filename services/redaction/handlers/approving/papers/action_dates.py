@@ -1,7 +1,5 @@
 """Keeping the due dates of actions exact in the Panel's copy of the rapid review."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.marks.decisions import span_of

@@ -3,8 +3,6 @@
 Intake shows the list, because only it knows that a recall has suspended a reviewer's role.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Lists the withheld passages that a paper must not retell, and notes who read it for them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 

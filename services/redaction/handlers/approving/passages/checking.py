@@ -5,8 +5,6 @@ What the copy itself shows is confirmed through ``building.copy_reading``. Leavi
 unsettles neither, and after a change she is brought back only to the pages that show more.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 None of it touches the document's own state, so professionals' copies neither close nor wait.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, replace
 

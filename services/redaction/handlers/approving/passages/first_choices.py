@@ -5,8 +5,6 @@ officers chose on the same page of another document. Nothing passes between a re
 subject access request.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace

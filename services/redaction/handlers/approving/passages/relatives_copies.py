@@ -1,7 +1,5 @@
 """What a relative's live copies show, for those who choose her passages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from services.redaction.cache import MINUTE, Cache

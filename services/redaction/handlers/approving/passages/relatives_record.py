@@ -1,7 +1,5 @@
 """An agency's record as its two readers see it for one relative: each passage and its state."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass

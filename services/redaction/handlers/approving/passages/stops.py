@@ -4,8 +4,6 @@ A stop says only what is known of a passage or its headings. Lockgate cannot tel
 dangerous, so a passage without a stop still has to be read.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from services.redaction.domain.case_table.terms import derive_id

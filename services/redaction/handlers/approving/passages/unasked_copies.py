@@ -3,8 +3,6 @@
 They stay open after the upgrade. The manager is told of them once, and may close them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace

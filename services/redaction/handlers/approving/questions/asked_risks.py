@@ -4,8 +4,6 @@ A question is called a risk. Each of its places has a key, which is a keyed hash
 the recipient will read it. An answer holds wherever else in the case the same key occurs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 

@@ -12,8 +12,6 @@ Making the lists opens readings, so it is done before the transaction that appro
 ``answer_risks`` and ``require_clear`` refuse lists that were made from an older state.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -5,8 +5,6 @@ blocks approval, because a reader with both could fill in the gap. A value that 
 ways* in files that are not near copies is only pointed out.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace

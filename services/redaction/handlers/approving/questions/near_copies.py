@@ -1,7 +1,5 @@
 """Which files of a case share their text or a page, and the words by which two are compared."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """The readings that one look at a document has opened, so that none is opened and logged twice."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from services.redaction.domain.reading.model import Reading

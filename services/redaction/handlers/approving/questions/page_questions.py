@@ -4,8 +4,6 @@ A confirmation is of a page as one recipient gets it, and holds for everybody fr
 as much of the page is hidden. Any change to what that recipient gets ends it.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterator, Sequence
 

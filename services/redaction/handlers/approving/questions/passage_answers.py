@@ -4,8 +4,6 @@ Only what a person answered carries, and never into a document that is their own
 that was withdrawn. An answer without keys, as release 0.3.0 kept it, holds for its document alone.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace

@@ -5,8 +5,6 @@ another file with the decisions that it has now. What has only been withheld sin
 reader or as a repeat, makes no page new.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
 

@@ -1,7 +1,5 @@
 """Intake asks for an answer or another typed text to be checked for one audience."""
 
-from __future__ import annotations
-
 from services.redaction.domain.spans import Detect
 from services.redaction.handlers.approving.typed_text.text_checker import Prove, open_checker
 from shared.contracts.envelope import Event

@@ -7,8 +7,6 @@ second reader may pass what is only a doubt. A text that was cleared is checked 
 register or the secrets change.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Sequence

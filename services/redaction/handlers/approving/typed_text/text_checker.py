@@ -1,7 +1,5 @@
 """The one check of typed text, which leaves word for word: it is marked, never changed."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Puts typed titles through the check of typed text, and takes back those that come to fail it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

@@ -4,8 +4,6 @@ A change names the version of the row that was shown. If a colleague has decided
 their decision stands and the change is refused with ``row-changed``.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial

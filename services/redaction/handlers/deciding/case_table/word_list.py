@@ -3,8 +3,6 @@
 It blocks nothing. A word that was passed or taken out leaves it, for later documents too.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass

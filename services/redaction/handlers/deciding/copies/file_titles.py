@@ -1,7 +1,5 @@
 """Keeps the titles that officers type, and chooses the title of each edition."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

@@ -3,8 +3,6 @@
 Nothing is made up: a title has only words that the copy shows. This module does no I/O.
 """
 
-from __future__ import annotations
-
 import re
 import textwrap
 from collections.abc import Callable, Iterator, Sequence

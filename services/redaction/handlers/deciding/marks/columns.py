@@ -1,7 +1,5 @@
 """An officer takes out a whole column of a table, as if she had selected each of its cells."""
 
-from __future__ import annotations
-
 from services.redaction.domain.marks.decisions import by_hand, relabelled
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Proposal, ProposalState

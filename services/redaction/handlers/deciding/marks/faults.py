@@ -3,8 +3,6 @@
 What this gives quotes the source. It is for an officer's eyes and is never stored.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from bisect import bisect_left

@@ -4,8 +4,6 @@ Labelling and grouping thousands takes a second, and most decisions change neith
 in memory under all that they depend on, and only the states are read each time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

@@ -1,7 +1,5 @@
 """Which pages of a document an officer was shown; ``domain.pagination`` says what a page is."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import replace
 

@@ -3,8 +3,6 @@
 Routes call ``changes.apply``, never these.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Records the decisions that hold for the whole case; ``rules`` lets every mark follow them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime

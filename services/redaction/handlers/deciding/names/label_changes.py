@@ -4,8 +4,6 @@ Many routes change labels, and most learn only inside their transaction whether 
 transaction is given up at that point, the case is read ahead, and the change is made again.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass

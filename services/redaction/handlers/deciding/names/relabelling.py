@@ -3,8 +3,6 @@
 Editions that would then read otherwise are withdrawn and wait for the approver; the rest stay.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Editions that would read otherwise are withdrawn and wait for the approver; the rest stay.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, replace

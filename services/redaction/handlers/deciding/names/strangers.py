@@ -4,8 +4,6 @@ Adding one is a change of the register like any other: every document is then re
 again. Under the label that they have already, that changes no edition.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Refuses a label or a role that holds what the case hides."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.handlers.rules.catching_up import open_rules

@@ -1,7 +1,5 @@
 """Checks and stores the words that an officer types in place of an author's."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple

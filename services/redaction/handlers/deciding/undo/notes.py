@@ -4,8 +4,6 @@ The notes are stored among the rows of the Undo's ``AppliedChange``, as codes an
 So a page can show them after its redirect, and a repeated request gets the same answer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Finds where a change has got to since it was made, beyond the rows that it wrote itself."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Places across a whole case, for an officer to go through: of a secret, or of a search."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor

@@ -4,8 +4,6 @@ Where its document can still be worked on, she asks by stopping the withholding 
 second reader agrees by approving a copy that shows it. Otherwise both use the case's list.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ The officer withholds while a document is open. The second reader may withhold m
 for them, and take back only that: so nobody alone shows a recipient what another person withheld.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from dataclasses import asdict, replace
 

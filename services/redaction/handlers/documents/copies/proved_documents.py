@@ -1,7 +1,5 @@
 """Announces that a recipient's copies of a document are complete."""
 
-from __future__ import annotations
-
 from services.redaction.domain.copies.file_titles import sort_files
 from services.redaction.domain.records import Edition, EditionState, Review
 from services.redaction.handlers.documents.reviews import current_items

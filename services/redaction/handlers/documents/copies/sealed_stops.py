@@ -3,8 +3,6 @@
 They may quote the source, so they are sealed under its key and are destroyed with it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from dataclasses import asdict

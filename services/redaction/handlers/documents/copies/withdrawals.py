@@ -1,7 +1,5 @@
 """Withdrawing editions for good, and telling those who must look at a document again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.copies.approved import ApprovedCopy

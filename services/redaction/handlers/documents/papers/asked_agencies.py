@@ -1,7 +1,5 @@
 """Keeps and opens the list of the agencies that a case has asked."""
 
-from __future__ import annotations
-
 import json
 
 from services.redaction.domain.papers.agency_wording import Agency

@@ -1,7 +1,5 @@
 """The partnership's own documents: no author approves one, and a letter goes to one relative."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from services.redaction.domain.papers.authorship import PARTNERSHIP, Authorship

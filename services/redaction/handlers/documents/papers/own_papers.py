@@ -1,7 +1,5 @@
 """The partnership's own papers, in which only people change the author's words."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.marks.decisions import BY_RULES

@@ -1,7 +1,5 @@
 """Who is to get each document of a case, worked out from what was chosen and who is on the case."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import replace

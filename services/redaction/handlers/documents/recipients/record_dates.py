@@ -4,8 +4,6 @@ A register as it is opened gives them to nobody else. Only these functions chang
 that does not call them shows less, never more.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.papers.authorship import PARTNERSHIP

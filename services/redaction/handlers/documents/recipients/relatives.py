@@ -1,7 +1,5 @@
 """The relatives and requesters who are on a case, known without opening its register."""
 
-from __future__ import annotations
-
 from services.redaction.domain.records import CaseRegister
 from services.redaction.handlers.documents.recipients.requesters import list_requesters
 from shared.domain.access.policy import Role

@@ -1,7 +1,5 @@
 """Who has made a subject access request on a case, as far as intake has told it."""
 
-from __future__ import annotations
-
 from services.redaction.domain.second_reading.records import Requester
 from shared.contracts.envelope import Event
 from shared.domain.copies.audience import Audience

@@ -5,8 +5,6 @@ approved and no copy of it can be proved. Storage is told of the copies that are
 and lets none of them be sent or published.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta

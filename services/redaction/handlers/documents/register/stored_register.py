@@ -1,7 +1,5 @@
 """Opens a case's register, and the key of its fingerprints."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

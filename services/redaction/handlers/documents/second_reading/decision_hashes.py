@@ -1,7 +1,5 @@
 """The hash that binds an approval to the decisions that it was given for."""
 
-from __future__ import annotations
-
 import hashlib
 from dataclasses import replace
 

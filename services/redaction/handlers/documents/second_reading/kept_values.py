@@ -1,7 +1,5 @@
 """Whether a copy shows a kept registered value without a second reader's reason."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from services.redaction.domain.marks.decisions import matches_register

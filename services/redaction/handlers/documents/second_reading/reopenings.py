@@ -1,7 +1,5 @@
 """Why a document that was sent on is open again, and which places its officer has visited since."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Names that fit several people: whom they fit, and an officer's choice among them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime

@@ -4,8 +4,6 @@ They are one object of the reading's kind, under its key, and no row refers to i
 has not seen a passage takes its answer from the file itself or from the likest files under review.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Runs the detectors over the files of a document, and proposes what to take out."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 from functools import cache, partial

@@ -5,8 +5,6 @@ pixels that were read. No row refers to it: it is there or is made, so a failed 
 nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache, partial

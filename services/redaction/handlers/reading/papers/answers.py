@@ -1,7 +1,5 @@
 """How the marks of one of the partnership's own papers begin, in a first draft and in the next."""
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence

@@ -3,8 +3,6 @@
 Somebody who has read an event both ways can work out the day of the incident, and so all the days.
 """
 
-from __future__ import annotations
-
 from services.redaction.domain.recipients.policy import PACK_READERS, switches_counting
 from services.redaction.domain.records import CaseRegister, Edition
 from services.redaction.domain.register.entries import Register

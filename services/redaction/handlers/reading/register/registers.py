@@ -1,7 +1,5 @@
 """The case identity register: kept sealed, versioned, and the start of every detection."""
 
-from __future__ import annotations
-
 import hashlib
 import secrets
 from collections.abc import Callable, Iterator, Mapping

@@ -3,8 +3,6 @@
 An account, a request, a copy and a leave to read a passage all name a relative by their label.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

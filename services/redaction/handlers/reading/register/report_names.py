@@ -3,8 +3,6 @@
 A report name is offered to the public in place of a real one, so it must be nobody's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ A copy then needs no look of its own only if it is the same, an officer was show
 and everything that is hidden there is hidden here. Its second reader and its proof are its own.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Finds the pages of a new document that stand elsewhere in its case, and says where they do."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence

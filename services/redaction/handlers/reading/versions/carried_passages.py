@@ -1,7 +1,5 @@
 """Keeps a withheld passage withheld in its document's next version."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

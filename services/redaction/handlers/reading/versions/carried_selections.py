@@ -1,7 +1,5 @@
 """Keeps what officers chose for relatives in the unchanged passages of a corrected version."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Closes a document that its agency withdrew or corrected."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.records import Review, ReviewState

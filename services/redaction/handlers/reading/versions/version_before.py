@@ -1,7 +1,5 @@
 """Finds the version before a document, and what people did there that the new version keeps."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 

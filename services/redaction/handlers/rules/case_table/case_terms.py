@@ -4,8 +4,6 @@ A term is one value, or one form of one person's name. A mark holds only a finge
 of each file's marks are *noted*: sealed beside the file, which then need not be opened again.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Stores what a second reader said of a row, and what that makes of the officers' decisions."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.case_table.rows import Decisions, Row, RowState

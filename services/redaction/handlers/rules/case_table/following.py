@@ -4,8 +4,6 @@ A mark that a person decided is never changed by following, so it can be an exce
 All other marks are worked out from today's decisions, so undoing a decision needs nothing more.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace

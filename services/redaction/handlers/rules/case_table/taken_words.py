@@ -1,7 +1,5 @@
 """Stores the words that were taken out in a case, and the key of its files' indexes."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from functools import partial

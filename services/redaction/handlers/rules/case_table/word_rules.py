@@ -4,8 +4,6 @@ Words *bind* if they hold for the whole case: wherever they certainly stand, the
 a question. Other words that were taken out are only proposed elsewhere.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass, fields, replace
 from functools import cached_property

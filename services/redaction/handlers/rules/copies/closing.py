@@ -1,7 +1,5 @@
 """Says which copies a change has closed, and replaces typed labels that give something away."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Loads the live copies that are due to be compared, and notes that one has been found in order."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Counts what an earlier release approved for a relative as chosen, and notes what went unasked."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.copies.approved import ApprovedCopy, CopyContents, Shows

@@ -1,7 +1,5 @@
 """Records what a copy hides: when it is approved or, for an earlier release's, at the upgrade."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ Whatever ``DocumentToday`` or ``LiveCopy`` comes to depend on must be in a stamp
 compares every copy afresh after each step, and fails if a stamp missed a change.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 

@@ -4,8 +4,6 @@ Without the vault there is no register and no text, and once the sources are des
 text. The decisions alone then say where something is hidden, but not which label stands there.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

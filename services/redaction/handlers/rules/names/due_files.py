@@ -4,8 +4,6 @@ A file's findings record what its last search looked for. The file is *due* if a
 for anything else today.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ For example, "Mr Doyle" has one man's label until another document names a secon
 name is then put to the officer again, and the copies that show it as a reader's own are closed.
 """
 
-from __future__ import annotations
-
 import hmac
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence

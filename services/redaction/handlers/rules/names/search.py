@@ -5,8 +5,6 @@ where the match is certain, also in a document that was sent on. Nothing else ca
 such a document: its file is noted as ``waiting``, and ``found_names`` asks the second reader.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, partial

@@ -4,8 +4,6 @@ Nothing in the partnership's own papers starts as changed. A mark that needs a p
 any other is kept. No decision for the whole case changes a paper that nobody has a copy of.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 

@@ -1,7 +1,5 @@
 """Says whether some words name a person whom the agencies' records of a case name."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from services.redaction.detectors.word_lists.cues import TITLES

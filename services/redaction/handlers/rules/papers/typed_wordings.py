@@ -4,8 +4,6 @@ One that a reader may no longer read is left aside. Her copy then has the offer 
 copy that was made with it closes.
 """
 
-from __future__ import annotations
-
 from services.redaction.domain.papers.days import name_key_day
 from services.redaction.domain.papers.records import REWORDING, Rewording
 from services.redaction.domain.records import Item

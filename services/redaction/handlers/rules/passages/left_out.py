@@ -3,8 +3,6 @@
 What is merely left out is no secret: no repeat is withheld for it, and no retelling is sought.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence

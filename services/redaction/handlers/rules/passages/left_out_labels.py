@@ -1,7 +1,5 @@
 """Keeps the hashes of what was left out for relatives in step with the case's labels."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.passages.selection_records import LeftOutSentences, Selection

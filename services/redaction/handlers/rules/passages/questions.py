@@ -4,8 +4,6 @@ Only programs answer these, through the API. An answer chooses the passage, and 
 it out. The kind of a question is a hint, under the names that programs know.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence

@@ -8,8 +8,6 @@ that it shows, or once a source that it relied on is gone. A document that was s
 copies that it still has.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 The second reader gets these questions before approval. Afterwards, a live copy is held to them.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

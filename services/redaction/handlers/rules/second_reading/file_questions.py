@@ -4,8 +4,6 @@ The questions are needed to show them, to answer them and to approve. Everything
 is an argument here, so ``compute_once`` finds an earlier result only if nothing has changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import cast

@@ -1,7 +1,5 @@
 """Seals and opens the wording of a case's withheld passages."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 They are for an officer to judge. Nothing is withheld for a likeness.
 """
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Collection, Mapping, Sequence

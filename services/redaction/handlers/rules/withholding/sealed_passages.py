@@ -4,8 +4,6 @@ The wording is sealed under the key of the case's source documents, so it is des
 also in backups. The hashes are sealed under the key of the case itself.
 """
 
-from __future__ import annotations
-
 import hmac
 import json
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 Files are identical when their bytes are, whichever release read them and wherever they are packed.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from functools import cache

@@ -1,7 +1,5 @@
 """Lists the passages that a case withholds, and announces when what it hides has changed."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -4,8 +4,6 @@ Each file is searched once for each secret, so the work can be repeated or resum
 and a place that an officer then decides to show is not taken out again.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """A workbook's cell styles, and values as people see them in those styles."""
 
-from __future__ import annotations
-
 from datetime import datetime
 from decimal import Decimal, InvalidOperation
 from xml.etree.ElementTree import Element

@@ -5,8 +5,6 @@ day and month is always dd/mm/yyyy. A whole number of five digits or more that h
 somebody's number, and gets no commas, decimals or exponent.
 """
 
-from __future__ import annotations
-
 import operator
 import re
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The colours of a workbook's cell styles and of rich text: direct, indexed or from the theme."""
 
-from __future__ import annotations
-
 from xml.etree.ElementTree import Element
 
 from openpyxl.styles.colors import COLOR_INDEX

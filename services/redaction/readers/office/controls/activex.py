@@ -4,8 +4,6 @@ Forms with macros use them, and LibreOffice turns an OpenDocument form into them
 properties are read, as [MS-OFORMS] lays them out; no control is ever loaded.
 """
 
-from __future__ import annotations
-
 import io
 from xml.etree.ElementTree import Element, SubElement
 

@@ -3,8 +3,6 @@
 They are listed from the file as it was sent, and whichever the converted file lacks leaves a note.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

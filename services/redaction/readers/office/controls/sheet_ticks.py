@@ -4,8 +4,6 @@ Boxes and round buttons to tick are read. Any other control that may hold an ans
 They are kept in VML, which Excel does not always write as well-formed XML.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from html import unescape

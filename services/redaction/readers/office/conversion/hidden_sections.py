@@ -4,8 +4,6 @@ A docx hides only letters, so LibreOffice would hand the rest on as ordinary tex
 Runs inside the sandbox only.
 """
 
-from __future__ import annotations
-
 import re
 
 _TAG = re.compile(

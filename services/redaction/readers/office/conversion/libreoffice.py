@@ -5,8 +5,6 @@ LibreOffice is loaded as a library (LibreOfficeKit) in a child of the sandboxed 
 folder. Macros are never run and links never followed. What it writes is as untrusted as the file.
 """
 
-from __future__ import annotations
-
 import ctypes
 import io
 import os

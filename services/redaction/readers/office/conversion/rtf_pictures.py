@@ -1,7 +1,5 @@
 """Pictures in RTF, cropped before LibreOffice sees the file: it would show the whole of each."""
 
-from __future__ import annotations
-
 import re
 
 from services.redaction.readers.base.pictures_inside import Placement, crop_picture

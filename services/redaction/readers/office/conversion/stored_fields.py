@@ -4,8 +4,6 @@ A letter of May that carries "today's date" must not be dated the day it is read
 showed when the file was saved is kept, as it is for a docx. Runs inside the sandbox only.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import struct

@@ -1,7 +1,5 @@
 """What lies over and under each shape of a slide, with what its layout and master give to it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from xml.etree.ElementTree import Element
 

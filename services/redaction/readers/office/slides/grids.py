@@ -1,7 +1,5 @@
 """Text boxes that stand side by side on a slide, as a grid: it is true across and down."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from xml.etree.ElementTree import Element
 

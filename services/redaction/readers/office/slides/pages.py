@@ -1,7 +1,5 @@
 """Slides with drawings as LibreOffice shows them: one more part, read like any PDF."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A slide's title comes first, then its shapes from top to bottom. What its layout
 it follows once, at the end. Pictures and embedded files are handed out; macros are left behind.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Iterator

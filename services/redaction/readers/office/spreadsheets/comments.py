@@ -4,8 +4,6 @@ Copies leave out empty rows, so a cell's name would point to the wrong one. A ro
 comments instead, from a column after the last: a note inside a cell could hide its value.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator

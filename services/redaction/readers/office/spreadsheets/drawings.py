@@ -1,7 +1,5 @@
 """The shapes and pictures that lie on a sheet, and the cells under them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from functools import cached_property

@@ -1,7 +1,5 @@
 """How a worksheet's rows look: merged cells, fills and the widths of columns."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from xml.etree.ElementTree import Element
 

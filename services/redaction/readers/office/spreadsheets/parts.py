@@ -1,7 +1,5 @@
 """A worksheet's XML a few thousand rows at a time: as one tree it takes ten times its size."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from functools import reduce

@@ -1,7 +1,5 @@
 """The rows of one worksheet as text, with what the sheet hides kept apart."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Callable, Container, Iterator, Sequence

@@ -5,8 +5,6 @@ comments, page headers, text boxes and charts. Values stored beside the sheets (
 models, external links) are never taken over, only flagged.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter, deque

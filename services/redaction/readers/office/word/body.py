@@ -7,8 +7,6 @@ where Word noted it when it last laid the document out; they are numbered only i
 there are others.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterator

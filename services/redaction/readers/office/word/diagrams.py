@@ -4,8 +4,6 @@ A diagram is a group, a canvas, or the floating shapes of a paragraph and of the
 it, with at least one line among them. If any of its shapes or places is not understood, it is none.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence

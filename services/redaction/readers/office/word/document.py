@@ -5,8 +5,6 @@ name. Headers and footers that differ by section stand in the main text. Macros 
 files embedded in it are handed out.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import deque
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ A file does not say where its lines fall. So each paragraph or table row gets a 
 height, and counts as lying under a shape if it does so for any heights between the two.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from xml.etree.ElementTree import Element

@@ -1,7 +1,5 @@
 """Files inside a Word document: exported notes are read in place, and others name their part."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Whether a floating shape surely lies beside a short paragraph. In any doubt it does not."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from xml.etree.ElementTree import Element
 

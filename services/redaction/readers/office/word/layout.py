@@ -1,7 +1,5 @@
 """How Word lays out paragraphs and tables: alignment, shading, borders, tab stops and widths."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from xml.etree.ElementTree import Element

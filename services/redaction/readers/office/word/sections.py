@@ -1,7 +1,5 @@
 """Which header and footer each section of a Word document has, where they differ."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from itertools import groupby

@@ -5,8 +5,6 @@ What is no fill, ring, bullet, watermark or letterhead is a drawing. A drawing t
 which nothing has read is also a region for a person to cover.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from itertools import filterfalse

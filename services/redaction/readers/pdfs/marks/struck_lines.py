@@ -4,8 +4,6 @@ They are marked in the text too, because a page edition sets every line with a l
 without what was drawn on it. As in ``crossed_out``, no mark stands amid a name or a number.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

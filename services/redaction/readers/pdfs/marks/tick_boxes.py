@@ -3,8 +3,6 @@
 An empty box counts: without it, "Child seen alone" says the opposite. Bullets do not.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

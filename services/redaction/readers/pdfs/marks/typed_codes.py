@@ -1,7 +1,5 @@
 """Whether a typed page may show a bar code or a square code, and which of its words draw one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Words of a PDF page with a line of their own under them; rules and borders are none."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from services.redaction.readers.base.lines import RawWord

@@ -1,7 +1,5 @@
 """Recognition of what is drawn on a page of text, without paying for the text around it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from hashlib import sha256

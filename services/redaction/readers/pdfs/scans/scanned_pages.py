@@ -1,7 +1,5 @@
 """The pixels from which a scanned page of a PDF is recognised."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import Any

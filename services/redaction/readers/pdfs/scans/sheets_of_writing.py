@@ -4,8 +4,6 @@ A sheet is the page itself, and is searched for regions as any scan is. Any othe
 offered whole, so a doubt is settled against the sheet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 

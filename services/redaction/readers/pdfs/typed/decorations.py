@@ -5,8 +5,6 @@ shape is taken for one if it begins and ends with letters of one line, or with t
 typed around them.
 """
 
-from __future__ import annotations
-
 import ctypes
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence

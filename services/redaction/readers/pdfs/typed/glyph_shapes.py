@@ -4,8 +4,6 @@ A file's text may say one letter where its font draws another. Set as type, the 
 what its source does not. The same comparison finds the face that is most like each font.
 """
 
-from __future__ import annotations
-
 import ctypes
 import math
 import string

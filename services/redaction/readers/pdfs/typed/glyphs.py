@@ -1,7 +1,5 @@
 """The glyphs that a page draws, each with its place and look, and which of them spell a word."""
 
-from __future__ import annotations
-
 import ctypes
 import sys
 from collections.abc import Iterator, Sequence

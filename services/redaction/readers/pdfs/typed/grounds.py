@@ -11,8 +11,6 @@ Every letter that is to be set is compared with the page's pixels. If one is par
 another letter, or if the page shows anything that neither part has, the page is not parted.
 """
 
-from __future__ import annotations
-
 import ctypes
 import json
 from collections import defaultdict

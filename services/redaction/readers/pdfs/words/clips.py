@@ -1,7 +1,5 @@
 """Cells that cut their text off: no gap is left between two of them, and often no line is drawn."""
 
-from __future__ import annotations
-
 import ctypes
 import math
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """The words of one PDF page with their boxes, and what about them is not meant to be seen."""
 
-from __future__ import annotations
-
 import ctypes
 import math
 import re

@@ -6,8 +6,6 @@ agree: either will do to confirm, and only both can contradict.
 Only letters and digits count, without order or spacing, because extractors honestly differ there.
 """
 
-from __future__ import annotations
-
 import logging
 import unicodedata
 from collections import Counter

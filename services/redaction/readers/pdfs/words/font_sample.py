@@ -4,8 +4,6 @@ Recognition costs by the word, and a page repeats a few dozen glyphs. The sample
 whatever it leaves in doubt is decided on the whole page.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from PIL import Image

@@ -5,8 +5,6 @@ either stands oddly in a word, or shares its character with another glyph. The p
 each suspect is, once for a document.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import Counter

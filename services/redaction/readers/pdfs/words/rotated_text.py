@@ -4,8 +4,6 @@ An extractor gives it in crumbs, often letter by letter and backwards, in which 
 name. Here the crumbs are put together along their own base line, into words and lines.
 """
 
-from __future__ import annotations
-
 import math
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

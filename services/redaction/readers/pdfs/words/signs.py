@@ -1,7 +1,5 @@
 """Signs in a PDF that are not what is stored: letters of a font of signs, and powers of ten."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 from functools import lru_cache

@@ -4,8 +4,6 @@ No places, no order, no spaces; enough to compare letters with another extractor
 letters need more than a table of their own or a common encoding are answered with None.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable

@@ -8,8 +8,6 @@ box. So a word shows only if the page looks different without it. Where words st
 the page is drawn with one of them at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from itertools import chain
 from operator import sub

@@ -1,7 +1,5 @@
 """Where writing is on a page: a turned box round each line, printed or not, legible or not."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator
 from itertools import product

@@ -4,8 +4,6 @@ Such a line is cut at its gaps. It is a column only if every piece stands uprigh
 as a figure, and is level with a row of the page. A number on its side fails all three.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections import Counter

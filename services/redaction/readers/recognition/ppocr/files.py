@@ -1,7 +1,5 @@
 """Where the models are: inside RapidOCR's wheel. Its code, which can download, is never run."""
 
-from __future__ import annotations
-
 import hashlib
 from functools import cache
 from importlib.util import find_spec

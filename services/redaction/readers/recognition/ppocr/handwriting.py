@@ -4,8 +4,6 @@ Confidence cannot tell: neat capitals are read as surely as print. The weights c
 ``benchmarks/handwriting.py``.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -4,8 +4,6 @@ One number must stay whole, or it would not be detected. So nothing is parted th
 each figure, that runs evenly over a rule, or that begins with 0 as a telephone number does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import pairwise
 from statistics import median

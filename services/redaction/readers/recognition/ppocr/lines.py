@@ -1,7 +1,5 @@
 """What each line says: read quickly, and where that leaves a doubt exactly and the other way up."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from concurrent.futures import Executor
 from dataclasses import dataclass, replace

@@ -4,8 +4,6 @@ Recognition comes twice. ``EXACT`` is the model as published. ``QUICK`` is made 
 loaded: lines 32 pixels high instead of 48 and int8 in its wide layers, at half the cost.
 """
 
-from __future__ import annotations
-
 import os
 import threading
 from collections.abc import Callable

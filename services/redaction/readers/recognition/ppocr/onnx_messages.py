@@ -3,8 +3,6 @@
 That package imports ``ml_dtypes``, which takes longer than loading all the models does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 from importlib.machinery import PathFinder

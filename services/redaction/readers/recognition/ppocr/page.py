@@ -1,7 +1,5 @@
 """One page through detection and recognition, as plain values."""
 
-from __future__ import annotations
-
 from concurrent.futures import Executor, ThreadPoolExecutor
 from typing import Any
 

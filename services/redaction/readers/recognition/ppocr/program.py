@@ -3,8 +3,6 @@
 It asks its caller for each page and gets decoded pixels, never a file.
 """
 
-from __future__ import annotations
-
 import os
 import struct
 import sys

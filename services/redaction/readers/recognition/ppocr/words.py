@@ -4,8 +4,6 @@ Recognition says roughly where each sign stands. The ink says where a word ends,
 writing of which recognition said nothing.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """Bar codes and square codes on a page. Any telephone reads the number in one, so it goes whole."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from PIL import Image, ImageChops, ImageStat

@@ -1,7 +1,5 @@
 """A photographed sheet has no one shade: its paper is whatever lies smoothly round words."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import reduce
 

@@ -5,8 +5,6 @@ it. Here it is cut into a few smaller ones, which leave out surely read print. A
 in the region if more than the ends of other strokes lie on it, since those might be read.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The marks on a scanned page, and the regions that neither its words nor its marks explain."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from itertools import accumulate, zip_longest
 from operator import sub

@@ -1,7 +1,5 @@
 """Whether writing stands where a form or a letter asks for a signature."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

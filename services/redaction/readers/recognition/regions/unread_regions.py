@@ -5,8 +5,6 @@ one pixel to the point, what is larger than a tick and no rule is a picture, and
 a colour of skin within it may be a face. Nothing here hides anything.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby

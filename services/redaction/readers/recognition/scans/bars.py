@@ -3,8 +3,6 @@
 Text recognition reads their edges as letters, and puts what follows them on another line.
 """
 
-from __future__ import annotations
-
 from PIL import Image, ImageChops, ImageStat
 
 from services.redaction.imaging.components import draw_runs, find_components

@@ -1,7 +1,5 @@
 """The words of a page of pixels, however it lay in the scanner or under the camera."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from PIL import Image, ImageStat

@@ -5,8 +5,6 @@ tick or a cross; of any other mark, nothing is said. Boxes that may spell a name
 recognition and to the search for regions.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Rings round words. Text recognition cannot read through one, so a scan is read without them."""
 
-from __future__ import annotations
-
 import math
 from itertools import groupby
 from operator import itemgetter

@@ -5,8 +5,6 @@ torn apart by what its neighbours say. Here the words of a table come cell by ce
 programs draw them.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterator, Sequence

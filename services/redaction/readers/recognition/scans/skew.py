@@ -8,8 +8,6 @@ of the lines, full rows and empty ones follow each other most sharply. Where no 
 on a photograph of a room, the page stays as it is.
 """
 
-from __future__ import annotations
-
 import math
 from array import array
 from operator import mul, sub

@@ -5,8 +5,6 @@ of that is a stamp. A letter keeps within its line, whereas a stamp's strokes ru
 or lie on the print's own letters in another colour.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from statistics import median

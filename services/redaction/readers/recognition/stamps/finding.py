@@ -4,8 +4,6 @@ Recognition reads the print there, and passes over the stamp or watermark. A sta
 needs none of this: it is read with the page. Writing by hand that lies on print is offered too.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace

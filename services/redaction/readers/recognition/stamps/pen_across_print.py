@@ -4,8 +4,6 @@ Recognition reads the print there, so the writing is neither a word nor loose in
 by strokes that are higher than any letter, and that pass between the lines many times.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from statistics import median
 

@@ -4,8 +4,6 @@ A second ink has another colour than the print, or it is paler and has broader s
 print hides it, it is taken to go on as it does nearby.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import reduce
 from statistics import median

@@ -1,7 +1,5 @@
 """What the cells of minutes hold once they are read apart: marks of attendance, and names."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.detectors.case_register import covered, found

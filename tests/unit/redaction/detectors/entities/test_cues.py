@@ -1,7 +1,5 @@
 """A sentence is read alike whichever kinship term, title or speech verb stands in it."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.detectors.entities.names.lettered import lone_letters

@@ -1,7 +1,5 @@
 """A heading is nobody, and "In" or "No" is somebody only where its own sentence shows a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.reading.model import Reading

@@ -1,7 +1,5 @@
 """A name takes no word that is not its own, and leaves none that is."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Names nobody has thought of: made of syllables, written in every form, beside other people."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import assume, given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Made-up case notes: people and places nobody registered go, the learning stays."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables

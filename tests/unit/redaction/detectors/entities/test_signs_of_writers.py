@@ -1,7 +1,5 @@
 """What hurried people write instead of a name: initials, one letter, a collar number, a job number."""
 
-from __future__ import annotations
-
 import pytest
 
 from tests.builders.detectors.case_register import CASE, EMPTY

@@ -1,7 +1,5 @@
 """People nobody registered, in the ways notes, minutes, messages and letters write them."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Category

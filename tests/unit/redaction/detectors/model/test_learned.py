@@ -1,7 +1,5 @@
 """The learned detector: what it proposes, what it leaves alone, and that its weights are ours."""
 
-from __future__ import annotations
-
 from hashlib import sha256
 from pathlib import Path
 

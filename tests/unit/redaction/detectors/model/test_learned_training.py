@@ -1,7 +1,5 @@
 """Training the learned detector: the same input gives the same weights, in any process."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

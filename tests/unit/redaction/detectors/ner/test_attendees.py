@@ -1,7 +1,5 @@
 """The initials of those present at a meeting go, although they may be an abbreviation too."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.names.labels import Labeller

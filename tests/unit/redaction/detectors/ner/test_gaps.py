@@ -1,7 +1,5 @@
 """A cell's edge, a wide gap and the end of a short line end a guess, and leave no half of a name."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.detectors.cells.rows import get_pages, with_cells

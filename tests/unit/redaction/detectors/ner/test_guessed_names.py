@@ -1,7 +1,5 @@
 """A guess covers the name and nothing beside it, and spreads only to what may be that name."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.detectors.ner.spreading import list_names

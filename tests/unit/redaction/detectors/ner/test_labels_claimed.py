@@ -1,7 +1,5 @@
 """A label claims no more than is known, and words that identify nobody get none."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.detectors import base

@@ -1,7 +1,5 @@
 """A mark or an answer in a cell of its own is nobody, but a real initial still goes."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.detectors.base import detect

@@ -1,7 +1,5 @@
 """How the rules and a model's scores are weighed. The scores are written here; no model runs."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

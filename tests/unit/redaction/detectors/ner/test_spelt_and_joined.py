@@ -1,7 +1,5 @@
 """A name or postcode goes when it is spelt out or joined to other words."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.names.name_forms import name_form

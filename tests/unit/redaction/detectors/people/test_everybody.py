@@ -1,7 +1,5 @@
 """Leaving out the people who have nothing to do with a name never changes whom it may mean."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

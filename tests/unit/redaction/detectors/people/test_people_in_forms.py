@@ -1,7 +1,5 @@
 """Forms and tables give one person one label, and give nobody another's post."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.copies.comparison import apply_within

@@ -1,7 +1,5 @@
 """No name gets another person's label, and no relative reads a namesake's name."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

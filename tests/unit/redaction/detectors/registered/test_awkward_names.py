@@ -1,7 +1,5 @@
 """Names that are short, or a title, a particle or a saying as well: the register finds them."""
 
-from __future__ import annotations
-
 from datetime import date
 
 import pytest

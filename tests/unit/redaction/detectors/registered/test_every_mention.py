@@ -3,8 +3,6 @@
 Names, forms and surroundings are drawn independently, so no rule can be fitted to one sentence.
 """
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

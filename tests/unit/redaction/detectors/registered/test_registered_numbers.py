@@ -1,7 +1,5 @@
 """A registered number or code is proposed with any grouping, and with anything joined to it."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

@@ -1,7 +1,5 @@
 """Every written form of a registered person, place or number is found and given its label."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """Registered names that are words too: found where a person is meant, left where a word is."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Passwords and the codes of locks go, and what is said about them stays."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Identifier rows: what is found, what a checksum changes, and the traps."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Category as C  # noqa: N817 - short in long tables

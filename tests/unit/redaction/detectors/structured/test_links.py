@@ -1,7 +1,5 @@
 """A link is taken out whole, wherever its lines were broken, and nothing after it is."""
 
-from __future__ import annotations
-
 import textwrap
 
 import pytest

@@ -1,7 +1,5 @@
 """What a poor scan misread is put right, one character for one, and nothing else is touched."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

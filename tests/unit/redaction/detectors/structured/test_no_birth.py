@@ -1,7 +1,5 @@
 """A judgment's date and an injury's age stay, and whatever may tell of a birth does not."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Category

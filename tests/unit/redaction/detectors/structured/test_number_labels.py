@@ -1,7 +1,5 @@
 """A number's label takes only the number and says only what is known. Secrets go like numbers."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.names.labels import Labeller

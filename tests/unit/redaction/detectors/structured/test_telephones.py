@@ -1,7 +1,5 @@
 """Telephone numbers in a run of figures: each goes whole, and the dates and times stay."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

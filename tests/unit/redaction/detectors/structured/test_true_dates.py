@@ -1,7 +1,5 @@
 """Whatever a copy writes for a date or an age is true, or says nothing. The truth is made here."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

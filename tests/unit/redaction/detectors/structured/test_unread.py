@@ -1,7 +1,5 @@
 """Values that a label announces are taken out although nobody can read them; answers stay."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.spans import Category

@@ -1,7 +1,5 @@
 """The second reading of what was mended."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

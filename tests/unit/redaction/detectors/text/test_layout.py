@@ -1,7 +1,5 @@
 """Full lines and habits of typing hide nothing; what was laid out on purpose stays."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

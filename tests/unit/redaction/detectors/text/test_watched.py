@@ -1,7 +1,5 @@
 """One pass for the words of many rules."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """Pictures of labels and words: drawn once, kept while there is room."""
 
-from __future__ import annotations
-
 from PIL import ImageChops
 
 from services.redaction.editions.pages.drawing import chips as room

@@ -1,7 +1,5 @@
 """What stands in a column of a PDF's page stays there, and no other gap tells a name's length."""
 
-from __future__ import annotations
-
 import io
 import random
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """The rebuilt pages."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import re

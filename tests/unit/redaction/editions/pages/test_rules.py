@@ -1,7 +1,5 @@
 """Drawn lines told from letters."""
 
-from __future__ import annotations
-
 from PIL import Image, ImageDraw
 
 from services.redaction.imaging.ruled_lines import Rules

@@ -1,7 +1,5 @@
 """Signs, a form's lines and pictures behind words leave a page real type, and tell no length."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import numpy as np

@@ -1,7 +1,5 @@
 """A row of underscores or dots runs on to its end where that end tells nothing of a name."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

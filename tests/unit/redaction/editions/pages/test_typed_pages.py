@@ -1,7 +1,5 @@
 """A typed page stays real type over its ground, or is painted where that would not be faithful."""
 
-from __future__ import annotations
-
 import io
 from types import SimpleNamespace
 

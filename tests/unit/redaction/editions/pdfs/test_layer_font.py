@@ -1,7 +1,5 @@
 """The font of the invisible text is embedded, has no ink, and is the same in every copy."""
 
-from __future__ import annotations
-
 import io
 import json
 

@@ -1,7 +1,5 @@
 """The rebuilt spreadsheet."""
 
-from __future__ import annotations
-
 import csv
 import io
 import zipfile

@@ -1,7 +1,5 @@
 """A typeset edition says where each page of its original began, and keeps bold lines."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The typeset edition."""
 
-from __future__ import annotations
-
 import io
 import re
 from dataclasses import replace

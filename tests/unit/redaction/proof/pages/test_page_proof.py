@@ -1,7 +1,5 @@
 """A page edition is proved by its pixels: a builder that lies or errs is caught."""
 
-from __future__ import annotations
-
 import io
 from dataclasses import replace
 from functools import partial

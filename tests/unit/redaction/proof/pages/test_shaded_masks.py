@@ -1,7 +1,5 @@
 """A name on a shaded shape is masked so that the verifier can tell the cover from the shape."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.editions.pdfs import palette

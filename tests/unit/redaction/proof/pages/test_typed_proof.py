@@ -1,7 +1,5 @@
 """The verifier compares a typed page with its ground itself, and takes no word of the builder's."""
 
-from __future__ import annotations
-
 import zlib
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A paper's copy must be its source with the chosen changes: faults are planted in the layout."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

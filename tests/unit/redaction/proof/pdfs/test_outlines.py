@@ -1,7 +1,5 @@
 """Glyphs are known again by the programs that draw them, and by nothing less."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.proof.pdfs.document import PdfBytes

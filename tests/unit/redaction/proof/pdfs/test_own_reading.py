@@ -1,7 +1,5 @@
 """The verifier's own reading of pages: values, fonts, content streams, and what is left over."""
 
-from __future__ import annotations
-
 import io
 
 import pikepdf

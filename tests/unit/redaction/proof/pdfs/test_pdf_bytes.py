@@ -1,7 +1,5 @@
 """A long file is held once and each stream undone once, and the rules still see every stream."""
 
-from __future__ import annotations
-
 from services.redaction.proof import planting
 from services.redaction.proof.pdfs import document as pdf_bytes
 from services.redaction.proof.pdfs.raw import objects

@@ -1,7 +1,5 @@
 """Objects, streams and filters of a PDF, read as bytes."""
 
-from __future__ import annotations
-
 import base64
 import zlib
 

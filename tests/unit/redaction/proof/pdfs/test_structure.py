@@ -1,7 +1,5 @@
 """Rules for rebuilt files, and the maps of fonts."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 

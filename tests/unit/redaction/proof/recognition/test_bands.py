@@ -1,7 +1,5 @@
 """A typed page's ground is read by its bands of ink, and loses no writing by that."""
 
-from __future__ import annotations
-
 import zlib
 
 import pytest

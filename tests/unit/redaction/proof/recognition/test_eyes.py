@@ -1,7 +1,5 @@
 """How pages are looked at: several to a process, and text files by a specimen of their glyphs."""
 
-from __future__ import annotations
-
 import json
 
 import pypdfium2

@@ -1,7 +1,5 @@
 """Names in the pixels that lie sideways, aslant or pale are met, whatever else was read there."""
 
-from __future__ import annotations
-
 import io
 import json
 import zlib

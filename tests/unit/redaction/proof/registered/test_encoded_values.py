@@ -1,7 +1,5 @@
 """Values are found where ligatures or a link's escapes stand for some of their characters."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

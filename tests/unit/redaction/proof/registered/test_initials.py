@@ -1,7 +1,5 @@
 """A recipient reads one person's name, and not the initials of others who share the surname."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The search stays linear on the long runs of letters that encoded pictures are made of."""
 
-from __future__ import annotations
-
 import json
 import random
 import string

@@ -1,7 +1,5 @@
 """The quick ways to look through plain English find what the thorough ones find."""
 
-from __future__ import annotations
-
 import json
 from random import Random
 

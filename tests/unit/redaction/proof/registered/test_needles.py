@@ -1,7 +1,5 @@
 """What the verifier finds in text, and what it leaves alone."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The verifier finds a registered number or code however it is written, and not by chance."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The words behind a finding, and their place in the source."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The verifier's own register reader."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

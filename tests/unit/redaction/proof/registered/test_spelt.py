@@ -1,7 +1,5 @@
 """The verifier stops a registered name or postcode that is spelt out, and no mere letters."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A workbook's own markup spells nobody's values, and hides none."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

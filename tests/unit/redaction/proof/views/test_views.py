@@ -1,7 +1,5 @@
 """Where the verifier looks: one planted name per place and format."""
 
-from __future__ import annotations
-
 import base64
 import bz2
 import gzip

@@ -1,7 +1,5 @@
 """A file of a word or two is withheld whole, and its copy has a page number and a producer."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.names.labels import Labeller

@@ -1,7 +1,5 @@
 """The board of a case: chosen recipients, given work, totals and filters."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Each part of "Redaction and sharing" is shown only to those whom the policy allows."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """People, places and numbers are decided once, for every document of a case."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """No Keep outlives its end, and officers who decide one row at once lose nothing."""
 
-from __future__ import annotations
-
 import secrets
 import threading
 from concurrent.futures import ThreadPoolExecutor

@@ -1,7 +1,5 @@
 """Words taken out anywhere are proposed wherever else they stand; the last list of words."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

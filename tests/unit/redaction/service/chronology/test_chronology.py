@@ -1,7 +1,5 @@
 """The integrated chronology in the service, with the real readers, detectors and verifier."""
 
-from __future__ import annotations
-
 import csv
 import html
 import io

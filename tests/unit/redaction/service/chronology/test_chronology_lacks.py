@@ -1,7 +1,5 @@
 """The chronology says what it lacks, guesses no sighting, and repeats no needless title."""
 
-from __future__ import annotations
-
 import io
 from email.message import EmailMessage
 

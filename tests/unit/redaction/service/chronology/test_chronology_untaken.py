@@ -1,7 +1,5 @@
 """Every passage is in an event, or is told of and can be added. The records are model-written."""
 
-from __future__ import annotations
-
 import io
 from email.message import EmailMessage
 

@@ -1,7 +1,5 @@
 """Work side by side: the output does not depend on the number of jobs."""
 
-from __future__ import annotations
-
 import io
 import json
 import sys

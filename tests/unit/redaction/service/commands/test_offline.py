@@ -1,7 +1,5 @@
 """The offline command: whole or not at all, one row a file, nothing of a refused one."""
 
-from __future__ import annotations
-
 import io
 import json
 import shutil

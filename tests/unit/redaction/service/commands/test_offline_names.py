@@ -1,7 +1,5 @@
 """One run of a command is one case: a name found in one file is found in all."""
 
-from __future__ import annotations
-
 import json
 import tracemalloc
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """What the commands say of content that is held back or left out, and where they say it."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

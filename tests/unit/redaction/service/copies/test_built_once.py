@@ -1,7 +1,5 @@
 """A page that is the same in two editions is built and proved once, and each file is its own."""
 
-from __future__ import annotations
-
 import copy
 import io
 import re

@@ -1,7 +1,5 @@
 """From decisions to editions: four eyes, stale approvals, the verifier's stop, races."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Titles for recipients: standard ones, and typed ones from the form to their withdrawal."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """No registered number reaches an edition, and none stops one without a proposal to decide."""
 
-from __future__ import annotations
-
 from dataclasses import asdict
 from pathlib import Path
 from random import Random

@@ -1,7 +1,5 @@
 """A file's title starts from its own heading and date, as each recipient's copy writes them."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from datetime import date
 from functools import partial

@@ -1,7 +1,5 @@
 """What a machine guessed of handwriting can be searched, and is quoted to nobody."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.chronology import tables

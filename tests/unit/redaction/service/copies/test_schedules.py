@@ -1,7 +1,5 @@
 """The schedule of an information request lists all that is taken out of each copy, and no more."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.second_reading.records import EditionSummary

@@ -1,7 +1,5 @@
 """An officer is shown the words for which the real verifier stopped a copy, and nobody else is."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

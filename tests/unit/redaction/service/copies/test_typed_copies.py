@@ -1,7 +1,5 @@
 """A typed PDF is parted once when it arrives, and every recipient's copy is set on its grounds."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.records import EditionState

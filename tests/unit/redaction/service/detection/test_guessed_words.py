@@ -1,7 +1,5 @@
 """What is claimed of words that may be misread, and what the command does with them."""
 
-from __future__ import annotations
-
 import json
 import re
 

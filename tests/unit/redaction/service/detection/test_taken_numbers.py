@@ -1,7 +1,5 @@
 """A copy that an earlier release approved stays open when its numbers would be labelled anew."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

@@ -1,7 +1,5 @@
 """The verifier reads a scan once; what only it finds is proposed, and no document comes back."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import replace

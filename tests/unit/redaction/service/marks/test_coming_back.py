@@ -1,7 +1,5 @@
 """What an officer is told of a document that came back, of copies that differ, and of the next."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.records import ReviewState

@@ -1,7 +1,5 @@
 """The looks of marks, and the sentences about them, are true of the copies that are built."""
 
-from __future__ import annotations
-
 import io
 import json
 

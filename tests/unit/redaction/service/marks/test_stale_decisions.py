@@ -1,7 +1,5 @@
 """A colleague's decision stands against a stale page, whichever route the second one takes."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

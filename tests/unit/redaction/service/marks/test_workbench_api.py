@@ -1,7 +1,5 @@
 """The workbench's API: marks by person and value, changes that hold once, and pages on demand."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """One label for one person or place in the case, and a question where a name fits several."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

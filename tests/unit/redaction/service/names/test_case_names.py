@@ -1,7 +1,5 @@
 """A name found in one document is proposed in every other of its case."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

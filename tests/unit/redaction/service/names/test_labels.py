@@ -1,7 +1,5 @@
 """One label for a person, and changes that withdraw only what they change; with real detectors."""
 
-from __future__ import annotations
-
 import html
 import io
 import json

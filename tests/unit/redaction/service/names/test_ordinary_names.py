@@ -1,7 +1,5 @@
 """A family whose name is a word, or stands in a file format, gets its editions like any other."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Handwritten pages: the officer's boxes and confirmation, and the second reader's."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """A scan whose pages are large enough for the vault to seal them in a thread of its own."""
 
-from __future__ import annotations
-
 import os
 import threading
 

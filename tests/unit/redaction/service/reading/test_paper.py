@@ -1,7 +1,5 @@
 """Paper as scanners and telephones deliver it: names go, and what was written about them stays."""
 
-from __future__ import annotations
-
 import io
 import json
 import shutil

@@ -1,7 +1,5 @@
 """No engine sees again what it has seen in a case, and no document's work loads all the others."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from functools import partial
 

@@ -1,7 +1,5 @@
 """An officer has a document that an earlier reader recognised read again."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

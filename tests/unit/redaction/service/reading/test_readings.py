@@ -1,7 +1,5 @@
 """From acceptance to proposals: any order, any crash, any number of versions."""
 
-from __future__ import annotations
-
 import itertools
 from collections.abc import Callable
 from dataclasses import replace

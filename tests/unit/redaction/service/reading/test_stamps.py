@@ -1,7 +1,5 @@
 """A stamp or watermark across the print of a scan is read alone, and goes if it names anybody."""
 
-from __future__ import annotations
-
 import io
 import json
 from dataclasses import replace

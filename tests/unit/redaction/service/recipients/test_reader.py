@@ -1,7 +1,5 @@
 """The manager and the partners read a case's documents: with names, redacted, or not yet."""
 
-from __future__ import annotations
-
 import html
 import io
 import re

@@ -1,7 +1,5 @@
 """The page that shows and sets whose names a relative reads; with real detectors."""
 
-from __future__ import annotations
-
 import json
 from functools import partial
 

@@ -1,7 +1,5 @@
 """What redaction knows of subject access requesters."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from tests.builders.redaction.site import APPROVER, reading_site, submitted

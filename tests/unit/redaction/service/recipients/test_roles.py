@@ -1,7 +1,5 @@
 """Which roles of the case's table each audience may read, and when they go again."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

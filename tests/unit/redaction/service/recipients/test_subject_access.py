@@ -1,7 +1,5 @@
 """A subject access requester's copy: what is hers stays readable, and the rest is asked about."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

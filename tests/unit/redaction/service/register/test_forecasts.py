@@ -1,7 +1,5 @@
 """A forecast names the copies that the change then closes, and leaves no trace but its openings."""
 
-from __future__ import annotations
-
 import importlib
 import json
 import sqlite3

@@ -1,7 +1,5 @@
 """Words that leave the register stay hidden, and never share a label with something else."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

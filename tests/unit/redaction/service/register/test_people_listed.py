@@ -1,7 +1,5 @@
 """Redaction tells intake who is on a register."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from services.redaction.domain.records import CaseRegister

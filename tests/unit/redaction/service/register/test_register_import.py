@@ -1,7 +1,5 @@
 """A register comes in from JSON, CSV, copied cells or a workbook."""
 
-from __future__ import annotations
-
 import io
 import json
 from datetime import date

@@ -1,7 +1,5 @@
 """A family is entered as one table, or imported as rows."""
 
-from __future__ import annotations
-
 import io
 import re
 from html import unescape

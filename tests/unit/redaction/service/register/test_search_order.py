@@ -1,7 +1,5 @@
 """Which documents the worker searches first for a new register, and what waits for what."""
 
-from __future__ import annotations
-
 from functools import partial
 
 import pytest

@@ -1,7 +1,5 @@
 """Read once: a repeated page is named, takes the decisions, and is spared a look only if safe."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from random import Random
 

@@ -1,7 +1,5 @@
 """A picture that stands more than once in a case is covered or left once."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 import pytest

@@ -1,7 +1,5 @@
 """The second reader's questions are computed once for each state, and are never stale."""
 
-from __future__ import annotations
-
 import gc
 import weakref
 from dataclasses import replace

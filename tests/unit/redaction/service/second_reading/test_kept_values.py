@@ -1,7 +1,5 @@
 """A registered value stays readable only when an officer confirms and a second reader says why."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from functools import partial

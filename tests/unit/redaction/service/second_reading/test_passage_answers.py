@@ -1,7 +1,5 @@
 """An answer belongs to its passage: where it carries to, and where it does not."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

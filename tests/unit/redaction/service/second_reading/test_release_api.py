@@ -1,7 +1,5 @@
 """What stands between a decided document and its release, by machine: risks, copies, regions."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.recipients.policy import POLICY_VERSION

@@ -1,7 +1,5 @@
 """The same on the pages: what remains visible, copies, regions, strangers, dates, previews."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

@@ -1,7 +1,5 @@
 """The queue and the second reader's page."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """The pages that a second reader is shown before approving in a browser."""
 
-from __future__ import annotations
-
 import pytest
 
 from services.redaction.domain.second_reading.records import SecondView

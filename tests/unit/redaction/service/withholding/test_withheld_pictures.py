@@ -1,7 +1,5 @@
 """A withheld photograph in which OCR reads something, with the real readers and verifier."""
 
-from __future__ import annotations
-
 from io import BytesIO
 
 import pypdfium2
