@@ -1,3 +1,3 @@
 """The version of Lockgate: the one place where it is written."""
 
-__version__ = "0.7.0"
+__version__ = "0.8.0"

@@ -4,8 +4,8 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources: [../../base, ../../jobs, elsewhere.yaml]
 images:
-  - {name: lockgate, newName: registry.example/lockgate, newTag: "0.7.0"}
-  - {name: lockgate-proxy, newName: registry.example/lockgate-proxy, newTag: "0.7.0"}
+  - {name: lockgate, newName: registry.example/lockgate, newTag: "0.8.0"}
+  - {name: lockgate-proxy, newName: registry.example/lockgate-proxy, newTag: "0.8.0"}
 replicas:
   - {name: intake-api, count: 3}
   - {name: redaction-api, count: 3}
