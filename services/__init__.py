@@ -2,7 +2,3 @@
 
 Start with ``cli.py``.
 """
-
-from shared.moved import keep_importable
-
-keep_importable(__name__)

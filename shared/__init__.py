@@ -2,7 +2,3 @@
 
 It never imports a service. Start with ``settings.py``, which has every setting.
 """
-
-from shared.moved import keep_importable
-
-keep_importable(__name__)

@@ -1,14 +1,13 @@
-"""``lockgate run`` with eight agencies. Uses only names of release 0.2.0, which it also starts."""
+"""``lockgate run`` with eight agencies. It starts the last release too, so uses only its names."""
 
 import sys
 
-from services.commands.demo.people import demo_people, sign_ins
-from shared.domain.policy import Role
-
+from services.commands.demo.stories.people import demo_people, sign_ins
 from services.hosting.composition import Site
 from services.hosting.embedded import serve
 from services.intake.people.seed import SeedAgency, SeedPerson, seed_people
 from services.redaction import bootstrap
+from shared.domain.access.policy import Role
 from shared.settings import load_settings
 
 FURTHER = ("gp", "social-care", "probation", "nursery")

@@ -10,7 +10,7 @@ from benchmarks.load.people import as_service
 from services.hosting.standalone import open_people
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, Guidance
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.documents.accepted import (
     Document,
     DocumentName,

@@ -13,16 +13,15 @@ from datetime import UTC, datetime
 from functools import partial
 from pathlib import Path
 
-from services.redaction.disputed import DETECT
-from services.redaction.domain.labels import Labeller
-from services.redaction.readers.client import read_document, render_pages
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.domain.audience import Audience, AudienceKind
-
 from benchmarks.speed.cost import cost_of, peak_bytes
-from services.redaction import offline as redact
-from services.redaction import pipeline
-from services.redaction.domain.register import load_register
+from services.redaction.commands import redact
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.register.entries import load_register
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import DETECT
+from services.redaction.readers.host.client import read_document, render_pages
+from shared.adapters.sandbox.process import ProcessSandbox
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.source import BytesSource
 
 _RECIPIENTS = ("PANEL", "REVIEWER", "PARTNER", "PUBLIC")

@@ -60,7 +60,7 @@ def cost_of(work: Callable[[], _T]) -> tuple[_T, float]:
 def peak_bytes() -> int:
     """The most memory that this process, or any one it waited for, has held."""
     # The verifier's fork server counts with its forks only once it has ended.
-    if verifier := sys.modules.get("services.redaction.engine.verifier_process"):
+    if verifier := sys.modules.get("services.redaction.engine.proving.verifier_process"):
         verifier.close()
     usages = [resource.getrusage(who) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)]
     return max(usage.ru_maxrss for usage in usages) * _KIB

@@ -19,7 +19,7 @@ def lockgate(kind: str, size: int, entries: int) -> Result:
 
     ``ready`` are the seconds that making the register's tables takes, once in a process.
     """
-    from services.redaction.engine.detection import detection  # noqa: PLC0415 - not for Presidio
+    from services.redaction.engine.detection.detectors import detection  # noqa: PLC0415 - not for Presidio
 
     detect = detection()
     texts, register = _texts(kind, size), material.register(entries)
@@ -31,7 +31,7 @@ def lockgate(kind: str, size: int, entries: int) -> Result:
 
 def whole(size: int, entries: int) -> Result:
     """The same on one text of so many characters."""
-    from services.redaction.engine.detection import detection  # noqa: PLC0415 - not for Presidio
+    from services.redaction.engine.detection.detectors import detection  # noqa: PLC0415 - not for Presidio
 
     detect = detection()
     text = "\n".join(material.notes(min(size, 1_000_000)))
@@ -96,7 +96,7 @@ def quality(half: str, count: int) -> Result:
 def judgments(file: str) -> Result:
     """Annotated court judgments, the applicant as register, every proposal taken."""
     from benchmarks import detect_tab  # noqa: PLC0415 - brings the detectors
-    from services.redaction.engine.detection import detection  # noqa: PLC0415
+    from services.redaction.engine.detection.detectors import detection  # noqa: PLC0415
 
     detect = detection()
     score = detect_tab.Score()

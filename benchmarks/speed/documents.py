@@ -6,18 +6,17 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
-from services.redaction.domain.labels import Labeller
-from services.redaction.engine.verifier_matches import DETECT
-from shared.adapters.sandbox_process import ProcessSandbox
-from shared.domain.audience import Audience, AudienceKind
-
 from benchmarks.speed import material
 from benchmarks.speed.cost import cost_of, peak_bytes, spent
 from benchmarks.speed.detection import Result
 from services.redaction.commands import redact
-from services.redaction.domain.reading import EditionKind, Reading
-from services.redaction.engine import pipeline
+from services.redaction.domain.names.labels import Labeller
+from services.redaction.domain.reading.model import EditionKind, Reading
+from services.redaction.engine.copies import pipeline
+from services.redaction.engine.detection.verifier_matches import DETECT
 from services.redaction.readers.host.client import RenderedPage, read_document, render_pages
+from shared.adapters.sandbox.process import ProcessSandbox
+from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.source import BytesSource
 
 PANEL = Audience(AudienceKind.PANEL)

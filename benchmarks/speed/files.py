@@ -16,7 +16,7 @@ from reportlab.lib.pagesizes import A4
 from reportlab.pdfgen.canvas import Canvas
 
 from benchmarks.speed.material import SEED, lines, notes, register
-from services.redaction.domain.register import dump_register
+from services.redaction.domain.register.entries import dump_register
 
 _PAGE_LINES = 46
 

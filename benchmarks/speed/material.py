@@ -7,7 +7,7 @@ from random import Random
 from benchmarks.uk_cases.generate import cases
 from benchmarks.uk_cases.people import Person, cast, entry
 from benchmarks.uk_cases.stock import open_stock
-from services.redaction.domain.register import Entry, Register
+from services.redaction.domain.register.entries import Entry, Register
 
 SEED = 11
 _LINE = 92

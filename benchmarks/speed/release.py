@@ -7,8 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
-COMMIT = "bdc57a61"
-NAME = "0.6.0"
+COMMIT = "ec6ad8dc"
+NAME = "0.7.0"
 """The last release: every benchmark that compares with a release takes this one."""
 _MODEL = "services/redaction/ner"
 _PROJECT = Path(__file__).resolve().parents[2]

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from enum import StrEnum
 
-from services.redaction.domain.register import Register
+from services.redaction.domain.register.entries import Register
 
 
 class Group(StrEnum):

@@ -8,7 +8,7 @@ from random import Random
 from typing import Any
 
 from benchmarks.uk_cases.numbers import nhs, postcode, upn, written
-from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Identifier, Register
 
 REGISTERED = {
     "child": ("Child A", "child", "child"),

@@ -12,7 +12,7 @@ from datetime import date
 from pathlib import Path
 
 from benchmarks.uk_cases.gold import Case, Document, Group, Piece, joined
-from services.redaction.domain.register import Entry, EntryKind, Identifier, Register
+from services.redaction.domain.register.entries import Entry, EntryKind, Identifier, Register
 
 FOLDER = Path(__file__).with_name("written")
 _GROUPS = {"r": Group.REGISTER, "d": Group.DIRECT, "q": Group.QUASI, "k": Group.KEEP}

@@ -62,11 +62,10 @@ def _list_withdrawing(source: str) -> Iterator[str]:
 
 
 def test_a_copy_is_withdrawn_by_reconciling_or_by_an_explicit_act():
-    """A new rule goes into ``find_reason_to_close``. ``earlier_programs`` is not today's code."""
+    """A new rule goes into ``find_reason_to_close``."""
     found = {
         f"{path.relative_to(REDACTION).as_posix()}:{name}"
         for path in REDACTION.rglob("*.py")
-        if "earlier_programs" not in path.parts
         for name in _list_withdrawing(path.read_text())
     }
 

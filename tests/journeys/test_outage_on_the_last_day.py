@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.documents.accepted import DeliveryNote
 from services.notification.domain.records import DeliveryState
 from shared.contracts.envelope import from_bytes

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from tests.builders.intake.case_start import Manager
 from tests.builders.intake.decisions import Deciding
 from tests.builders.intake.room import ICB, LA, POLICE

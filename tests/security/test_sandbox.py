@@ -111,7 +111,7 @@ def test_nothing_can_be_written_even_without_landlock(attempt, monkeypatch, tmp_
         process,
         "_START",
         "import sys; sys.path.insert(0, sys.argv[2]); "
-        "from shared.adapters import sandbox_landlock; sandbox_landlock.version = lambda: 0; "
+        "from shared.adapters.sandbox import landlock; landlock.version = lambda: 0; "
         "from shared.adapters.sandbox.fork_server import main; "
         "sys.exit(main(int(sys.argv[1]), sys.argv[2]))",
     )

@@ -41,8 +41,8 @@ module.{name} = fail
 """
 FAILING_PAGE = """
 import os
-from shared.adapters import sandbox_child
-sandbox_child.RemoteSource.read_at = lambda *words: os.abort()
+from shared.adapters.sandbox import child
+child.RemoteSource.read_at = lambda *words: os.abort()
 """
 
 

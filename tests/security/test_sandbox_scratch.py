@@ -49,7 +49,7 @@ def test_a_run_that_asks_for_none_has_none(other):
 
 def test_without_landlock_nothing_can_be_written(other, monkeypatch):
     """The filter is not widened where nothing would hold the program to its folder."""
-    without = "from shared.adapters import sandbox_landlock as it; it.version = lambda: 0; "
+    without = "from shared.adapters.sandbox import landlock as it; it.version = lambda: 0; "
     start = process._START.replace("from shared", f"{without}from shared", 1)
     monkeypatch.setattr(process, "_START", start)
     assert list(scribble(other=other)) == [{"folder": ""}, {"works": ["read outside"]}]

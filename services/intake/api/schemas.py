@@ -5,7 +5,7 @@ from typing import Any
 from marshmallow import RAISE, Schema, fields, validate
 
 from services.intake.domain.cases import MAX_TEXT, Guidance
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Criterion, NationalView, Outcome, Seat
 from services.intake.domain.documents.accepted import WithdrawReason
 from services.intake.domain.documents.uploads import MAX_NAME

@@ -2,7 +2,7 @@
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import Case, ProclaimedHoliday, Threshold, YearCount
-from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.deadlines.standing import DueChange, Standing
 from services.intake.domain.deadlines.timings import Timing
 from services.intake.domain.decision.decisions import (

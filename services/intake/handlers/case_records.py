@@ -20,7 +20,7 @@ from services.intake.domain.case_records import (
     typed_text,
 )
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.documents.accepted import OwnDocument
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.next_step import Status

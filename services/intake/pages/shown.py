@@ -5,7 +5,8 @@ from functools import lru_cache
 from jinja2.runtime import Macro
 from markupsafe import Markup
 
-from services.intake.domain.deadlines.clocks import ClockState, ClockView, FactKind, Nature
+from services.intake.domain.deadlines.clocks import ClockState, ClockView, Nature
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.review.handlers.overview import board
 
 _TAG = Markup('<strong class="govuk-tag govuk-tag--{}">{}</strong>')

@@ -3,8 +3,8 @@
 from dataclasses import dataclass, replace
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockCode, ClockFact, FactKind
-from services.intake.domain.deadlines.facts import Timeline
+from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.domain.deadlines.history import DONE_ELSEWHERE, CaseStep, Done, was_done
 from services.intake.domain.next_step import Status
 from services.intake.front import Front, actor

@@ -2,7 +2,7 @@
 
 It never sees a byte of a file nor an order: it is handed two descriptors, makes a copy of itself
 that keeps nothing else, and later ends the copy and tells how it went. Every wall is put up by the
-copy, in itself, before it asks for the first byte (``sandbox_child``).
+copy, in itself, before it asks for the first byte (``child``).
 """
 
 import gc

@@ -3,10 +3,10 @@
 from datetime import UTC, date, datetime
 from itertools import count
 
+from services.intake.domain.deadlines.clocks import every_clock
 from services.intake.domain.deadlines.due_dates import RuleSet
 from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.deadlines.facts import FactKind as F
-from services.intake.earlier_programs.deadlines import all_clocks
 from shared.adapters import holidays_govuk
 from shared.adapters.holidays_govuk import england_and_wales
 from tests.builders.intake.room import MANAGER
@@ -36,5 +36,5 @@ def facts(*happened):
 
 def clocks(*happened, today="2027-03-01", rules=RULES):
     """The clocks that apply, by code."""
-    found = all_clocks(facts(*happened), rules, date.fromisoformat(today), CALENDAR)
-    return {one.code.value: one for one in found}
+    found = every_clock(facts(*happened), rules, date.fromisoformat(today), CALENDAR)
+    return {clock.code.value: clock for clock in found if clock.applies}

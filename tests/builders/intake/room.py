@@ -18,7 +18,7 @@ from typing import Any
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from services.intake.domain.cases import Guidance
-from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.decision.decisions import (
     Answer,
     Content,

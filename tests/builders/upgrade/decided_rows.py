@@ -2,9 +2,8 @@
 
 from typing import Any
 
-from services.commands.demo.client import wait_for
-from services.commands.demo.review_story import ReviewStory
-
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
 
 NEIGHBOUR, TOWN = "Edith Crabtree", "Harrogate"

@@ -6,8 +6,7 @@ from email import message_from_bytes
 from email.policy import default
 from pathlib import Path
 
-from services.commands.demo.review_story import ReviewStory
-
+from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
 from tests.builders.upgrade.snapshot import find_losses, read_answer

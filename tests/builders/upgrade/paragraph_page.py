@@ -4,7 +4,8 @@ from functools import partial
 from urllib.parse import urlencode
 
 import lxml.html
-from services.commands.demo.client import NotNow, Player, wait_for
+
+from services.commands.demo.stories.client import NotNow, Player, wait_for
 
 
 def decide_paragraphs(approver: Player, document: str, relative: str, shown: str) -> None:

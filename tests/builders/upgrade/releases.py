@@ -10,9 +10,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from services.commands.demo.client import Player, wait_for
-
 from services.commands.demo.command import wait_until_up
+from services.commands.demo.stories.client import Player, wait_for
 from shared.settings import Settings
 from tests.environment import get_model_settings
 from tests.installations import PROJECT

@@ -9,9 +9,9 @@ from typing import Any
 
 import pypdf
 import requests
-from services.commands.demo.client import Player
 
 from services.commands.demo.pack import unzipped
+from services.commands.demo.stories.client import Player
 
 MOUNTS = ("", "/redaction", "/library", "/deliveries")
 _OF_REWORDED_HEADINGS = {"Waits", "Hand", "in", "go", "went", "did"}

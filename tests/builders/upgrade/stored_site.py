@@ -19,11 +19,11 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
-from services.commands.demo._passages import choose_passages
-from services.commands.demo.client import wait_for
-from services.commands.demo.review_story import ReviewStory
 
-from services.commands.demo import client
+from services.commands.demo.stories import client
+from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.passages import choose_passages
+from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
 from tests.builders.upgrade.decided_rows import release_decided_note
 from tests.builders.upgrade.old_site import OldSite

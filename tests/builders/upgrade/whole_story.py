@@ -14,10 +14,10 @@ from urllib.parse import urljoin
 
 import pypdf
 import requests
-from services.commands.demo.client import PATIENCE, wait_for
-from services.commands.demo.review_story import ReviewStory
 
 from services.commands.demo.command import players
+from services.commands.demo.stories.client import PATIENCE, wait_for
+from services.commands.demo.stories.review_story import ReviewStory
 from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
 from tests.builders import exports as kit

@@ -12,10 +12,11 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.backup import command, restoring
+from services.commands.backup import command
 from services.commands.backup.locks import RootLock
 from services.commands.backup.store import Store
 from services.hosting.embedded import running
+from services.hosting.restore_marker import check_ready
 from shared.adapters.blobs import folder as blobs_folder
 from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keys.file import FileKeys
@@ -138,7 +139,7 @@ def test_a_damaged_object_stops_no_restore(full: Installation, tmp_path: Path, p
     done = target.run("restore", place)
     assert done.exit_code == 1
     assert f"damaged in the backup and not restored: {lost}" in done.output
-    restoring.check_ready(target.folder)
+    check_ready(target.folder)
     assert target.rows("storage") == full.rows("storage")
     there = {info.key for info in open_blobs(target.settings).keys()}  # noqa: SIM118 - not a dict
     assert there == manifest.blobs.keys() - {lost}
@@ -356,9 +357,9 @@ def test_killed_while_restoring(
     target = full.beside(tmp_path / "second")
     killed(target, "restore", place, point, left)
     with pytest.raises(Conflict):
-        restoring.check_ready(target.folder)
+        check_ready(target.folder)
     command.restore(target.settings, place)
-    restoring.check_ready(target.folder)
+    check_ready(target.folder)
     assert target.rows("storage") == full.rows("storage")
     assert all(target.reads(case, number) for case in CASES for number in range(3))
     assert target.run("log", "verify").exit_code == 0

@@ -4,7 +4,8 @@ from pathlib import Path
 
 import pytest
 
-from services.commands.backup import command, restoring
+from services.commands.backup import command
+from services.hosting.restore_marker import check_ready
 from shared.adapters.blobs.s3 import PART
 from shared.domain.errors import Conflict, Unavailable
 from tests.builders.backups import ACTOR, READER, Installation, context
@@ -30,7 +31,7 @@ def test_a_restore_that_lost_an_object_does_not_end(full: Installation, tmp_path
         with pytest.raises(Unavailable):
             command.restore(target.settings, tmp_path / "backups")
         with pytest.raises(Conflict, match="restore-unfinished"):
-            restoring.check_ready(target.folder)
+            check_ready(target.folder)
 
         store.answer = None
         command.restore(target.settings, tmp_path / "backups")

@@ -32,7 +32,7 @@ RESULTS = {
     "bare": {"pages": 4.0, "bare": 8.0},
     "scan": {"pages": 2.0, "read": 5.0, "build": 1.0, "verify": 2.0, "peak": 1048576.0},
     "case letter": {"each": 1.0},
-    "case letter 0.6.0": {"each": 4.0},
+    "case letter 0.7.0": {"each": 4.0},
     "case scan": {"each": 12.0},
     "case jobs": {"cores": 2.0, "one": 9.0, "all": 5.0},
     "case scan bare": {"pages": 4.0, "bare": 8.0},
@@ -167,7 +167,7 @@ def test_what_the_machine_lacks_is_said(monkeypatch: pytest.MonkeyPatch, tmp_pat
     results, failed = bench.measured(chosen, tmp_path)
     assert not failed
     assert not report.rows(results)
-    said = "Not measured, because tesseract is not installed: case letter, case letter 0.6.0."
+    said = "Not measured, because tesseract is not installed: case letter, case letter 0.7.0."
     assert said in report.describe_everything(results)
 
 

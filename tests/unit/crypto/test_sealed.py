@@ -5,6 +5,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from shared.crypto import sealed
+from shared.crypto.stream import sealed_size
 from shared.ports.source import Source
 from shared.ports.vault import ObjectContext
 from tests.builders.crypto import CHUNK, Place, Ranges, flip, pattern, refused
@@ -30,7 +31,7 @@ def test_a_sealed_object_reads_back_as_a_source(size):
     message = pattern(size)
     data = seal(message)
     source: Source = reader(data)
-    assert len(data) == sealed.sealed_object_size(size)
+    assert len(data) == sealed.HEADER_SIZE + sealed_size(size)
     assert source.size == size
     assert b"".join(source.chunks()) == message
     assert source.read_at(size // 2, CHUNK) == message[size // 2 : size // 2 + CHUNK]
@@ -47,7 +48,7 @@ def test_the_header_comes_first_and_names_the_case_key():
     """The first piece is the header of 168 bytes with the key id in clear."""
     first = next(iter(sealed.seal_object(CASE_KEY, KEY_ID, PLACE, [])))
     assert len(first) == sealed.HEADER_SIZE == 168
-    assert sealed.read_key_id(first) == KEY_ID
+    assert sealed.Header.parse(first).key_id == KEY_ID
 
 
 def test_opening_costs_one_read_or_two():
@@ -126,7 +127,7 @@ def test_rewrapping_changes_the_header_alone():
         data[:168], PLACE, old_case_key=CASE_KEY, new_case_key=OTHER_KEY, new_key_id="key-2"
     )
     assert len(header) == sealed.HEADER_SIZE
-    assert sealed.read_key_id(header) == "key-2"
+    assert sealed.Header.parse(header).key_id == "key-2"
     assert reader(header + data[168:], key=OTHER_KEY).read_at(0, len(MESSAGE)) == MESSAGE
     assert b"".join(reader(data, key=OTHER_KEY, header=header).chunks()) == MESSAGE
     with refused("object-corrupt"):
@@ -154,7 +155,7 @@ def test_a_renamed_key_id_is_refused():
     """The key id in the header is bound: writing another valid id there breaks the wrap."""
     data = seal()
     renamed = data[:16] + b"case-1/key-2".ljust(48, b"\x00") + data[64:]
-    assert sealed.read_key_id(renamed[:168]) == "case-1/key-2"
+    assert sealed.Header.parse(renamed[:168]).key_id == "case-1/key-2"
     with refused("object-corrupt"):
         reader(renamed)
 
@@ -164,7 +165,7 @@ def test_a_header_with_another_spelling_of_the_id_is_refused(field):
     """The id field is an id and zero bytes, nothing else."""
     data = seal()
     with refused("object-corrupt"):
-        sealed.read_key_id(data[:16] + field.ljust(48, b"\x00") + data[64:168])
+        sealed.Header.parse(data[:16] + field.ljust(48, b"\x00") + data[64:168])
 
 
 def test_unusable_keys_and_ids_are_refused_at_once():

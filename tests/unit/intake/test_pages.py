@@ -10,7 +10,7 @@ import pyotp
 import pytest
 
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.decision.decisions import Criterion, Decision, DecisionState, Signature
 from services.intake.domain.documents.accepted import (
     Document,

@@ -5,7 +5,8 @@ from datetime import timedelta
 import pytest
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.clocks import ClockState
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.standing import DueChange, Standing
 from services.intake.domain.decision.decisions import Decision, DecisionState, SignatureState
 from services.intake.domain.documents.accepted import (

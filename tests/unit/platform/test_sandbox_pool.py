@@ -12,13 +12,13 @@ import sys
 from pathlib import Path
 from services.commands.models.fetching import fetch_model
 from services.redaction.ner import installed, processes, published
-from shared.adapters import sandbox_process
+from shared.adapters.sandbox.process import ProcessSandbox
 from tests.builders.detectors.tiny_model import write_tiny_model
 folder = Path(sys.argv[1])
 model = published.MODELS[published.DEFAULT.name] = write_tiny_model(folder)
 fetch_model(model, folder, folder)
 found = installed.find_installed(folder)
-sandbox = sandbox_process.ProcessSandbox((str(found.graph),))
+sandbox = ProcessSandbox((str(found.graph),))
 published.kept = processes.ModelProcesses(found, sandbox)  # outlives the sandbox's modules
 published.kept.ask([[1, 2]])
 sys.modules_kept = list(sys.modules.values())

@@ -24,7 +24,7 @@ TEXT = b"a harmless line\n"
 @pytest.fixture
 def no_landlock(monkeypatch):
     """Here and in the sandbox's own process, the kernel says that it has none."""
-    without = "from shared.adapters import sandbox_landlock as it; it.version = lambda: 0; "
+    without = "from shared.adapters.sandbox import landlock as it; it.version = lambda: 0; "
     start = process._START.replace("from shared", f"{without}from shared", 1)
     monkeypatch.setattr(process, "_START", start)
     monkeypatch.setattr(landlock, "version", lambda: 0)

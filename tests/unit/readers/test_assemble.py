@@ -2,7 +2,6 @@
 
 import json
 from collections import Counter
-from decimal import Decimal
 from pathlib import Path
 from xml.etree import ElementTree as ET
 
@@ -19,7 +18,7 @@ from services.redaction.readers.base.warnings import WARNINGS
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.layout.page_order import answered, in_order, margins_in_place
 from services.redaction.readers.layout.page_words import place
-from services.redaction.readers.office.cell_formats.cell_values import CellFormats, plain_number
+from services.redaction.readers.office.cell_formats.cell_values import CellFormats
 from services.redaction.readers.recognition.scans.ruled_tables import _parted
 from shared.office.xml_tree import parse_xml
 from shared.ports.program import ProgramRefusal
@@ -415,16 +414,6 @@ def test_every_warning_is_given_by_some_reader():
     folder = Path(readers_room.__file__).parent
     sources = "".join(p.read_text() for p in folder.rglob("*.py") if p.name != "warnings.py")
     assert [code for code in WARNINGS if f'"{code}"' not in sources] == [NOT_ENGLISH]  # detection's
-
-
-@pytest.mark.parametrize(
-    ("value", "shown"),
-    [("9990000018", "9990000018"), ("0.30000000000000004", "0.3"), ("1E-7", "0.0000001"),
-     ("1.5E3", "1500"), ("-2.50", "-2.5"), ("0", "0"), ("12345678901234567890", "12345678901234600000")],
-)  # fmt: skip
-def test_numbers_have_no_exponent(value, shown):
-    """A number reads as a person would write it."""
-    assert plain_number(Decimal(value)) == shown
 
 
 def formats(code: str) -> CellFormats:

@@ -10,7 +10,8 @@ from services.redaction.domain.register.entries import load_register
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.typeset.tabbed_lines import with_columns
 from services.redaction.engine.copies import pipeline
-from services.redaction.engine.recipients.paragraphs import gather_sentences, judge_paragraphs
+from services.redaction.engine.recipients.paragraphs import gather_sentences
+from services.redaction.handlers.rules.passages.questions import PassageReader, ask_about_passages
 from services.redaction.readers.host.client import read_document
 from services.redaction.readers.office.slides.pages import has_all_words
 from shared.domain.copies.audience import Audience
@@ -175,9 +176,13 @@ def test_a_genogram_of_which_anything_is_withheld_is_left_out(genogram, words):
 
 def test_a_genogram_is_a_question_for_a_relative_and_a_requester(genogram):
     """Whatever its boxes say."""
-    hers = judge_paragraphs(genogram, [], Audience.parse("FAMILY:Mother"), REGISTER)
-    for asked in (hers, gather_sentences(genogram, [], [])):
-        passages = [genogram.text[start:end] for (start, end), _ in asked]
+    mother = PassageReader(
+        "", Audience.parse("FAMILY:Mother"), (), REGISTER, (), (), frozenset(), ""
+    )
+    for_relative = [place for risk in ask_about_passages(genogram, mother) for place in risk.places]
+    for_requester = [place for place, _ in gather_sentences(genogram, [], [])]
+    for asked in (for_relative, for_requester):
+        passages = [genogram.text[start:end] for start, end in asked]
         assert any(passage.startswith("[diagram 1]") for passage in passages)
 
 

@@ -9,7 +9,7 @@ from marshmallow import Schema, fields
 
 from services.intake.api import schemas
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.front import Front, actor, is_case_staff
 from services.intake.handlers import deadlines
 from services.intake.review.handlers.overview import board

@@ -8,7 +8,7 @@ from typing import Any
 
 from services.intake.domain.cases import check_text
 from services.intake.domain.deadlines import due_dates
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.messages import Message, MessageState

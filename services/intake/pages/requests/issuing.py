@@ -7,7 +7,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.deadlines import due_dates
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.register_people import RegisteredPerson
 from services.intake.domain.requests.asking import (
     LEGAL_BASIS,

@@ -5,7 +5,7 @@ from datetime import datetime
 from typing import Any
 
 from services.intake.domain.cases import NOTHING_DUE, Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.decision.decisions import Decision
 from services.intake.domain.documents.accepted import (
     DeliveryNote,

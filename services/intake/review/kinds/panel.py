@@ -3,7 +3,7 @@
 from datetime import datetime
 
 from services.intake.domain.case_records import Field, FieldType, Values, WrongFields
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.case_records import Kind, Recording
 from services.intake.handlers.deadlines import timeline
 from services.intake.review.handlers.panel.pack_sent import note_pack

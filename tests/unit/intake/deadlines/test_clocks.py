@@ -5,19 +5,13 @@ from datetime import UTC, date, datetime, timedelta
 import pytest
 
 from services.intake.domain.deadlines import clocks
-from services.intake.domain.deadlines.clocks import (
-    ClockCode,
-    ClockFact,
-    ClockState,
-    FactKind,
-    Timeline,
-    explain,
-)
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState, explain, reckon
 from services.intake.domain.deadlines.due_dates import RuleSet
-from services.intake.domain.deadlines.facts import check_fact
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline, check_fact
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday
 from shared.domain.errors import Conflict, Invalid
+from tests.builders.intake.clocks import RULES
 
 ENGLAND = holidays_govuk.england_and_wales()
 NOON = datetime(2026, 11, 30, 12, tzinfo=UTC)
@@ -97,7 +91,7 @@ def test_a_delay_notice_carries_its_forecast():
             forecast_on=date(2027, 5, 28),
         ),
     ]
-    clock = clocks.c10(Timeline.of(facts), date(2027, 3, 1), ENGLAND)
+    clock = reckon(ClockCode.C10, Timeline.of(facts), RULES, date(2027, 3, 1), ENGLAND)
     assert clock.state is ClockState.LATE_EXPLAINED
     assert "New forecast: Friday 28 May 2027." in explain(clock).sentences
     assert "Aim for Friday 26 February 2027." in explain(clock).sentences
@@ -117,14 +111,14 @@ def test_a_local_review_says_when_copies_go_and_how_long_it_stays(today, publish
     if published:
         at = datetime(published.year, published.month, published.day, 9, tzinfo=UTC)
         facts.append(fact(FactKind.LCSPR_PUBLISHED, at))
-    clock = clocks.c10(Timeline.of(facts), today, ENGLAND)
+    clock = reckon(ClockCode.C10, Timeline.of(facts), RULES, today, ENGLAND)
     assert explain(clock).sentences[-1].endswith(duty)
 
 
 def test_late_over_a_weekend_is_still_late():
     """A Sunday due date passed on Monday shows late although one working day only was missed."""
     decided = fact(FactKind.LCSPR_DECIDED, datetime(2026, 8, 31, 9, tzinfo=UTC))
-    clock = clocks.c10(Timeline.of([decided]), date(2027, 3, 1), ENGLAND)
+    clock = reckon(ClockCode.C10, Timeline.of([decided]), RULES, date(2027, 3, 1), ENGLAND)
     assert clocks.remaining_in_words(clock) == "1 working day late"
 
 
@@ -152,7 +146,7 @@ def test_a_correction_is_a_later_fact_and_holds():
         back_dated=True,
     )
     for facts in ([first, second], [second, first]):
-        clock = clocks.c1(Timeline.of(facts), date(2026, 12, 1), ENGLAND)
+        clock = reckon(ClockCode.C1, Timeline.of(facts), RULES, date(2026, 12, 1), ENGLAND)
         assert clock.due.day0 == date(2026, 11, 29)
         assert any("later day" in said for said in explain(clock).sentences)
 

@@ -5,13 +5,18 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import ClockState, breach_clocks, explain, headline
+from services.intake.domain.deadlines.clocks import (
+    ClockState,
+    breach_clocks,
+    every_clock,
+    explain,
+    headline,
+)
 from services.intake.domain.deadlines.due_dates import LocalPractice
 from services.intake.domain.deadlines.facts import ClockFact, Timeline
 from services.intake.domain.deadlines.facts import FactKind as F
 from services.intake.domain.deadlines.standing import Reminder, reminder_for
 from services.intake.domain.next_step import CaseNow, tasks
-from services.intake.earlier_programs.deadlines import all_clocks
 from services.intake.handlers import deadlines
 from tests.builders.intake.clocks import CALENDAR, NOTIFIED, RULES, clocks, facts
 from tests.builders.intake.room import MANAGER, START
@@ -29,7 +34,8 @@ def test_the_panels_answer_is_expected_and_never_late():
     assert (answered.state, answered.on_time) == (ClockState.STOPPED, None)
     assert "late" not in str(explain(answered)) + str(explain(waiting))
     received = facts(*SENT, (F.PANEL_RECEIVED, "2027-01-04"))
-    *_, own, _ = all_clocks(received, RULES, date(2027, 1, 5), CALENDAR, LocalPractice(10))
+    found = every_clock(received, RULES, date(2027, 1, 5), CALENDAR, LocalPractice(10))
+    *_, own, _ = [clock for clock in found if clock.applies]
     assert (own.code, own.due.due_on) == ("C8", date(2027, 1, 18))
 
 
@@ -49,7 +55,11 @@ def test_copies_are_counted_back_from_the_planned_day(planned, due):
     """Across Easter and Christmas."""
     decided, plan = facts(DECIDED, (F.PUBLICATION_PLANNED, "2026-12-01"))
     both = [decided, replace(plan, forecast_on=date.fromisoformat(planned))]
-    found = {one.code: one for one in all_clocks(both, RULES, date(2026, 12, 2), CALENDAR)}
+    found = {
+        clock.code: clock
+        for clock in every_clock(both, RULES, date(2026, 12, 2), CALENDAR)
+        if clock.applies
+    }
     assert found["C11"].due.due_on.isoformat() == due
 
 
@@ -94,8 +104,8 @@ def test_a_first_check_is_late_only_if_the_review_was_being_recorded_by_its_day(
     states = [
         one.state
         for other in (appointed, in_time)
-        for one in all_clocks([decided, other], RULES, date(2027, 9, 2), CALENDAR)
-        if one.code == "C16"
+        for one in every_clock([decided, other], RULES, date(2027, 9, 2), CALENDAR)
+        if one.code == "C16" and one.applies
     ]
     assert states == [ClockState.RUNNING, ClockState.LATE]
 

@@ -6,20 +6,12 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from services.intake.domain.deadlines import due_dates
-from services.intake.domain.deadlines.clocks import (
-    ClockFact,
-    ClockState,
-    FactKind,
-    Timeline,
-    c5,
-    c6,
-    explain,
-)
+from services.intake.domain.deadlines.clocks import ClockCode, ClockState, c5, c6, explain, reckon
 from services.intake.domain.deadlines.due_dates import RuleSet
-from services.intake.earlier_programs.deadlines import c1, c10
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from shared.adapters import holidays_govuk
 from shared.domain.calendar import Holiday, local_date
-from tests.builders.intake.clocks import ENGLAND
+from tests.builders.intake.clocks import ENGLAND, RULES
 
 UK = holidays_govuk.uk_wide()
 LONDON = ZoneInfo("Europe/London")
@@ -48,7 +40,9 @@ def london(year, month, day, hour=12, minute=0):
 def test_example_1_christmas():
     """Aware Friday 18 December 2026: notify by 29 December; the review follows either rule-set."""
     facts = times(aware=london(2026, 12, 18), sin_sent=london(2026, 12, 29))
-    assert c1(facts, date(2026, 12, 18), ENGLAND).due.due_on == date(2026, 12, 29)
+    assert reckon(ClockCode.C1, facts, RULES, date(2026, 12, 18), ENGLAND).due.due_on == date(
+        2026, 12, 29
+    )
     sent = c5(facts, RuleSet.FROM_NOTIFICATION, date(2026, 12, 29), ENGLAND)
     aware = c5(facts, RuleSet.FROM_AWARENESS, date(2026, 12, 29), ENGLAND)
     assert sent.due.due_on == date(2027, 1, 20)
@@ -67,7 +61,10 @@ def test_example_1_christmas():
 )
 def test_examples_2_to_5_notification(aware, due):
     """Weekends, the Scottish holiday, Easter and the change of the clocks count as published."""
-    assert c1(times(aware=aware), date(2026, 12, 1), ENGLAND).due.due_on == due
+    assert (
+        reckon(ClockCode.C1, times(aware=aware), RULES, date(2026, 12, 1), ENGLAND).due.due_on
+        == due
+    )
 
 
 def test_example_5_local_date_in_summer():
@@ -103,7 +100,9 @@ def test_example_9_copies_over_new_year():
 
 def test_example_10_six_months_clip_to_february():
     """Decision on 31 August 2026: 28 February 2027, a Sunday; aim for the Friday."""
-    clock = c10(times(lcspr_decided=london(2026, 8, 31)), date(2026, 9, 1), ENGLAND)
+    clock = reckon(
+        ClockCode.C10, times(lcspr_decided=london(2026, 8, 31)), RULES, date(2026, 9, 1), ENGLAND
+    )
     assert clock.due.due_on == date(2027, 2, 28)
     assert clock.due.target_on == date(2027, 2, 26)
 
@@ -170,7 +169,9 @@ def test_complex_subject_access_has_three_months():
 
 def test_explanation_names_the_days_not_counted():
     """The explanation of example 1 gives words, date, what remains and both bank holidays."""
-    clock = c1(times(aware=london(2026, 12, 18)), date(2026, 12, 22), ENGLAND)
+    clock = reckon(
+        ClockCode.C1, times(aware=london(2026, 12, 18)), RULES, date(2026, 12, 22), ENGLAND
+    )
     told = explain(clock)
     assert told.headline == "Due Tuesday 29 December 2026 - 3 working days left"
     assert (

@@ -6,7 +6,8 @@ from datetime import date
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.clocks import ClockState
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.standing import Standing
 from services.intake.domain.decision.decisions import (
     Decision,

@@ -11,7 +11,8 @@ import pytest
 
 from services.intake.domain.case_records import CaseRecord, FieldType
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockCode, FactKind
+from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.handlers.deadlines import NewFact, record_fact, refresh_all
 from services.intake.handlers.desk import Viewing
 from services.intake.review.kinds import declared

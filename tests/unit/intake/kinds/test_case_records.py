@@ -5,7 +5,7 @@ from datetime import timedelta
 import pytest
 
 from services.intake.domain.case_records import YES_NO, CaseRecord, Field, FieldType
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.handlers.case_records import Kind, Notice, remind
 from services.intake.review import kinds
 from services.notification.domain.templates import names

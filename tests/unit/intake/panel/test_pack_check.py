@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.decision.decisions import DecisionState, Outcome, content_json
 from services.intake.domain.documents.uploads import Upload
 from services.intake.domain.family_letters import Letterhead, suggested

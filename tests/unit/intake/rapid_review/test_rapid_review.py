@@ -7,7 +7,7 @@ from functools import partial
 import pytest
 
 from services.intake import bootstrap
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.documents.accepted import Document, DocumentState
 from services.intake.domain.documents.uploads import Upload, UploadState
 from services.intake.domain.drafts import Draft

@@ -10,7 +10,7 @@ from types import SimpleNamespace
 import pytest
 
 from services.intake.domain.case_records import CaseRecord
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.documents.accepted import (
     Document,
     DocumentProgress,

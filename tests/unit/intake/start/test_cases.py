@@ -5,8 +5,9 @@ from datetime import date, datetime, timedelta
 import pytest
 
 from services.intake.domain.cases import Case, Guidance, Threshold
-from services.intake.domain.deadlines.clocks import ClockFact, ClockState, FactKind
+from services.intake.domain.deadlines.clocks import ClockState
 from services.intake.domain.deadlines.due_dates import RuleSet
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.standing import DueChange, Standing
 from services.intake.handlers import deadlines
 from services.intake.handlers.deadlines import open_reference

@@ -3,11 +3,12 @@
 import pytest
 
 from services.intake.domain.decision.decisions import (
+    CaseSeat,
     Decision,
     DecisionState,
     Seat,
     Signature,
-    missing_seats,
+    unsigned,
 )
 from services.intake.review.handlers import seats
 from services.intake.review.handlers.decision import signing
@@ -42,7 +43,8 @@ def test_a_second_board_does_not_sign_for_the_first(room, case):
     version = room.open_for_signature(case)
     for person in (LA, SECOND, POLICE):
         room.sign(version, person)
-    assert missing_seats(room.find(Signature)) == (Seat.ICB,)
+    first_seats = [CaseSeat("", "", partner) for partner in Seat]
+    assert [seat.partner for seat in unsigned(first_seats, room.find(Signature))] == [Seat.ICB]
     assert room.get(Decision, version.decision).state is DecisionState.OPEN
     room.sign(version, ICB)
     assert room.get(Decision, version.decision).state is DecisionState.COMPLETE

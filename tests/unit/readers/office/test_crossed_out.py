@@ -9,8 +9,9 @@ from openpyxl.cell.rich_text import CellRichText, TextBlock
 from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 
-from shared.earlier_programs.document_text import said
-from shared.office.crossed_out import struck
+from shared.office.crossed_out import note_struck, struck
+from shared.office.notes import unsign_notes
+from shared.office.text_styles import strip_styles
 from tests.builders import files
 from tests.builders.readings import part_of, rows
 
@@ -55,7 +56,8 @@ def word_file(runs: str) -> bytes:
 def test_no_mark_stands_amid_a_word_a_name_or_a_number(written, told):
     """Detection meets each of them whole, both as it stands and as it was."""
     pieces = written.split("~")
-    assert said("".join(struck(one) if at % 2 else one for at, one in enumerate(pieces))) == told
+    text = "".join(struck(piece) if index % 2 else piece for index, piece in enumerate(pieces))
+    assert strip_styles(unsign_notes(note_struck(text))) == told
 
 
 @pytest.mark.parametrize(

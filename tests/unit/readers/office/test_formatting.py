@@ -13,7 +13,7 @@ from openpyxl.styles import Color, Font, PatternFill
 from PIL import Image
 
 from services.redaction.domain.reading.pagination import Pagination
-from services.redaction.domain.reading.reader_notes import strip_notes
+from services.redaction.domain.reading.reader_notes import list_notes
 from services.redaction.domain.register.entries import Register
 from services.redaction.editions.apply import apply_replacements
 from services.redaction.editions.typeset.page_marks import with_page_marks
@@ -122,7 +122,10 @@ def test_a_choice_is_put_into_words_that_cut_no_value(read, typed, look, said):
     """Without its notes the text is as it was typed."""
     reading = read(word(line(typed, look))).reading
     assert (reading.text, reading.warnings) == (said, ("formatting-in-words",))
-    assert strip_notes(said) == typed.replace("*", "")
+    without_notes = said
+    for start, end in sorted(list_notes(reading), reverse=True):
+        without_notes = without_notes[:start] + without_notes[end:]
+    assert without_notes == typed.replace("*", "")
 
 
 def test_a_highlight_that_only_stresses_part_of_a_sentence_is_shown_and_not_named(read):

@@ -13,7 +13,6 @@ from reportlab.pdfgen.canvas import Canvas
 from services.redaction.domain.reading.model import EditionKind
 from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages
 from services.redaction.domain.spans import Replacement
-from services.redaction.editions.pages.drawing.chips import initials
 from services.redaction.editions.pages.page_edition import build_page_edition
 from services.redaction.readers.host.client import render_pages
 from shared.ports.source import BytesSource
@@ -287,11 +286,6 @@ def test_a_page_of_tables_is_the_same_as_one_with_the_same_cells(read):
     )
     assert [match.same for match in match_pages(two, [1], one)] == [True]
     assert [match.same for match in match_pages(marked, [1], one)] == [False]
-
-
-def test_a_short_label_for_a_date_keeps_the_date():
-    """The initials of "date of birth: February" say nothing."""
-    assert initials("date of birth: February 2016") == "Feb. 2016"
 
 
 @pytest.mark.parametrize(("height", "is_logo"), [(770, True), (400, False)])

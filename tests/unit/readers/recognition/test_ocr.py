@@ -20,7 +20,6 @@ from services.redaction.domain.reading.recognised import (
     list_handwritten_pages,
     list_mostly_unread,
 )
-from services.redaction.earlier_programs import turned_words
 from services.redaction.readers.host import recognition_pool
 from services.redaction.readers.host.client import PROGRAM
 from services.redaction.readers.recognition import ocr
@@ -187,14 +186,6 @@ def test_headings_are_no_bar_codes(font):
     page.save()
     drawn = pypdfium2.PdfDocument(out.getvalue())[0].render(scale=200 / 72, grayscale=True)
     assert find_codes(drawn.to_pil(), 200) == []
-
-
-def test_a_program_that_brings_its_own_words_gets_the_turned_ones():
-    """The released function, which ``recognise`` has made needless."""
-    page = type_page()
-    page.paste(type_page(["Kofi Mensah"]).crop((100, 50, 300, 100)).rotate(180), (100, 300))
-    found = turned_words.with_turned([], GreyImage.of(page), 150)
-    assert [(word.text, word.turned) for word in found] == [("Kofi", True), ("Mensah", True)]
 
 
 # ---------------------------------------------------------------- where it runs

@@ -5,9 +5,8 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.repeats.likeness import NEAR, PageSamples, sketch
+from services.redaction.domain.repeats.likeness import NEAR, PageSamples, Sample, sketch
 from services.redaction.domain.repeats.repeated_pages import PagedWords, match_pages, match_within
-from services.redaction.earlier_programs.repeats import likeness
 from tests.builders.redaction.room import paragraphs, worded_pages
 
 VOCABULARY = (
@@ -95,4 +94,4 @@ def test_notes_that_differ_only_in_special_letters_are_near():
     """Whether or not a system could store the "ł"."""
     note = "Phone call. Paweł rang about the greenhouse fire. Michal was safe."
     other = "Phone call. Pawel rang about the greenhouse fire. Michał was safe."
-    assert likeness(sketch(b"salt", note), sketch(b"salt", other)) >= NEAR
+    assert Sample(sketch(b"salt", note)).compare(Sample(sketch(b"salt", other))) >= NEAR

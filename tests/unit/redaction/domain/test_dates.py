@@ -4,15 +4,10 @@ from datetime import date
 
 import pytest
 
-from services.redaction.domain.dates.parsing import (
-    PartialDate,
-    excel_serial,
-    full_year,
-    month_number,
-    number_words,
-    parse_age,
-    parse_date,
-)
+from services.redaction.domain.dates.parsing import excel_serial, number_words, parse_age
+from shared.text.date_lists import parse_date
+from shared.text.date_names import month_number
+from shared.text.dates import PartialDate, full_year
 
 
 @pytest.mark.parametrize(

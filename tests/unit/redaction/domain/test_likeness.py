@@ -14,13 +14,13 @@ from services.redaction.domain.repeats.likeness import (
     NEAR,
     Compared,
     PageSamples,
+    Sample,
     Seen,
     page_marks,
     sketch,
     visible_elsewhere,
 )
 from services.redaction.domain.spans import Category, Reason, Span
-from services.redaction.earlier_programs.repeats import likeness
 
 TAKEN, KEPT, OPEN = ProposalState.ACCEPTED, ProposalState.REJECTED, ProposalState.OPEN
 ITEM = Item("item", "doc", "case", 1, "0", "o", "original", "r", "txt", "text", 0, (), (), "read",
@@ -49,6 +49,11 @@ def test_a_corrected_letter_is_near_and_another_text_is_not():
     assert likeness(one, sketch(b"salt", LETTER.upper())) == 1.0
     assert likeness(one, sketch(b"salt", corrected)) > NEAR
     assert likeness(one, sketch(b"salt", OTHER)) < 0.1
+
+
+def likeness(first: bytes, second: bytes) -> float:
+    """Return how much of the smaller of two sketched texts stands in the other."""
+    return Sample(first).compare(Sample(second))
 
 
 def test_a_letter_is_recognised_inside_a_bundle():

@@ -7,14 +7,14 @@ from datetime import date
 import pytest
 
 from services.redaction.detectors.base import detect
+from services.redaction.domain.dates.age_labels import age_band
+from services.redaction.domain.dates.date_labels import days_from
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.recipients.policy import (
     DATE_STYLES,
     TABLE,
     Treatment,
-    age_band,
     date_style,
-    days_from,
     may_stay,
     replacements,
     treatment,
@@ -27,7 +27,6 @@ from services.redaction.domain.register.entries import (
     load_register,
 )
 from services.redaction.domain.spans import BY_HAND, Category, Reason, Span
-from services.redaction.earlier_programs.outdated_copies import no_longer_kept
 from shared.domain.copies.audience import Audience, AudienceKind
 
 ENTRIES = [
@@ -293,27 +292,6 @@ def test_every_audience_has_a_style_that_agrees_with_the_table() -> None:
     assert set(DATE_STYLES) == set(AudienceKind)
     for kind, style in DATE_STYLES.items():
         assert (TABLE[Category.DATE, kind] is Treatment.KEEP) is (style is DateStyle.EXACT)
-
-
-@pytest.mark.parametrize(
-    ("label", "change", "lost"),
-    [
-        ("Child A", {"keep_for": ["FAMILY:Father B"]}, {"Child A"}),
-        ("Child A", {"keep_for": ["FAMILY:Mother"], "names": ["Amelia"]}, set()),
-        ("Child A", {"label": "Child B"}, {"Child A"}),
-        ("School 1", {"role": "parent"}, set()),
-        ("School 1", {"kind": "person", "role": "parent"}, {"School 1"}),
-        ("Father A", {"keep_for": []}, set()),
-        ("Mother", {"keep_for": []}, set()),
-    ],
-)
-def test_what_an_audience_must_no_longer_read_is_named(
-    label: str, change: dict[str, object], lost: set[str]
-) -> None:
-    """By the rules of who may read what, and not by ``keep_for`` alone."""
-    entries = [one | change if one["label"] == label else one for one in ENTRIES]
-    after = load_register(json.dumps({"entries": entries}))
-    assert no_longer_kept(CASE, after, Audience.parse("FAMILY:Mother")) == lost
 
 
 def test_days_apart_are_counted_over_month_and_leap_day() -> None:

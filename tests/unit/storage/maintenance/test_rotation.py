@@ -27,10 +27,9 @@ from shared.adapters.blobs.folder import FolderBlobs
 from shared.adapters.keyring.blobs import BlobKeyring
 from shared.adapters.keyring.record import key_place
 from shared.adapters.keys.transit import TransitKeys, TransitPlace
-from shared.crypto.sealed import value_key_id
+from shared.crypto.sealed import Header, value_key_id
 from shared.crypto.wrap import case_key_context
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
-from shared.earlier_programs.crypto import read_key_id
 from tests.builders.storage.room import ACTOR, READER, TOMBSTONES, Killed, Room, dying_at
 from tests.builders.storage.room import own_context as context
 from tests.simulators.transit import transit_server
@@ -155,7 +154,11 @@ def test_a_new_case_key_opens_every_object_and_no_blob_changes(full: Room):
     assert full.blobs.kept == blobs
     assert (key_row(full).key_id, key_row(full).previous) == (job.target, (old,))
     for row in rows(full):
-        assert (row.key_id, row.beside, read_key_id(row.header)) == (job.target, True, job.target)
+        assert (row.key_id, row.beside, Header.parse(row.header).key_id) == (
+            job.target,
+            True,
+            job.target,
+        )
     assert all_open(full)
     vault = full.fresh_vault()
     assert vault.open_value("case-1", "name", full.value) == b"somebody"

@@ -13,7 +13,7 @@ from PIL import Image, ImageChops
 from services.redaction.editions.pdfs.writer import PagePdf, Placed
 from services.storage.domain.reader_records import IndexSegment, SearchIndex
 from services.storage.domain.records import LogLeaf
-from services.storage.domain.search import Query, citation_in, folded
+from services.storage.domain.search import Query, citation_in
 from services.storage.handlers.search_index import Indexer
 from services.storage.web.reader.reading import highlights
 from shared.domain.errors import Refused
@@ -21,6 +21,7 @@ from shared.ports.source import BytesSource
 from shared.ports.vault import Actor
 from shared.reader.released import released_page, released_picture
 from shared.sealed.edition_guesses import NOTES, seal_guesses
+from shared.text.folding import fold_case
 from tests.build_once import SANDBOX
 from tests.builders.storage.reader import (
     DISCLOSURE,
@@ -74,7 +75,7 @@ ROWS = "".join(f"{number},[Person 1] visited\r\n" for number in range(2100)).enc
 def test_what_a_search_finds(typed, page, found):
     """Every word from its beginning; phrases and labels whole; nothing is an operator."""
     query = Query.of(typed)
-    assert query.finds(folded(page)) is found
+    assert query.finds(fold_case(page)) is found
     assert "".join(text for text, _ in query.marked(page)) == page
 
 

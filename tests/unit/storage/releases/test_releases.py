@@ -369,8 +369,11 @@ def test_a_file_of_another_release_is_not_found(opened: Room):
     mine, other = all_releases(opened)
     with opened.units() as uow:
         [item] = uow.find(ReleaseItem, release=other.id)
+        view = reading.readable_release(
+            mine.id, reader(), uow=uow, clock=opened.clock, only=(item.id,)
+        )
         with pytest.raises(Refused, match="not-found"):
-            reading.readable_item(mine.id, item.id, reader(), uow=uow, clock=opened.clock)
+            view.item(item.id)
 
 
 @pytest.mark.parametrize("field", ["document", "version", "audience", "sha256"])

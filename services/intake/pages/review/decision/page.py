@@ -5,7 +5,8 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request
 
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.clocks import FactKind, c5, headline
+from services.intake.domain.deadlines.clocks import c5, headline
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Decision, DecisionState, texts_of
 from services.intake.front import Front, actor
 from services.intake.handlers.deadlines import timeline

@@ -8,7 +8,8 @@ from hashlib import sha256
 from typing import Any
 
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.clocks import ClockCode, ClockFact, FactKind
+from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.decision.decisions import (
     Decision,
     DecisionState,

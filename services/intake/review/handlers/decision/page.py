@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from datetime import date
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockFact, ClockView, FactKind, Timeline, c5
+from services.intake.domain.deadlines.clocks import ClockView, c5
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, Timeline
 from services.intake.domain.decision.decisions import (
     Appointment,
     CaseSeat,

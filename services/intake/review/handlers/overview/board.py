@@ -18,17 +18,20 @@ from services.intake.domain.deadlines.clocks import (
     MAIN,
     STATUTORY,
     ClockCode,
-    ClockFact,
     ClockState,
     ClockView,
     Explanation,
-    FactKind,
-    Timeline,
     explain,
     headline,
     is_over,
 )
-from services.intake.domain.deadlines.facts import WITH_THE_PANEL, drop_taken_back
+from services.intake.domain.deadlines.facts import (
+    WITH_THE_PANEL,
+    ClockFact,
+    FactKind,
+    Timeline,
+    drop_taken_back,
+)
 from services.intake.domain.decision.decisions import (
     CaseSeat,
     Decision,

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date
 
 from services.intake.domain.cases import Case
-from services.intake.domain.deadlines.clocks import ClockFact
+from services.intake.domain.deadlines.facts import ClockFact
 from services.intake.domain.deadlines.standing import DueChange
 from services.intake.domain.decision.decisions import Decision
 from services.intake.domain.documents.accepted import (

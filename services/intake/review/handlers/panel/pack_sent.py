@@ -4,8 +4,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from services.intake.domain.cases import Case, CaseState
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
-from services.intake.domain.deadlines.facts import leave_out_rehearsals
+from services.intake.domain.deadlines.facts import ClockFact, FactKind, leave_out_rehearsals
 from services.intake.domain.decision.decisions import Decision, DecisionState
 from services.intake.handlers.deadlines import keep_fact
 from services.intake.handlers.desk import Desk

@@ -6,7 +6,7 @@ from datetime import date
 from pathlib import PurePath
 
 from services.intake.domain.case_records import CaseRecord, Values, WrongFields
-from services.intake.domain.deadlines.clocks import FactKind
+from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.drafts import fingerprint
 from services.intake.domain.rapid_review.sections import EQUALITY, SAFETY
 from services.intake.handlers.case_records import Recording, holding, values_of

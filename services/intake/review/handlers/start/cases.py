@@ -11,7 +11,7 @@ from services.intake.domain.cases import (
     check_sin_reference,
     check_text,
 )
-from services.intake.domain.deadlines.clocks import ClockFact, FactKind
+from services.intake.domain.deadlines.facts import ClockFact, FactKind
 from services.intake.domain.deadlines.history import CaseStep, Done, was_done
 from services.intake.handlers import text_checks
 from services.intake.handlers.case_records import Recording, holding

@@ -24,7 +24,6 @@ from services.redaction.domain.reading.model import (
 )
 from services.redaction.domain.spans import Replacement
 from services.redaction.editions.pages.page_edition import Region, build_page_edition
-from services.redaction.editions.pages.painted.strips import clipped, initials
 from services.redaction.editions.pdfs.encode import encode_image
 from services.redaction.readers.host.client import RenderedPage
 from shared.domain.errors import Invalid
@@ -571,16 +570,6 @@ def test_no_label_is_too_small_to_read(size: float):
     assert sizes
     assert min(sizes) >= 6.4
     assert "".join(extract_text(io.BytesIO(made)).split()).count("[SocialWorker2]") == 2
-
-
-def test_programs_can_still_shorten_labels():
-    """No copy uses these forms, which earlier releases offered."""
-    assert [clipped(label) for label in ("Social Worker 2", "Child A", "Mother")] == [
-        "Soc. Wor. 2", "Chi. A", "Mot.",
-    ]  # fmt: skip
-    assert [initials(label) for label in ("Social Worker 2", "Child A", "Mother")] == [
-        "SW 2", "C A", "M",
-    ]  # fmt: skip
 
 
 def test_text_layer_is_tagged_in_reading_order():

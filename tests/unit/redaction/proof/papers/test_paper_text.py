@@ -14,7 +14,6 @@ from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.papers.publications import Opening
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import Replacement
-from services.redaction.earlier_programs.proof import list_wording
 from services.redaction.editions.papers import outline as paper_outline
 from services.redaction.editions.papers import paper_edition
 from services.redaction.engine.copies import pipeline
@@ -215,7 +214,7 @@ def test_the_pages_must_draw_what_the_tags_say(change):
 def test_a_program_may_still_give_stretches_of_wording():
     """That is how release 0.5.0 asks for the check."""
     reading = read_paragraphs(SCRIPTS["English"])
-    wording = [*list_wording(reading, [], PAPER), "All was well."]
+    wording = [*reading.text.split("\n"), "All was well."]
     register = pipeline.proof_register(WANTED.register, WANTED.audience)
     withheld = Withheld("", "", "", "", wording=wording)
     report = verify_files(

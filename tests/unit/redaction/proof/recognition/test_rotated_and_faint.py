@@ -100,7 +100,7 @@ def test_level_print_leaves_nothing_to_read(apart):
     pen.rectangle((60, 20, 860, 740), outline=0, width=2)
     pen.rectangle((100, 690, 190, 716), fill=218)
     pen.text((104, 690), "[Child A]", fill=0, font=ImageFont.load_default(20))
-    assert list(rotated_and_faint.cuts_astray(page)) == []
+    assert list(rotated_and_faint.find_astray(page)) == []
 
 
 @pytest.mark.parametrize("shared", [False, True])

@@ -8,10 +8,12 @@ from contextlib import suppress
 import pytest
 from lxml import html
 
-from services.redaction.domain.records import EditionState, ProposalState
+from services.redaction.domain.marks.workbench_records import CaseDecision
+from services.redaction.domain.records import EditionState, Proposal, ProposalState
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.handlers.rules import reconciling
+from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from shared.adapters.database.engines import open_engine
 from shared.adapters.database.unit_of_work import sql_unit_of_work
 from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
@@ -52,9 +54,22 @@ def test_an_agreement_that_is_undone_has_a_relatives_copy_asked_about(table):
 def test_taking_out_ends_a_keep_everywhere_of_an_earlier_release(table, way):
     """In the documents that it reached, and in later ones."""
     bench = Bench(table.site, "one")
-    kept = bench.marks("Edith Crabtree")[0]["id"], ProposalState.REJECTED
-    with table.site.units() as uow:
-        proposals.decide_value("one", *kept, person=OFFICER, uow=uow, clock=table.site.clock)
+    clock = table.site.clock
+    with table.site.units() as uow:  # the rows that such a release stored
+        kept = [uow.get(Proposal, mark["id"]) for mark in bench.marks("Edith Crabtree")]
+        proposals.decide_marks(kept, None, ProposalState.REJECTED, OFFICER, uow, clock)
+        case, value = kept[0].case, kept[0].fingerprint
+        uow.add(
+            CaseDecision(
+                f"{case}.{value}",
+                case,
+                value,
+                take_out=False,
+                decided_by=OFFICER,
+                decided_at=clock.now(),
+            )
+        )
+        announce_secrets(case, uow)
         uow.commit()
     if way == "table":
         table.do("take-out", "Edith Crabtree")

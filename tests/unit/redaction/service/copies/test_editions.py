@@ -9,6 +9,7 @@ from hashlib import sha256
 import pikepdf
 import pytest
 
+from services.redaction.domain.names.labels import EARLIER
 from services.redaction.domain.reading.model import Block, BlockKind, Reading
 from services.redaction.domain.records import (
     CaseRegister,
@@ -23,7 +24,7 @@ from services.redaction.editions.kept import KeptMention
 from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.building import editions
-from services.redaction.handlers.deciding.marks import proposals
+from services.redaction.handlers.documents.labels import open_labels
 from services.redaction.web.desk import Desk
 from shared.contracts.envelope import Event, canonical
 from shared.domain.errors import Conflict, Corrupt, Invalid, Refused, Unavailable
@@ -398,8 +399,9 @@ def test_labels_of_unregistered_people_are_the_same_in_every_document(room: Room
         )
     )
     with room.units() as uow:
-        labels = editions.case_labels(uow.get(CaseRegister, CASE), room.vault)
-    assert sorted(labels.values()) == ["Person 1", "Person 2"]
+        assigned = open_labels(uow.get(CaseRegister, CASE), room.vault).assigned
+    labels = [label for key, label in assigned.items() if not key.startswith(EARLIER)]
+    assert sorted(labels) == ["Person 1", "Person 2"]
     assert len(room.editions("doc-1", PROVED)) == len(room.editions("doc-2", PROVED)) == 1
 
 
@@ -420,20 +422,6 @@ def test_a_withheld_page_that_is_uncovered_must_be_looked_at_again(room: Room):
     room.act(Desk.undraw, "doc-1", drawn.id)
     with pytest.raises(Conflict, match="pages-not-checked"):
         room.submit("doc-1")
-
-
-def test_the_released_handlers_still_decide_marks(room: Room):
-    """No page calls them, but programs written against a release may."""
-    for document in ("doc-1", "doc-2"):
-        room.accept(document, TEXT)
-    first, *_, last = room.proposals("doc-1")
-    with room.units() as uow:
-        by = {"state": ProposalState.REJECTED, "person": OFFICER, "uow": uow, "clock": room.clock}
-        assert proposals.decide("doc-1", [first.id], **by) == 1
-        assert proposals.decide_value("doc-1", last.id, **by) == 1  # a Keep stays in its document
-        by["state"] = ProposalState.ACCEPTED
-        assert proposals.decide_value("doc-1", last.id, **by) == 2
-        assert proposals.decide_label("doc-1", "Mother", **by) == 2
 
 
 def test_decisions_reach_only_what_is_open_and_present(room: Room):

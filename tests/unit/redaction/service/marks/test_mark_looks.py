@@ -8,7 +8,8 @@ import pypdfium2
 import pytest
 
 from services.redaction.domain.marks.looks import Look
-from services.redaction.earlier_programs.copies import preview_file
+from services.redaction.domain.papers.publications import UNNAMED
+from services.redaction.handlers.building.draft_copies import DraftCopy, Drafter, make_cache
 from shared.domain.copies.audience import Audience
 from shared.ports.vault import Actor
 from tests.builders.redaction.room import CASE, worded_pages
@@ -58,10 +59,9 @@ def find_outcome(bench, words, state=None):
 
 def build_copy(site, audience):
     """The words of a recipient's copy, as it is built."""
-    built, _ = preview_file(
-        site.items("doc-1")[0], Audience.parse(audience), units=site.units, vault=site.vault,
-        sandbox=site.sandbox, actor=Actor(OFFICER, "review"),
-    )  # fmt: skip
+    actor = Actor(OFFICER, "review")
+    drafter = Drafter(site.units, site.vault, site.sandbox, UNNAMED, actor, make_cache())
+    built = DraftCopy(site.items("doc-1")[0], Audience.parse(audience), drafter)._build()
     with pypdfium2.PdfDocument(io.BytesIO(built)) as copy:
         return " ".join(" ".join(page.get_textpage().get_text_range() for page in copy).split())
 

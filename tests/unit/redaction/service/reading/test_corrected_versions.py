@@ -3,7 +3,8 @@
 import pytest
 
 from services.redaction.domain.records import EditionState, ProposalState, ReviewState
-from services.redaction.earlier_programs.case_rules import list_secrets
+from services.redaction.handlers.rules.case_table.word_rules import load_decisions
+from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Unavailable
 from tests.builders.redaction.room import CASE
 from tests.builders.redaction.site import reading_site
@@ -29,7 +30,9 @@ def site(make_database, clock):
 def count_secrets(site):
     """How many secrets are in force."""
     with site.units() as uow:
-        return len(list_secrets(CASE, uow))
+        decisions = load_decisions(CASE, uow)
+        binding_words = [term for term in decisions.made if decisions.find_binding(term)]
+        return len(binding_words) + len(list_withheld(CASE, uow))
 
 
 def test_a_correction_of_a_correction_closes_the_first_version(site):

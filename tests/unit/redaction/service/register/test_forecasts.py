@@ -1,7 +1,5 @@
 """A forecast names the copies that the change then closes, and leaves no trace but its openings."""
 
-import importlib
-import json
 import sqlite3
 from collections import Counter
 from contextlib import closing
@@ -10,13 +8,8 @@ from random import Random
 
 import pytest
 
-from services.redaction.domain.names.labels import Labeller
-from services.redaction.domain.names.person_labels import join
 from services.redaction.domain.records import CaseRegister, Edition
-from services.redaction.domain.register.entries import load_register
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
-from services.redaction.handlers.documents.labels import open_labels
-from shared.ports.vault import Actor
 from tests.builders.redaction.case_names import open_site
 from tests.builders.redaction.copies import people
 from tests.builders.redaction.room import CASE
@@ -235,24 +228,3 @@ def test_a_name_that_no_file_holds_has_no_more_opened_than_saving_opens(site: Si
         opened[path] = readings & {name for name, _actor in site.vault.openings[earlier:]}
 
     assert opened["register/forecast"] <= opened["register"]
-
-
-def test_programs_can_still_ask_the_rules_of_earlier_forecasts(site: Site):
-    """They answer under their old names, although Lockgate no longer asks them."""
-    share_notes(site, seed=1)
-    outdated = importlib.import_module("services.redaction.handlers.outdated")
-    withdrawals = importlib.import_module("services.redaction.handlers.withdrawals")
-    stored = ask(site, MANAGER, "GET", f"/cases/{CASE}/register", 200)["register"]
-    before, after = load_register(json.dumps(stored)), load_register(json.dumps(REGISTER))
-    label = people(site)["Joan Whitlock"]["label"]
-
-    with site.units() as uow:
-        showing = withdrawals.showing_more(CASE, before, after, uow)
-        files = outdated.shared_files(uow, case=CASE)
-        labels = open_labels(uow.get(CaseRegister, CASE), site.vault)
-    renamed = Labeller(labels.assigned)
-    join(renamed, label, "Clerk")
-    actor = Actor(MANAGER, "register-change")
-
-    assert {edition.audience for edition in showing} == {MOTHER}
-    assert outdated.labelled_otherwise(files, before, labels, renamed, site.vault, actor)

@@ -11,7 +11,6 @@ from docx import Document
 from services.redaction.domain.records import EditionState, SpotState
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.withholding.withheld import Passage
-from services.redaction.earlier_programs.case_rules import find_in_typed_text
 from services.redaction.engine.case_table import taken_words
 from services.redaction.engine.passages.reported_speech import reported
 from services.redaction.engine.withholding.secret_matching import SecretMatcher
@@ -20,6 +19,7 @@ from services.redaction.handlers.deciding import changes
 from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.reviews import open_reading
+from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.withholding import secret_search
 from services.redaction.web.desk import Desk
 from shared.domain.copies.audience import Audience
@@ -298,10 +298,9 @@ def test_a_secret_is_sealed_and_found_in_typed_text(site):
     site.accept("doc-1", b"A line was added. " + TEXT, version=2)
     site.work()
     for audience, certain in ((FATHER, [True]), ("PUBLIC", [True]), (MOTHER, [])):
-        places = find_in_typed_text(
-            CASE, f"It says: {SECRET}", Audience.parse(audience), units=site.units, vault=site.vault
-        )
-        assert [one.certain for one in places] == certain
+        rules = open_rules(CASE, site.units, site.vault)
+        found = rules.find_passages(f"It says: {SECRET}", Audience.parse(audience))
+        assert [place.certain for _, place in found] == certain
 
 
 def test_a_second_copy_of_a_withheld_document_is_withheld(site):
