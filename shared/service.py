@@ -1,6 +1,6 @@
 """What a service's bootstrap hands to whoever runs it: pages, consumers and timers."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -39,3 +39,15 @@ class Service:
     consumers: Mapping[str, Consumer] = field(default_factory=dict)
     ticks: Sequence[Tick] = ()
     figures: Sequence[Callable[[], None]] = ()
+
+
+def run_for_each[T](items: Iterable[T], work: Callable[[T], None]) -> None:
+    """Do a timer's work for each item. A failure stops no other, and the first is raised last."""
+    errors = []
+    for item in items:
+        try:
+            work(item)
+        except Exception as error:  # noqa: BLE001 - raised below
+            errors.append(error)
+    if errors:
+        raise errors[0]

@@ -13,6 +13,7 @@ from services.intake.review.handlers.decision.decisions import (
 )
 from services.intake.review.handlers.decision.marks import describe_check, find_dissents
 from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.service import run_for_each
 
 
 def check_the_rest(units: UnitOfWorkFactory, desk: Desk) -> None:
@@ -20,7 +21,8 @@ def check_the_rest(units: UnitOfWorkFactory, desk: Desk) -> None:
     states = (DecisionState.BLOCKED, DecisionState.OPEN, DecisionState.COMPLETE)
     with units() as uow:
         found = uow.find(Decision, checked_fully=None, receipt="", state=states)
-    for unchecked in found:
+
+    def check(unchecked: Decision) -> None:
         with units() as uow:
             decision = uow.get(Decision, unchecked.id)
             kept = uow.get(Case, unchecked.case).state is not CaseState.DESTROYED
@@ -33,3 +35,5 @@ def check_the_rest(units: UnitOfWorkFactory, desk: Desk) -> None:
                     )
             uow.save(replace(decision, checked_fully=True))
             uow.commit()
+
+    run_for_each(found, check)

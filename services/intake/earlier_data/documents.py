@@ -20,6 +20,7 @@ from services.intake.handlers.documents.twins import (
 from shared.domain.wrong_child import FileAccess, WrongFile
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
+from shared.service import run_for_each
 
 
 def close_older_twins(units: UnitOfWorkFactory, desk: Desk) -> None:
@@ -31,11 +32,13 @@ def close_older_twins(units: UnitOfWorkFactory, desk: Desk) -> None:
         withdrawn = uow.find(Document, withdraw_reason=str(WithdrawReason.WRONG_CHILD))
         closed = uow.tally(WrongFile, ("id",), access=FileAccess.CLOSED)
     closings = {closing.id: closing for closing in map(describe_closing, withdrawn)}
-    for closing in closings.values():
-        if (closing.id,) not in closed:
-            with units() as uow:
-                _close_older(closing, uow, desk)
-                uow.commit()
+
+    def close(closing: WrongFile) -> None:
+        with units() as uow:
+            _close_older(closing, uow, desk)
+            uow.commit()
+
+    run_for_each([closing for closing in closings.values() if (closing.id,) not in closed], close)
 
 
 def _close_older(closing: WrongFile, uow: UnitOfWork, desk: Desk) -> None:
@@ -58,12 +61,18 @@ def name_the_rest(units: UnitOfWorkFactory, vault: Vault | None = None) -> None:
             return
         names_by_case = uow.tally(DocumentName, ("case",))
         documents_by_case = uow.tally(Document, ("case",))
-    for (case,), document_count in documents_by_case.items():
-        if document_count <= names_by_case.get((case,), 0):
-            continue
+    with_unnamed = [
+        case
+        for (case,), document_count in documents_by_case.items()
+        if document_count > names_by_case.get((case,), 0)
+    ]
+
+    def name_documents(case: str) -> None:
         with units() as uow:
             named = {name.id for name in uow.find(DocumentName, case=case)}
             for document in uow.find(Document, case=case, order_by="accepted_at"):
                 if document.id not in named:
                     name_document(document, uow, vault)
             uow.commit()
+
+    run_for_each(with_unnamed, name_documents)

@@ -13,17 +13,21 @@ from services.intake.people.records import Person
 from services.intake.people.relatives import Advocate
 from shared.domain.errors import Refused
 from shared.ports.unit_of_work import UnitOfWork
+from shared.service import run_for_each
 
 
 def upgrade_guests(desk: Desk) -> None:
     """Reseal each, or erase them if their case is destroyed, and tell the other services."""
     with desk.uow_factory() as uow:
         waiting = uow.find(Guest, sealed_under=DIRECTORY)
-    for listed in waiting:
+
+    def upgrade(listed: Guest) -> None:
         with desk.uow_factory() as uow:
             for guest in uow.find(Guest, id=listed.id, sealed_under=DIRECTORY):
                 _upgrade_guest(guest, uow, desk)
             uow.commit()
+
+    run_for_each(waiting, upgrade)
 
 
 def _upgrade_guest(guest: Guest, uow: UnitOfWork, desk: Desk) -> None:

@@ -9,6 +9,7 @@ from services.intake.review.handlers.information_requests.on_record import (
 )
 from services.intake.review.handlers.information_requests.requesters import announce_case
 from shared.ports.unit_of_work import UnitOfWorkFactory
+from shared.service import run_for_each
 
 
 def announce_requests(done: set[str], units: UnitOfWorkFactory, desk: Desk) -> None:
@@ -18,9 +19,12 @@ def announce_requests(done: set[str], units: UnitOfWorkFactory, desk: Desk) -> N
     """
     with units() as uow:
         cases = {case for (case,) in uow.tally(CaseRecord, ("case",), record_kind=SUBJECT_ACCESS)}
-    for case in sorted(cases - done):
+
+    def announce(case: str) -> None:
         with units() as uow:
             if uow.count(Case, id=case, state=CaseState.OPEN):
                 announce_case(Recording(case, SERVICE, uow, desk))
                 uow.commit()
         done.add(case)
+
+    run_for_each(sorted(cases - done), announce)

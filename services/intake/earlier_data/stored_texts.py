@@ -18,26 +18,23 @@ from services.intake.review.handlers.decision.completing import settle_cover
 from services.intake.review.kinds import declared
 from services.intake.review.kinds.contact import CONTACT
 from shared.domain import typed_text
-from shared.domain.errors import LockgateError
 from shared.domain.typed_text import TypedText
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.service import run_for_each
 
 
 def submit_stored_texts(units: UnitOfWorkFactory, desk: Desk) -> None:
-    """One transaction for each case. One that fails stops no other; its error is raised last."""
+    """Convert each case in a transaction of its own."""
+
+    def submit(case: Case) -> None:
+        with units() as uow:
+            for still in uow.find(Case, id=case.id, texts_submitted=False):
+                _submit_case(still, uow, desk)
+            uow.commit()
+
     with units() as uow:
         cases = uow.find(Case, texts_submitted=False)
-    errors = []
-    for case in cases:
-        try:
-            with units() as uow:
-                for still in uow.find(Case, id=case.id, texts_submitted=False):
-                    _submit_case(still, uow, desk)
-                uow.commit()
-        except LockgateError as error:
-            errors.append(error)
-    if errors:
-        raise errors[0]
+    run_for_each(cases, submit)
 
 
 def _submit_case(case: Case, uow: UnitOfWork, desk: Desk) -> None:
