@@ -219,7 +219,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             ("copies.closed", "copies.unasked", "papers.altered"), projections.tell_managers
         ),
         "export.agreed": projections.tell_of_export,
-        "keyring.away": projections.tell_of_keyring_outage,
+        **dict.fromkeys(("keyring.away", "conversion.failed"), projections.tell_administrators),
         "file.access-changed": partial(on_file_access_changed, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,
         "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),

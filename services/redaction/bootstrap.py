@@ -17,7 +17,7 @@ from services.redaction.domain.recipients.role_records import RECORDS as ROLES
 from services.redaction.domain.schema import RECORDS as OWN_RECORDS
 from services.redaction.domain.second_reading.records import RECORDS as SECOND_READING
 from services.redaction.domain.spans import Detect
-from services.redaction.earlier_data import conversions
+from services.redaction.earlier_data import conversions, waiting
 from services.redaction.engine.copies import pipeline
 from services.redaction.engine.copies.signing import SignPdf
 from services.redaction.engine.detection.verifier_matches import DETECT
@@ -169,15 +169,17 @@ def build(
         verify=verify,
         clock=clock,
     )
+    waiting.hold_requests(application, units)
     close_wrong_files(application, units)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
+    consumers = _consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr)
     return Service(
         name=NAME,
         mount=MOUNT,
         web=application,
         uow=units,
-        ticks=conversions.list_timers(units, vault),
-        consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
+        ticks=(conversions.make_timer(units, vault, clock),),
+        consumers=waiting.hold_events(consumers, units),
         figures=(partial(look_at_searches, units, vault, clock),),
     )
 

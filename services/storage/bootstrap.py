@@ -18,6 +18,7 @@ from services.storage.handlers.reader import released
 from services.storage.handlers.reader.label_key import on_roles_changed
 from services.storage.handlers.reader.questions import on_question_told
 from services.storage.handlers.releases import advocate_limits
+from services.storage.handlers.releases.conversions import on_conversion_told
 from services.storage.handlers.releases.copy_searches import (
     on_copies_searched,
     on_copies_unsearched,
@@ -229,6 +230,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "deletion.agreed": partial(on_deletion_agreed, log=log),
         "case.opened": facts.on_case_opened,
         "copies.unsearched": on_copies_unsearched,
+        **dict.fromkeys(("conversion.failed", "conversion.finished"), on_conversion_told),
         "file.access-changed": facts.on_file_access_changed,
         "review.published": partial(on_review_published, log=log),
         "restore-hold.decided": partial(on_hold_decided, log=log),

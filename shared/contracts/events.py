@@ -567,6 +567,10 @@ _event("register.changed", "redaction", ("redaction.work",), version=_count())
 _event("copies.unsearched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
 # The documents of these copies were searched for this version of the register, and they stay open.
 _event("copies.searched", "redaction", ("storage.facts",), version=_count(), editions=_ids())
+# The case cannot be converted after an upgrade. Its copies wait, and administrators are told.
+_event("conversion.failed", "redaction", ("storage.facts", "intake.facts"))
+# The case has been converted after all, so its copies wait no longer.
+_event("conversion.finished", "redaction", ("storage.facts",))
 # An officer asks these authors of a paper to change the words in a sealed list.
 _event(
     "author-list.sent", "redaction", ("intake.facts",), document=_id(), object=_id(), people=_ids()

@@ -6,6 +6,7 @@ from pathlib import Path
 
 from services.commands.doctor import (
     bus,
+    conversions,
     database,
     key_server,
     machine,
@@ -84,6 +85,8 @@ def _standing(settings: Settings, service: str) -> Iterator[Check]:
         if name == "redaction" and tables.verdict == OK:
             look_for_late = partial(searches.check_searches, settings, service)
             yield tried(searches.NAME, look_for_late, searches.MEND)
+            look_for_waiting = partial(conversions.check_conversions, settings)
+            yield tried(conversions.NAME, look_for_waiting, conversions.MEND)
     queues = queues_of(service) if service else QUEUES
     yield tried("bus", partial(bus.answers, settings, queues), bus.MEND)
 

@@ -4,8 +4,7 @@ import click
 
 from services.commands.key_operations import open_vault
 from services.redaction.bootstrap import NAME, RECORDS
-from services.redaction.earlier_data.outdated_copies import list_copies_to_close
-from services.redaction.earlier_data.unasked_copies import name_unasked_copies
+from services.redaction.earlier_data.forecast import list_copies_to_close, name_unasked_copies
 from shared.adapters.database.unit_of_work import sql_unit_of_work
 from shared.runtime.compose import open_database
 from shared.settings import load_settings

@@ -11,6 +11,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
 
+from shared.version import __version__
+
 
 class ReviewState(StrEnum):
     """Where a document stands.
@@ -76,24 +78,35 @@ class CaseRegister:
     changed_at: datetime
     revision: int = 0
     reference: str = ""
-    listed: bool | None = None
+    listed: bool | None = True
     """None until intake was told the people of a register that an earlier release kept."""
     relatives: tuple[str, ...] | None = None
     """``Register.relatives`` of this version; None for one that an earlier release saved."""
-    copies_checked: bool | None = None
+    copies_checked: bool | None = True
     """None until the copies that an earlier release made were held to today's rules."""
-    rules_checked: bool | None = None
+    rules_checked: bool | None = True
     """None while its decisions are as release 0.4.0 stored them; False until all files follow."""
     labels_version: int | None = None
     """How often a label that was handed out has changed. A new label does not count."""
     dates_as_written: bool | None = None
     """Whether relatives read the days and ages in records. None in a case of 0.5.0 or earlier."""
-    passages_checked: bool | None = None
+    passages_checked: bool | None = True
     """None until staff were told what choosing passages asks of them in an older case."""
     sealed_linked_incidents: bytes | None = None
     """In a national review, its cases' incident days. None until they are first copied."""
     exact_dates: bool | None = None
     """Whether the case was opened to give the Panel and the partners dates and ages as written."""
+    release: str | None = __version__
+    """The release of Lockgate that opened the case or last converted it; None up to 0.7.0."""
+    converting_since: datetime | None = None
+    """When a conversion that has not ended was first tried."""
+    conversion_failure: str | None = None
+    """The code of the error that keeps the case from being converted."""
+
+    @property
+    def is_converted(self) -> bool:
+        """Whether the case is stored as this release stores it. Nothing works on it until then."""
+        return self.release == __version__
 
 
 @dataclass(frozen=True, slots=True)

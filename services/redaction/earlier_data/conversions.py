@@ -1,27 +1,164 @@
-"""Lists redaction's conversions. Each is safe to repeat, and does nothing once it is through.
+"""Converts each case that an earlier release stored, once.
 
-A request may reach a case before they do. So the steps that must come before any change to a case
-are among today's handlers: ``rules/older_decisions.py`` and ``rules/copies/records.py``.
+A conversion is a row of short transactions, so that other cases go on between them. Each is safe to
+repeat, and only the last marks the case as converted. After a crash it therefore begins again, and
+passes over what is done.
 """
 
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
-from services.redaction.earlier_data import outdated_copies, passages, registers, unasked_copies
-from shared.ports.unit_of_work import UnitOfWorkFactory
+from services.redaction.domain.records import CaseRegister, Item
+from services.redaction.domain.register.linked import LinkedRegister
+from services.redaction.earlier_data import (
+    copy_records,
+    outdated_copies,
+    passages,
+    registers,
+    unasked_copies,
+)
+from shared.domain.errors import LockgateError, Unavailable
+from shared.ports.clock import Clock
+from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.service import Tick
+from shared.service import Tick, run_for_each
+from shared.version import __version__
 
 SECONDS = 60.0
+PATIENCE = timedelta(minutes=5)
+"""A server that starts after this service, or restarts, is there within this time."""
+UNFINISHED = "conversion-unfinished"
+"""The failure of a conversion that has been tried for longer than that, and gave no reason."""
+DEFECT = "conversion-defect"
 
 
-def list_timers(units: UnitOfWorkFactory, vault: Vault) -> tuple[Tick, ...]:
-    """Return a timer for each conversion."""
-    conversions = {
-        "redaction.list-people": partial(registers.list_the_rest, units, vault),
-        "redaction.linked-incidents": partial(registers.copy_older_incidents, units, vault),
-        "redaction.older-secrets": partial(passages.announce_older_secrets, units),
-        "redaction.check-copies": partial(outdated_copies.check_older_cases, units, vault),
-        "redaction.unasked-copies": partial(unasked_copies.announce_older_cases, units),
-        "redaction.hash-passages": partial(passages.hash_older_passages, units, vault),
-    }
-    return tuple(Tick(name, SECONDS, convert) for name, convert in conversions.items())
+def make_timer(units: UnitOfWorkFactory, vault: Vault, clock: Clock) -> Tick:
+    """Return the timer that converts. It first runs when the service starts."""
+    return Tick("redaction.convert-cases", SECONDS, partial(convert_cases, units, vault, clock))
+
+
+def list_unconverted(uow: UnitOfWork) -> list[CaseRegister]:
+    """Return the cases that wait to be converted."""
+    releases = uow.tally(CaseRegister, ("id", "release"))
+    return uow.find(CaseRegister, id=[case for case, release in releases if release != __version__])
+
+
+def convert_cases(units: UnitOfWorkFactory, vault: Vault, clock: Clock) -> None:
+    """Convert every case that waits. One that fails stops no other."""
+
+    def try_case(case: str) -> None:
+        try:
+            _commit(partial(_note_attempt, case, clock), units)
+            _convert_case(case, units, vault)
+        except Exception as error:
+            _commit(partial(_note_error, case, error), units)
+            raise
+
+    with units() as uow:
+        cases = _put_in_order(list_unconverted(uow), uow)
+    run_for_each(cases, try_case)
+
+
+def _put_in_order(records: list[CaseRegister], uow: UnitOfWork) -> list[str]:
+    """Return the cases' ids, in the order in which each holds up the others least."""
+    cases = [record.id for record in records]
+    files = uow.tally(Item, ("case",), case=cases)
+    national_reviews = uow.tally(LinkedRegister, ("review",), review=cases)
+
+    def place(record: CaseRegister) -> tuple[bool, bool, int]:
+        # A case that was tried before may be what ended the process.
+        was_tried = record.converting_since is not None
+        return was_tried, (record.id,) in national_reviews, files.get((record.id,), 0)
+
+    return [record.id for record in sorted(records, key=place)]
+
+
+def _convert_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    def commit(step: Callable[[str, UnitOfWork, Vault], object]) -> None:
+        _commit(lambda uow: step(case, uow, vault), units)
+
+    with units() as uow:
+        if uow.get(CaseRegister, case).is_converted:
+            return  # Another process was quicker.
+        _require_linked_cases(case, uow)
+        unrecorded = copy_records.list_unrecorded(case, uow)
+
+    # 1. What the copies are described with.
+    commit(registers.list_older_people)
+    commit(registers.copy_older_incidents)
+    commit(passages.seal_older_passages)
+    _commit(partial(passages.announce_older_secrets, case), units)
+
+    # 2. What each copy hides, before anything below changes a decision.
+    for document in sorted({edition.document for edition in unrecorded}):
+        commit(partial(copy_records.record_older_copies, document=document))
+
+    # 3. Decisions of 0.4.0 and earlier become today's, and may close copies.
+    outdated_copies.check_older_case(case, units, vault)
+
+    commit(_finish)
+
+
+def _require_linked_cases(case: str, uow: UnitOfWork) -> None:
+    """Raise Unavailable for a national review whose cases wait, since their rules apply to it."""
+    linked = [link.case for link in uow.find(LinkedRegister, review=case)]
+    if not all(record.is_converted for record in uow.find(CaseRegister, id=linked)):
+        raise Unavailable("linked-case-unconverted", "A linked case must be converted first.")
+
+
+def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    if uow.get(CaseRegister, case).is_converted:
+        return
+    passages.remove_older_wordings(case, uow)
+    unasked_copies.announce_unasked_copies(case, uow)
+    # In this transaction, so that a linked case's change is either copied here or copies itself.
+    registers.copy_changed_registers(case, uow, vault)
+    record = uow.get(CaseRegister, case)
+    if record.conversion_failure:
+        uow.emit("conversion.finished", case=case, aggregate=f"{case}.conversion", body={})
+    uow.save(replace(record, release=__version__, converting_since=None, conversion_failure=None))
+
+
+def _note_attempt(case: str, clock: Clock, uow: UnitOfWork) -> None:
+    """Note the first attempt, so that a conversion which never ends is reported too."""
+    record = uow.get(CaseRegister, case)
+    if record.is_converted or record.conversion_failure:
+        return
+    if record.converting_since is None:
+        uow.save(replace(record, converting_since=clock.now()))
+    elif clock.now() - record.converting_since >= PATIENCE:
+        _note_failure(case, UNFINISHED, uow)
+
+
+def _note_error(case: str, error: Exception, uow: UnitOfWork) -> None:
+    if not isinstance(error, LockgateError):
+        _note_failure(case, DEFECT, uow)
+        return
+    # What may pass by itself is reported by ``_note_attempt``, if it lasts.
+    may_pass = isinstance(error, Unavailable) or is_lost_race(error)
+    if not may_pass or uow.get(CaseRegister, case).conversion_failure:
+        _note_failure(case, error.code, uow)
+
+
+def _note_failure(case: str, reason: str, uow: UnitOfWork) -> None:
+    """Keep the newest reason. The first makes the case's copies wait, and tells administrators."""
+    record = uow.get(CaseRegister, case)
+    if record.is_converted or record.conversion_failure == reason:
+        return
+    if not record.conversion_failure:
+        uow.emit("conversion.failed", case=case, aggregate=f"{case}.conversion", body={})
+    uow.save(replace(record, conversion_failure=reason))
+
+
+def _commit(step: Callable[[UnitOfWork], object], units: UnitOfWorkFactory) -> None:
+    """Run a step in a transaction of its own. Another process may be taking the same step."""
+
+    def attempt() -> None:
+        with units() as uow:
+            step(uow)
+            uow.commit()
+
+    retry_transaction(attempt, races=COMMIT_RACES, pause=0.01, is_race=is_lost_race)

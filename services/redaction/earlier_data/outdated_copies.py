@@ -1,6 +1,5 @@
-"""After an upgrade: holds each case to today's rules, and withdraws the copies that break them."""
+"""Holds a case of 0.4.0 or earlier to today's rules, and withdraws the copies that break them."""
 
-from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 from itertools import chain
@@ -18,10 +17,8 @@ from services.redaction.domain.records import (
 from services.redaction.domain.repeats.repeated_pages import find_stretches, list_moved
 from services.redaction.domain.withholding.secret_records import SecretSearch
 from services.redaction.domain.withholding.withheld import Passage, list_unnamed
+from services.redaction.earlier_data.decisions import adopt_older_decisions, has_older_decisions
 from services.redaction.handlers.documents.case_files import list_files, pass_over
-from services.redaction.handlers.documents.copies.withdrawals import (
-    LIVE,
-)
 from services.redaction.handlers.documents.papers.own_papers import (
     list_altered_papers,
     reopen_unchosen,
@@ -29,12 +26,13 @@ from services.redaction.handlers.documents.papers.own_papers import (
 from services.redaction.handlers.documents.register.stored_register import open_register, own_part
 from services.redaction.handlers.reading.repeats.repeated_pages import OpenWords
 from services.redaction.handlers.reading.versions.ended_versions import supersede
-from services.redaction.handlers.rules.copies.closing import Closings, list_copies, name_copies
-from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
+from services.redaction.handlers.rules.copies.closing import (
+    Closings,
+    announce_closed,
+)
 from services.redaction.handlers.rules.names.search import index_file
 from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.repeats.checked_pages import reopen_unseen
-from shared.domain.errors import LockgateError
 from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
@@ -43,56 +41,31 @@ from shared.sealed.sealed_text import ignore_destroyed_key
 _CHECKER = Actor("redaction", "check-copies")
 
 
-def check_older_cases(units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Hold each case of an earlier release to today's rules, once.
+def has_older_rules(case: str, uow: UnitOfWork) -> bool:
+    """Return whether a case has yet to be held to today's rules."""
+    record = uow.get(CaseRegister, case)
+    is_checked = record.copies_checked and record.rules_checked
+    return not is_checked or has_older_decisions(case, uow)
 
-    What those releases did not record is recorded, and each copy that may not be open is withdrawn.
-    A case that fails is tried again at the next call, and its error raised after all the others.
-    """
+
+def check_older_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
+    """Record what those releases did not, and withdraw each copy that may not be open."""
     with units() as uow:
-        older = {record.id: record for record in _list_older(uow)}
-        with_copies = {case for (case,) in uow.tally(Edition, ("case",), state=LIVE)}
-    failures = []
-    for case in sorted(with_copies | older.keys()):
-        try:
-            _record_copies(case, units, vault)
-            if case in older:
-                _check_case(older[case], units, vault)
-        except LockgateError as error:
-            failures.append(error)
-    if failures:
-        raise failures[0]
-
-
-def _record_copies(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    """Record what an earlier release's copies hide, a document at a time so that nobody waits."""
+        if not has_older_rules(case, uow):
+            return
+        record = uow.get(CaseRegister, case)
     uow = units()
-    unrecorded = commit_with_retry(partial(list_unrecorded, case, uow), uow)
-    for document in sorted({edition.document for edition in unrecorded}):
-        commit_with_retry(partial(record_older_copies, case, uow, vault, document), uow)
+    if not record.copies_checked:
+        commit_with_retry(partial(_close_replaced, case, uow), uow)
+        with ignore_destroyed_key():
+            _record_relatives(case, units, vault)
+            _record_stretches(case, units, vault)
+    for item in commit_with_retry(partial(list_files, case, uow), uow):
+        commit_with_retry(partial(renew_file, item, uow, vault), uow)
+    commit_with_retry(partial(_finish, case, uow, vault), uow)
 
 
-def list_copies_to_close(units: UnitOfWorkFactory, vault: Vault) -> Iterator[tuple[str, str]]:
-    """The reference of each older case with the copies that its decisions close; none is closed."""
-    with units() as uow:
-        cases = _list_older(uow)
-    for record in cases:
-        with ignore_destroyed_key(), units() as uow:  # never committed
-            closings = Closings(record.id, uow)
-            record_older_copies(record.id, uow, vault)
-            for item in list_files(record.id, uow):
-                _renew_file(item, uow, vault)
-            reconcile_change(record.id, None, uow, vault, record.changed_at)
-            if closed := closings.list_ids():
-                yield record.reference, name_copies(list_copies(record.id, closed, uow))
-
-
-def _list_older(uow: UnitOfWork) -> list[CaseRegister]:
-    states = uow.tally(CaseRegister, ("id", "copies_checked", "rules_checked"))
-    return uow.find(CaseRegister, id=[key for key, *checked in states if not all(checked)])
-
-
-def _renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
+def renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
     """Give it today's index, and have it searched again for what goes with withheld passages."""
     with pass_over(item):
         index_file(item, uow, vault)
@@ -100,25 +73,25 @@ def _renew_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:
             uow.save(replace(search, origins=()))
 
 
-def _check_case(record: CaseRegister, units: UnitOfWorkFactory, vault: Vault) -> None:
-    def finish() -> None:
-        reconcile_change(case, None, uow, vault, record.changed_at)
-        if altered := list_altered_papers(case, uow):
-            uow.emit("papers.altered", case=case, aggregate=case, body={"papers": len(altered)})
-        for review in uow.find(Review, case=case, agency=PARTNERSHIP, state=ReviewState.PROPOSED):
-            if review not in altered:
-                reopen_unchosen(review, uow)
-        uow.save(replace(uow.get(CaseRegister, case), copies_checked=True, rules_checked=True))
+def apply_todays_rules(case: str, uow: UnitOfWork, vault: Vault) -> tuple[str, ...]:
+    """Convert the case's decisions and follow them. Return the editions that this withdraws."""
+    closings = Closings(case, uow)
+    with ignore_destroyed_key():
+        if has_older_decisions(case, uow):
+            adopt_older_decisions(case, uow, vault)
+    reconcile_change(case, None, uow, vault, uow.get(CaseRegister, case).changed_at)
+    return closings.list_ids()
 
-    case, uow = record.id, units()
-    if not record.copies_checked:
-        commit_with_retry(partial(_close_replaced, case, uow), uow)
-        with ignore_destroyed_key():
-            _record_relatives(case, units, vault)
-            _record_stretches(case, units, vault)
-    for item in commit_with_retry(partial(list_files, case, uow), uow):
-        commit_with_retry(partial(_renew_file, item, uow, vault), uow)
-    commit_with_retry(finish, uow)
+
+def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    if closed := apply_todays_rules(case, uow, vault):
+        announce_closed(case, len(closed), uow)  # Nobody was warned, so the manager is told.
+    if altered := list_altered_papers(case, uow):
+        uow.emit("papers.altered", case=case, aggregate=case, body={"papers": len(altered)})
+    for review in uow.find(Review, case=case, agency=PARTNERSHIP, state=ReviewState.PROPOSED):
+        if review not in altered:
+            reopen_unchosen(review, uow)
+    uow.save(replace(uow.get(CaseRegister, case), copies_checked=True, rules_checked=True))
 
 
 def _close_replaced(case: str, uow: UnitOfWork) -> None:

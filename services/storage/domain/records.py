@@ -281,6 +281,18 @@ class CopySearch:
 
 
 @dataclass(frozen=True, slots=True)
+class ConversionFact:
+    """Whether redaction is unable to convert the case ``id``, by its event number ``sequence``.
+
+    No decision can close a copy of such a case, so none of its copies is read or sent.
+    """
+
+    id: str
+    has_failed: bool
+    sequence: int
+
+
+@dataclass(frozen=True, slots=True)
 class Release:
     """What one person may read of one case, as one audience, until when.
 
@@ -436,6 +448,7 @@ RECORDS: tuple[Record, ...] = (
     Record(TwinFact, "twin_fact", indexed=(("document",),)),
     Record(EditionFact, "edition_fact", indexed=(("case", "audience"), ("document",))),
     Record(CopySearch, "copy_search"),
+    Record(ConversionFact, "conversion_fact"),
     Record(
         Release,
         "release",

@@ -210,6 +210,8 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "reading.chosen": ("redaction.facts",),
     "names.changed": ("redaction.work",),
     "register.compared": ("notification.work",),
+    "conversion.failed": ("storage.facts", "intake.facts"),
+    "conversion.finished": ("storage.facts",),
     "copies.searched": ("storage.facts",),
     "copies.unsearched": ("storage.facts",),
     "register.changed": ("redaction.work",),

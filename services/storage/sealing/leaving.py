@@ -8,6 +8,7 @@ from collections.abc import Sequence
 
 from services.storage.domain.key_sets import SOURCE_KINDS
 from services.storage.domain.records import (
+    ConversionFact,
     CopySearch,
     DocumentFact,
     EditionFact,
@@ -24,7 +25,7 @@ from shared.ports.vault import COPY_UNSEARCHED, COPY_WITHDRAWN, RELEASE_READ, WR
 _COPIES = frozenset({"edition", "certificate"})
 _NOT_LEAVING = frozenset({"build-edition", "merge-chronology", "index", "export"})
 """The purposes for which no recipient gets the bytes. An export is the partnership's own record."""
-_READING_ON = frozenset({RELEASE_READ, PUBLIC_READ, REDACTED_COPY, WITH_NAMES})
+_READING_ON = frozenset({RELEASE_READ, REDACTED_COPY, WITH_NAMES})
 """The purposes for which people read, in Lockgate, what they could read before a search began."""
 _SERVICES_THAT_SEND_NOTHING = frozenset({"redaction", "storage"})
 
@@ -37,7 +38,8 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
     person. Redaction itself still compares it with other files.
 
     Conflict ``copy-unsearched`` for sending or publishing a copy whose document is yet to be
-    searched for a new register.
+    searched for a new register. The same for any copy of a case that could not be converted,
+    unless it is published.
     """
     if stored.kind in SOURCE_KINDS and actor.id != "redaction":
         document = stored.document.partition(".")[0]
@@ -63,15 +65,24 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
 def _find_wait(
     stored: StoredObject, editions: Sequence[EditionFact], actor: Actor, uow: UnitOfWork
 ) -> Conflict | None:
-    if actor.purpose in _READING_ON or actor.id in _SERVICES_THAT_SEND_NOTHING:
+    # Only the manager takes a published report down.
+    if actor.purpose == PUBLIC_READ or actor.id in _SERVICES_THAT_SEND_NOTHING:
         return None
-    # The object's own id names its edition even while the proof of that is on its way here.
-    own = [edition.id for edition in editions if _belongs_to(stored, edition)]
-    if find_unsearched([stored.id.partition(".")[0], *own], uow):
-        # The Panel and the agencies read this too, so it does not say what has changed.
-        said = "Lockgate is checking this document for names again. Try again in a few minutes."
-        return Conflict(COPY_UNSEARCHED, said, document=stored.document)
-    return None
+    must_wait = has_conversion_failed(stored.case, uow)
+    if not must_wait and actor.purpose not in _READING_ON:
+        # The object's own id names its edition even while the proof of that is on its way here.
+        own = [edition.id for edition in editions if _belongs_to(stored, edition)]
+        must_wait = bool(find_unsearched([stored.id.partition(".")[0], *own], uow))
+    if not must_wait:
+        return None
+    # The Panel and the agencies read this too, so it does not say what has changed.
+    said = "Lockgate is checking this document for names again. Try again in a few minutes."
+    return Conflict(COPY_UNSEARCHED, said, document=stored.document)
+
+
+def has_conversion_failed(case: str, uow: UnitOfWork) -> bool:
+    """Return whether a case's copies wait because it could not be converted after an upgrade."""
+    return uow.count(ConversionFact, id=case, has_failed=True) > 0
 
 
 def find_unsearched(editions: Sequence[str], uow: UnitOfWork) -> set[str]:

@@ -35,7 +35,7 @@ class ReleaseSchema(Schema):
     audience = fields.String(attribute="release.audience")
     person = fields.String(attribute="release.person")
     state = fields.String(
-        metadata={"description": "open, expired, recalled, or paused after a restore"}
+        metadata={"description": "open, expired, recalled, or paused after a restore or an upgrade"}
     )
     readable = fields.Boolean()
     downloads = fields.Boolean()

@@ -10,16 +10,30 @@ from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.records import CaseRegister
 from services.redaction.domain.withholding.secret_records import SecretSearch
 from services.redaction.domain.withholding.withheld import Passage
+from services.redaction.earlier_data.conversions import convert_cases
 from services.redaction.handlers.reading import readings
 from services.redaction.handlers.rules.repeats import checked_pages
 from services.redaction.handlers.rules.withholding import secret_files
 
 ADDED = {
-    CaseRegister: ("relatives", "copies_checked"),
+    CaseRegister: ("relatives", "copies_checked", "release"),
     Passage: ("shown_to",),
     PageCopy: ("stretches",),
     SecretSearch: ("origins",),
 }
+
+
+CONVERT = "redaction.convert-cases"
+
+
+def mark_as_older(case, uow, **columns):
+    """Store a case as one that waits to be converted, with these columns as they were then."""
+    uow.save(replace(uow.get(CaseRegister, case), release=None, **columns))
+
+
+def convert(room):
+    """Do what the timer does."""
+    convert_cases(room.units, room.vault, room.clock)
 
 
 def forget_new_columns(site):
@@ -42,8 +56,7 @@ def upgrade_after(site):
         old.setattr(readings, "_replace_earlier", lambda *_: None)
         yield
     forget_new_columns(site)
-    (check,) = [one.run for one in site.service.ticks if one.name == "redaction.check-copies"]
-    check()
+    convert(site)
     opened_so_far = len(site.vault.openings)
-    check()
+    convert(site)
     assert len(site.vault.openings) == opened_so_far

@@ -12,6 +12,8 @@ from pathlib import Path
 
 from services.commands.demo.command import wait_until_up
 from services.commands.demo.stories.client import Player, wait_for
+from services.commands.doctor.check import BROKEN, OK
+from services.commands.doctor.conversions import check_conversions
 from shared.settings import Settings
 from tests.environment import get_model_settings
 from tests.installations import PROJECT
@@ -92,6 +94,12 @@ def await_rest(source: Path, settings: Settings) -> None:
     wait_for("the site to come to rest", is_at_rest)
 
 
+def _are_cases_converted(settings: Settings) -> bool:
+    found = check_conversions(settings)
+    assert found.verdict != BROKEN, found.finding
+    return found.verdict == OK
+
+
 @contextmanager
 def run_site(source: Path, settings: Settings) -> Iterator[None]:
     """Serve the data folder with the code in ``source``."""
@@ -100,6 +108,8 @@ def run_site(source: Path, settings: Settings) -> Iterator[None]:
     ) as process:
         try:
             wait_until_up(settings, process)
+            if source == PROJECT:
+                wait_for("the cases' conversion", lambda: _are_cases_converted(settings))
             yield
             await_rest(source, settings)
         finally:

@@ -8,7 +8,7 @@ from services.redaction.cache import Cache
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.records import Edition, Proposal, Review
 from services.redaction.domain.withholding.withheld import Passage
-from services.redaction.earlier_data.outdated_copies import _renew_file
+from services.redaction.earlier_data.outdated_copies import renew_file
 from services.redaction.handlers.documents.case_files import list_files
 from services.redaction.handlers.rules.reconciling import reconcile_change
 from tests.security.sequences import papers
@@ -63,7 +63,7 @@ def reconcile_afresh(case: Case) -> Iterator[str]:
 
         before = list_rows()
         for item in list_files(case.id, uow):
-            _renew_file(item, uow, vault)
+            renew_file(item, uow, vault)
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, document_stamp=""))
         reconcile_change(case.id, None, uow, vault, case.exchange.clock.now())

@@ -1,7 +1,6 @@
 """A withheld passage lasts until two people lift it. The texts are model-written."""
 
 import json
-from dataclasses import replace
 
 import lxml.html
 import pytest
@@ -9,10 +8,10 @@ import pytest
 from services.redaction.domain.withholding.secret_records import (
     SealedPassage,
     SealedSecret,
-    SecretsVersion,
 )
 from services.redaction.domain.withholding.withheld import Passage
 from shared.domain.errors import Refused
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.sequences.notes import Notes, case, exchange
 from tests.security.sequences.screens import give
 
@@ -293,7 +292,7 @@ def store_as_earlier_release(case):
         [row] = uow.find(SealedPassage, case=case.id)
         uow.remove(SealedPassage, row.id)
         uow.add(SealedSecret(row.id, case.id, sealed))
-        uow.save(replace(uow.get(SecretsVersion, case.id), hashed=None))
+        mark_as_older(case.id, uow)
         uow.commit()
 
 
@@ -306,7 +305,7 @@ def test_an_earlier_releases_wording_becomes_hashes_and_raises_no_question(case,
     if is_destroyed:
         case.destroy_sources()
     store_as_earlier_release(case)
-    case.exchange.tick("redaction.hash-passages")
+    case.exchange.tick(CONVERT)
     case.settle()
 
     with case.exchange.units() as uow:

@@ -7,12 +7,13 @@ import pytest
 
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.passages.selection_records import Selection
-from services.redaction.domain.records import CaseRegister, Review, RiskAnswer
+from services.redaction.domain.records import Review, RiskAnswer
 from services.redaction.domain.second_reading.records import PassageAnswer
 from services.redaction.domain.second_reading.residual import RiskKind, make_risk
-from services.redaction.earlier_data.unasked_copies import name_unasked_copies
+from services.redaction.earlier_data.forecast import name_unasked_copies
 from services.redaction.handlers.approving.questions.passage_answers import name_answer
 from shared.domain.copies.closing_reasons import TOLD_TO_READERS
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing
 
@@ -24,10 +25,14 @@ OTHER = "A parcel was left with the caretaker."
 FATHER = "FAMILY:Father"
 
 
-def share_as_before(case, name, paragraphs, asked=(ASKED,)):
-    """Give the father a note, stored as release 0.5.0 did: with answers only for ``asked``."""
+def share(case, name, paragraphs):
+    """Give the father a note."""
     case.upload(name, "\n\n".join(paragraphs))
     case.share(name)
+
+
+def store_as_before(case, name, asked=(ASKED,)):
+    """Store the father's copy as release 0.5.0 did: with answers only for ``asked``."""
     places = [case.locate(name, paragraph) for paragraph in asked]
     document = case.make_id(name)
     with case.exchange.units() as uow:
@@ -42,15 +47,20 @@ def share_as_before(case, name, paragraphs, asked=(ASKED,)):
             risk = make_risk(place["item"], kind, [(place["start"], place["end"])]).id
             key = name_answer(review, FATHER, risk)
             uow.add(replace(answer, id=key, risk=risk, kind=str(kind), passages=None))
-        uow.save(replace(uow.get(CaseRegister, case.id), passages_checked=None))
+        uow.commit()
+
+
+def stop_release(case):
+    """Leave the case as release 0.5.0 did."""
+    with case.exchange.units() as uow:
+        mark_as_older(case.id, uow, passages_checked=None)
         uow.commit()
 
 
 def upgrade(case):
     """Run the periodic jobs of the first start."""
     case.exchange.said.clear()
-    case.exchange.tick("redaction.check-copies")
-    case.exchange.tick("redaction.unasked-copies")
+    case.exchange.tick(CONVERT)
     case.settle()
 
 
@@ -85,16 +95,21 @@ def close_all(case):
 def older(case):
     """A case after the upgrade. The father and the reviewer have a note with an unasked passage."""
     case.exchange.clock.move(seconds=1)
-    share_as_before(case, "note", [ASKED, UNASKED])
+    share(case, "note", [ASKED, UNASKED])
     case.approve("note", "reviewer")
+    store_as_before(case, "note")
+    stop_release(case)
     upgrade(case)
     return case
 
 
 def test_only_a_copy_with_an_unasked_passage_is_listed_and_the_manager_is_told_once(case):
     """The administrator's listing names it beforehand, and changes nothing."""
-    share_as_before(case, "answered", [OTHER], asked=[OTHER])
-    share_as_before(case, "note", [ASKED, UNASKED])
+    share(case, "answered", [OTHER])
+    share(case, "note", [ASKED, UNASKED])
+    store_as_before(case, "answered", asked=[OTHER])
+    store_as_before(case, "note")
+    stop_release(case)
     listing = list(name_unasked_copies(case.exchange.units, case.exchange.vault))
     assert listing == [("CSPR-1", "H-02 Health return (Father)")]
 
@@ -177,8 +192,13 @@ def test_closing_takes_the_unasked_passage_from_an_officer_who_has_begun(older):
 
 def test_a_copy_without_its_source_is_listed_with_a_warning_and_then_waits_for_nobody(case):
     """Nobody can tell any more which of its passages were asked about."""
-    share_as_before(case, "note", [ASKED])
+    share(case, "note", [ASKED])
+    store_as_before(case, "note")
+    stop_release(case)
+    # The release before had heard of it, so today's workers are not told.
+    case.exchange.lost = "sources.destroyed"
     case.destroy_sources()
+    case.exchange.lost = ""
     upgrade(case)
     assert "1 copy in this list cannot be made again" in open_list(case).text_content()
 

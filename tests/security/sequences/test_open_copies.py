@@ -8,6 +8,7 @@ from services.redaction.cache import Cache
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.second_reading.residual import RiskKind, make_risk
 from services.redaction.handlers.rules.second_reading import file_questions
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.plain_words import said
 from tests.security.sequences.case import AUDIENCES
 from tests.security.sequences.notes import case, exchange
@@ -151,6 +152,7 @@ def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch)
     with case.exchange.units() as uow:
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, release="an earlier one"))
+        mark_as_older(case.id, uow)
         uow.commit()
     # A new release starts in a new process, and so remembers no earlier question.
     monkeypatch.setattr(Cache, "get", lambda _cache, _key, make: make())
@@ -160,6 +162,7 @@ def test_an_upgrade_raises_no_question_about_an_approved_copy(case, monkeypatch)
         lambda item, text, *_, **__: [make_risk(item, RiskKind.EVENT, [(0, len(text))])],
     )
 
+    case.exchange.tick(CONVERT)
     case.register(label="Cousin", role="relative", names=["Bryn Tudor"])
     case.settle()
     assert case.list_questions("note", "father")

@@ -8,11 +8,11 @@ import docx
 import pikepdf
 import pytest
 
-from services.redaction.domain.records import CaseRegister, Proposal, ProposalState, Review
-from services.redaction.earlier_data.outdated_copies import check_older_cases
+from services.redaction.domain.records import Proposal, ProposalState, Review
 from services.redaction.editions.papers import content as paper_content
 from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.documents.recipients.choices import list_chosen
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.sequences import exchange as services
 from tests.security.sequences.notes import case, exchange
 
@@ -112,9 +112,9 @@ def test_an_older_papers_unchosen_changes_are_listed_and_never_made_again(case):
     with case.exchange.units() as uow:
         for one in uow.find(Proposal, case=case.id, state=ProposalState.ACCEPTED):
             uow.save(replace(one, decided_by=""))
-        uow.save(replace(uow.get(CaseRegister, case.id), rules_checked=None))
+        mark_as_older(case.id, uow, rules_checked=None)
         uow.commit()
-    check_older_cases(case.exchange.units, case.exchange.vault)
+    case.exchange.tick(CONVERT)
     case.settle()
 
     assert case.exchange.said["papers.altered"].case == case.id

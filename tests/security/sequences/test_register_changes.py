@@ -12,6 +12,7 @@ from services.redaction.handlers.reading.register import registers
 from services.redaction.handlers.rules.copies import today
 from services.redaction.handlers.rules.reconciling import compare_copies, reconcile_change
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.sequences.case import Refusal
 from tests.security.sequences.invariants import reconcile_afresh
 from tests.security.sequences.locking import is_locked, list_open, list_uncompared, run_elsewhere
@@ -193,8 +194,9 @@ def test_an_upgrade_does_not_take_a_waiting_copy_to_hide_the_added_person(case):
     with case.exchange.units() as uow:
         for record in uow.find(ApprovedCopy, case=case.id):
             uow.save(replace(record, release="0.0.1"))
+        mark_as_older(case.id, uow)
         uow.commit()
-    case.exchange.tick("redaction.check-copies")
+    case.exchange.tick(CONVERT)
     case.exchange.lost = ""
 
     with case.exchange.units() as uow:

@@ -1,6 +1,5 @@
 """The register keeps each person's name in the report and day of death. No real name gets in."""
 
-from dataclasses import replace
 from datetime import date
 
 import pytest
@@ -8,6 +7,7 @@ import pytest
 from services.redaction.domain.records import CaseRegister, Edition, EditionState
 from services.redaction.handlers.documents.register.stored_register import open_register
 from shared.ports.vault import Actor
+from tests.builders.redaction.older_cases import CONVERT, mark_as_older
 from tests.security.sequences.notes import Notes, case, exchange
 
 __all__ = ["case", "exchange"]
@@ -218,10 +218,10 @@ def test_links_of_an_earlier_release_get_their_days_without_a_new_version(case):
     review = link(case)
     version = read_register(review)["version"]
     with case.exchange.units() as uow:
-        uow.save(replace(uow.get(CaseRegister, review.id), sealed_linked_incidents=None))
+        mark_as_older(review.id, uow, sealed_linked_incidents=None)
         uow.commit()
 
-    case.exchange.tick("redaction.linked-incidents")
+    case.exchange.tick(CONVERT)
 
     assert open_whole(review).linked_incidents == (date(2024, 10, 12),)
     assert read_register(review)["version"] == version

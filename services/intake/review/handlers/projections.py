@@ -298,8 +298,8 @@ def tell_of_export(event: Event, uow: UnitOfWork) -> None:
     tell("export-agreed", event.body["person"], managers, uow)
 
 
-def tell_of_keyring_outage(event: Event, uow: UnitOfWork) -> None:
-    """Email every administrator that a copy of the keyring does not answer."""
+def tell_administrators(event: Event, uow: UnitOfWork) -> None:
+    """Send every administrator the email that is named like the event."""
     people = uow.find(Person, active=True)
     administrators = [person.id for person in people if Role.ADMINISTRATOR in person.roles]
-    tell("keyring-away", event.aggregate, administrators, uow)
+    tell(event.type.replace(".", "-"), event.aggregate, administrators, uow)

@@ -1,4 +1,4 @@
-"""Emails about a wrong child's file, deletion, exports, information requests and the keyring."""
+"""Emails about a wrong child's file, deletion, exports, information requests and the site."""
 
 from services.notification.domain.emails.words import Words
 
@@ -16,6 +16,14 @@ EMAILS = {
         "The Keys page shows which copy it is, and where to find the steps that bring it back. "
         "You will not get another email about this outage.",
         "/library/keys",
+    ),
+    "conversion-failed": Words(
+        "Urgent: a case could not be brought up to date after the upgrade",
+        "Lockgate could not convert one case to the new version. Nobody can redact its documents, "
+        "and its copies cannot be read or sent, but its statutory deadlines still run. Other cases "
+        "are not affected. Run 'lockgate doctor' on the server: it names the case and the cause, "
+        "and where to find the steps that mend it. Lockgate tries again every minute.",
+        "/",
     ),
     "deletion-proposed": Words(
         "Deleting a file needs a second person",

@@ -132,7 +132,7 @@ class LiftRequest:
 class SecretsVersion:
     """How often the secrets of the case ``id`` have changed, and a hash of them as they were.
 
-    ``hashed`` is None while the passages that an earlier release stored have no hashes.
+    Only the processes of 0.7.0, which may run beside this release, read ``hashed``.
     """
 
     id: str

@@ -59,7 +59,6 @@ from services.redaction.handlers.documents.second_reading.decision_hashes import
 from services.redaction.handlers.documents.second_reading.reopenings import note_reopening
 from services.redaction.handlers.rules.copies.records import (
     record_approved_copies,
-    record_older_copies,
 )
 from services.redaction.handlers.rules.reconciling import ask_worker, compare_copies
 from services.redaction.handlers.rules.repeats.checked_pages import (
@@ -238,7 +237,6 @@ def approve(
     approve_selections(review, audiences, clearance.selections, person, uow)
     answers = require_clear(clearance, audiences, uow)
     require_read(uow)
-    record_older_copies(review.case, uow, vault)
     was_sent_on_anew = bool(uow.count(Approval, id=document, stands=False))
     _remember(review, audiences, uow, clock)
     uow.remove(Reopening, document)  # The second reader has now seen what any Undo changed.

@@ -248,7 +248,7 @@ def _describe_withholdings(
     review: Review, items: Sequence[Item], register: Register | None, uow: UnitOfWork
 ) -> list[str]:
     """Return a line for each passage, with who loses it and not only whom it names."""
-    relatives = list_relatives(review.case, uow) or []
+    relatives = list_relatives(review.case, uow)
     files = [item for item in items if item.state == "read"]
     requesters = [
         relative for relative in relatives if files and is_for_requester(files[0], relative, uow)
@@ -263,7 +263,7 @@ def _describe_withholdings(
 
 def _describe_selections(review: Review, last_seen: Sequence[str], uow: UnitOfWork) -> list[str]:
     """Return a line for each relative for whom officers chose, and for each range that he gets."""
-    relatives = map(Audience.parse, list_relatives(review.case, uow) or ())
+    relatives = map(Audience.parse, list_relatives(review.case, uow))
     lines = []
     for relative, selection in load_selections(review, relatives, uow).items():
         if selection.state is SelectionState.CHOOSING:
@@ -308,7 +308,7 @@ def _change(line: str, *, added: bool) -> Change:
 # --- how two looks differ -------------------------------------------------------------------------
 def _list_readers(review: Review, look: Look, uow: UnitOfWork) -> list[str]:
     """Return those whom a change may concern. The public is one only if somebody chose it."""
-    others = {EVERY_RELATIVE, *(list_relatives(review.case, uow) or ()), *list_chosen(review, uow)}
+    others = {EVERY_RELATIVE, *list_relatives(review.case, uow), *list_chosen(review, uow)}
     for line in (*look.before, *look.seen):
         if _get_kind(line) in _WITHHOLDINGS:
             audiences = _change(line, added=True).detail.partition(";")[0]

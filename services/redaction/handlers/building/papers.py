@@ -19,7 +19,7 @@ from services.redaction.editions.papers.paper_edition import LONGEST_PAPER
 from services.redaction.engine.copies import pipeline
 from services.redaction.handlers.approving.copies.picture_editions import find_holder
 from services.redaction.handlers.documents.second_reading.decision_hashes import is_for_requester
-from services.redaction.handlers.rules.catching_up import open_rules
+from services.redaction.handlers.rules.case_rules import CaseRules
 from shared.domain.calendar import local_date
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.document_names import IMPROVEMENTS, LETTER_TITLE, RAPID_REVIEW, REPORT
@@ -108,7 +108,7 @@ def _is_readable(
     words = f" {normal(name)} "
     if any(f" {normal(reading.text[one.start : one.end])} " in words for one in made):
         return False
-    marks = open_rules(item.case, units, vault, wanted.register).find_marks(
+    marks = CaseRules(item.case, units, vault, wanted.register).find_marks(
         "", name, wanted.audience
     )
     return all(one.passable_by_manager for one in marks)

@@ -63,8 +63,6 @@ from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, l
 from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
 from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
-from services.redaction.handlers.rules.older_decisions import has_older_decisions
-from services.redaction.handlers.rules.reconciling import reconcile_change
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.domain.errors import Conflict, Invalid
@@ -162,8 +160,6 @@ def _commit(
         for known in uow.find(AppliedChange, id=key):
             return known
         review = _find_review(document, op, uow)
-        if op != "seen" and has_older_decisions(review.case, uow):
-            reconcile_change(review.case, (), uow, by.vault, by.clock.now())
         log, closings = UndoLog(uow), Closings(review.case, uow)
         start_undoing = partial(Undoing, log=log, uow=uow, vault=by.vault)
         work = _Work(by, review, cast(UnitOfWork, log), start_undoing, ahead)

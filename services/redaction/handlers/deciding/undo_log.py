@@ -228,7 +228,8 @@ def undo(entries: Iterable[Image], uow: UnitOfWork) -> tuple[int, list[str]]:
             )
         back = None if before is None else _restored(kind, row, before)
         document = getattr(row or back, "document", "")
-        if is_as_logged(row, entry["after"]) and (not document or is_open(document)):
+        is_unchanged = is_as_logged(row, entry["after"]) and not _was_converted(back)
+        if is_unchanged and (not document or is_open(document)):
             _put(kind, row, back, uow)
             changed += 1
         elif kind is Proposal:
@@ -239,6 +240,16 @@ def undo(entries: Iterable[Image], uow: UnitOfWork) -> tuple[int, list[str]]:
                 "Nothing was undone, because this was changed since. Look at it, and decide again.",
             )
     return changed, left
+
+
+def _was_converted(row: Any) -> bool:
+    """Return whether a logged row is of a form that has become a ``TermDecision``.
+
+    The log keeps such rows as release 0.4.0 wrote them. Put back, they would decide nothing.
+    """
+    if isinstance(row, WordDecision):
+        return bool(row.sealed_word)
+    return isinstance(row, CaseDecision)
 
 
 def _is_confirmed(row: TermDecision | None, entry: Image) -> bool:

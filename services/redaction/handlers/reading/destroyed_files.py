@@ -51,7 +51,6 @@ from services.redaction.handlers.rules.case_table.taken_words import (
     store_hidden_words,
 )
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
-from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.copies.closing import Closings, announce_closed
 from services.redaction.handlers.rules.copies.records import note_failed_checks
 from services.redaction.handlers.rules.passages.left_out import forget_left_out
@@ -178,7 +177,7 @@ def search_surviving_copies(
     with units() as uow:
         # The rules are opened afterwards, so their register is at least as new as this.
         version = uow.get(CaseRegister, case).version
-    close_surviving_copies(items, open_rules(case, units, vault), read, units, vault)
+    close_surviving_copies(items, CaseRules(case, units, vault), read, units, vault)
     documents = sorted({item.document for item in items})
     uow = units()
     commit_with_retry(partial(announce_searched, case, documents, version, uow), uow)
@@ -235,7 +234,7 @@ def _close_failed(
     case: str, failed: Mapping[str, ClosingReason], uow: UnitOfWork, vault: Vault
 ) -> None:
     closings = Closings(case, uow)
-    documents = note_failed_checks(case, failed, uow, vault)
+    documents = note_failed_checks(failed, uow)
     compare_copies(case, documents, uow, vault)
     if closed := closings.list_ids():
         announce_closed(case, len(closed), uow)

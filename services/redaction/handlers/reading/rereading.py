@@ -64,7 +64,6 @@ from services.redaction.handlers.reading.detection.verifier_readings import (
 from services.redaction.handlers.reading.file_tree import READER, ReadItem
 from services.redaction.handlers.reading.papers.answers import choose_detection, prepare_marks
 from services.redaction.handlers.rules.case_table.taken_words import open_index_key
-from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.names.namesakes import identify_proposals
 from services.redaction.handlers.rules.names.search import describe_findings, renew_findings
 from services.redaction.handlers.rules.reconciling import catch_up_documents, reconcile_change
@@ -135,7 +134,6 @@ def read_again(
         with units() as uow:
             if _has_other_twins(review, twin_items, uow):
                 raise Unavailable("twins-changed", "A file was closed or released meanwhile.")
-            record_older_copies(event.case, uow, vault)
             as_decided = _list_as_decided(review, uow)
             marks = prepare_marks(found.proposals, found.texts, publisher, uow)
             _propose_again(review, changed, replace(found, proposals=marks), version, uow, vault)

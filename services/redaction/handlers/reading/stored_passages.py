@@ -9,7 +9,6 @@ from services.redaction.domain.withholding.secret_records import (
 )
 from services.redaction.domain.withholding.withheld import LiftedPassage, Passage
 from services.redaction.handlers.documents.wrong_child import list_wrong_child_items
-from services.redaction.handlers.rules.older_decisions import has_older_decisions
 from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
 from services.redaction.handlers.rules.withholding.secret_origins import find_origins
 from shared.ports.unit_of_work import UnitOfWork
@@ -18,8 +17,7 @@ from shared.ports.vault import Vault
 
 def forget_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
     """Leave only the hashes of the passages of a case whose source documents were destroyed."""
-    if not has_older_decisions(case, uow):
-        store_wordings(case, uow, vault)
+    store_wordings(case, uow, vault)
     for row in uow.find(SealedPassage, case=case):
         if row.wording:
             uow.save(replace(row, wording=b""))

@@ -12,8 +12,6 @@ from services.redaction.domain.records import (
     Item,
     Review,
 )
-from services.redaction.domain.register.entries import Register
-from services.redaction.domain.register.linked import LinkedRegister
 from services.redaction.handlers.documents.case_files import (
     SEARCHER,
     list_documents,
@@ -22,24 +20,18 @@ from services.redaction.handlers.documents.case_files import (
 )
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.case_table.word_rules import load_word_rules
 from services.redaction.handlers.rules.copies.live import (
     list_changed_documents,
 )
-from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.found_names import CaseNames
 from services.redaction.handlers.rules.names.due_files import list_due_files
 from services.redaction.handlers.rules.names.namesakes import follow_namesakes
-from services.redaction.handlers.rules.older_decisions import (
-    has_older_decisions,
-)
 from services.redaction.handlers.rules.passages.left_out_labels import add_new_labels
 from services.redaction.handlers.rules.reconciling import (
     catch_up_documents,
     compare_copies,
     list_files_of,
-    reconcile_change,
 )
 from services.redaction.handlers.rules.withholding.case_secrets import store_wordings
 from services.redaction.handlers.rules.withholding.secret_origins import (
@@ -75,7 +67,6 @@ def catch_up(
     asked_for = [document] if document else None
     stuck: set[str] = set()
     with ignore_destroyed_key():
-        open_rules(case, units, vault)
         if not document:
             catch_up_passages(case, units, vault)
         # Until nothing is due: another worker may have stored what it made of older names.
@@ -126,7 +117,6 @@ def _catch_up_namesakes(case: str, units: UnitOfWorkFactory, vault: Vault) -> bo
     with units() as uow:
         if not uow.count(CaseRegister, id=case):
             return False
-        record_older_copies(case, uow, vault)
         changed = follow_namesakes(case, uow, vault)
         if changed:
             compare_copies(case, list_documents(case, uow), uow, vault)
@@ -177,33 +167,11 @@ def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault)
     # The search is slow, so it holds no transaction.
     store_findings = search_stored_files(case, due, units, vault)
     with units() as uow:
-        if not has_older_decisions(case, uow):
-            store_wordings(case, uow, vault)
-        record_older_copies(case, uow, vault)
+        store_wordings(case, uow, vault)
         store_findings(uow)
         compare_copies(case, list_documents(case, uow), uow, vault)
         uow.commit()
     return list(due)
-
-
-def open_rules(
-    case: str, units: UnitOfWorkFactory, vault: Vault, register: Register | None = None
-) -> CaseRules:
-    """Return a case's rules, after converting any decisions that release 0.4.0 stored for it.
-
-    Those of the cases that a national review links are converted too.
-    """
-    _retry(partial(_adopt_older_cases, case, units, vault))
-    return CaseRules(case, units, vault, register)
-
-
-def _adopt_older_cases(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
-    with units() as uow:
-        linked = [link.case for link in uow.find(LinkedRegister, review=case)]
-        for older in [*linked, case]:
-            if has_older_decisions(older, uow):
-                reconcile_change(older, (), uow, vault, uow.get(CaseRegister, older).changed_at)
-                uow.commit()
 
 
 def _retry(work: Callable[[], _T]) -> _T:

@@ -52,16 +52,11 @@ from services.redaction.handlers.rules.copies.live import (
     leave_open,
     list_due_copies,
 )
-from services.redaction.handlers.rules.copies.records import record_older_copies_first
 from services.redaction.handlers.rules.found_names import CaseNames, announce_names
 from services.redaction.handlers.rules.name_changes import note_name_changes
 from services.redaction.handlers.rules.names.due_files import list_due_files
 from services.redaction.handlers.rules.names.namesakes import follow_namesakes
 from services.redaction.handlers.rules.names.search import index_file, search_file
-from services.redaction.handlers.rules.older_decisions import (
-    adopt_older_decisions,
-    has_older_decisions,
-)
 from services.redaction.handlers.rules.papers.marks import settle_papers
 from services.redaction.handlers.rules.repeats.checked_pages import reopen_twins
 from services.redaction.handlers.rules.role_changes import note_role_changes
@@ -96,9 +91,8 @@ def reconcile_change(
     Marks and withheld passages follow the case's decisions, copies are compared as
     ``compare_copies`` says, and a worker is asked to do the rest. Return the marks that changed.
     """
-    with record_older_copies_first(case, uow, vault):
-        touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
-        _compare(case, touched, uow, vault, held_to_register, ahead)
+    touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+    _compare(case, touched, uow, vault, held_to_register, ahead)
     ask_worker(case, touched, uow)
     return changed_marks
 
@@ -107,9 +101,8 @@ def catch_up_documents(
     case: str, documents: Collection[str] | None, uow: UnitOfWork, vault: Vault, at: datetime
 ) -> list[Proposal]:
     """Do the same for a worker, which asks for another round only if a mark has changed."""
-    with record_older_copies_first(case, uow, vault):
-        touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
-        _compare(case, touched, uow, vault)
+    touched, changed_marks = _follow_decisions(case, documents, at, uow, vault)
+    _compare(case, touched, uow, vault)
     if changed_marks:
         ask_worker(case, touched, uow)
     return changed_marks
@@ -133,10 +126,9 @@ def compare_copies(
     ``held_to_register``. Otherwise it waits for the worker, which first searches each document.
     ``ahead`` spares opening the documents that were read beforehand.
     """
-    with record_older_copies_first(case, uow, vault):
-        _announce_if_changed(case, None, uow)
-        note_name_changes(case, uow)
-        _compare(case, set(documents), uow, vault, held_to_register, ahead)
+    _announce_if_changed(case, None, uow)
+    note_name_changes(case, uow)
+    _compare(case, set(documents), uow, vault, held_to_register, ahead)
 
 
 def ask_worker(case: str, documents: Collection[str], uow: UnitOfWork) -> None:
@@ -233,10 +225,6 @@ def _apply_rules(
 
     Every other document that was searched on the way is added to ``touched``.
     """
-    if has_older_decisions(case, uow):
-        adopt_older_decisions(case, uow, vault)
-        touched.update(list_documents(case, uow))
-
     changed_marks: list[Proposal] = []
     have_rules_changed = False
     pending = set(touched)
@@ -320,7 +308,7 @@ def _search_words(
         searched.add(item.document)
         with pass_over(item):
             if not uow.count(FileFindings, id=item.id):
-                # An early release read this file, and made no index of its words.
+                # It was damaged when its index was to be made, and may have been restored since.
                 index_file(item, uow, vault)
             new_marks += search_file(review, item, names, words, uow, vault)
     return new_marks

@@ -40,8 +40,6 @@ from services.redaction.handlers.rules.case_table.case_terms import (
     widen_to_quotation,
 )
 from services.redaction.handlers.rules.case_table.following import find_marks
-from services.redaction.handlers.rules.catching_up import open_rules
-from services.redaction.handlers.rules.names.search import describe_older_files
 from services.redaction.handlers.rules.role_changes import ROLE
 from services.redaction.readers.base import picture_hashes
 from services.redaction.web.desk import Desk
@@ -199,7 +197,7 @@ def open_table(desk: Desk, case: str) -> Table:
     """The table as it stands. Labels that it hands out are kept, as wherever they are shown."""
     with desk.units() as uow:
         record = uow.get(CaseRegister, case)
-    rules = open_rules(case, desk.units, desk.vault, desk.open_register(record))
+    rules = CaseRules(case, desk.units, desk.vault, desk.open_register(record))
     entries = [one.label for one in rules.register.entries]
 
     def load() -> CaseTerms:
@@ -307,7 +305,6 @@ def _quote(
 
 def open_word_list(desk: Desk, case: str) -> tuple[list[ListedWord], list[ListedWord]]:
     """The words of the last list that are left, and those that were passed."""
-    describe_older_files(case, desk.units, desk.vault)
     with desk.units() as uow:
         words = list_words(case, uow, open_salt(case, uow, desk.vault))
     return [one for one in words if not one.passed], [one for one in words if one.passed]

@@ -171,7 +171,7 @@ def shown_passages(desk: Desk, document: str) -> list[ShownPassage]:
         passages = passages_of(review, uow)
         items = {one.id: one for one in current_items(review, uow)}
         sources = describe_repeats(review.case, passages, uow)
-        relatives = (list_relatives(review.case, uow) if passages else None) or ()
+        relatives = list_relatives(review.case, uow) if passages else []
         mine = {
             passage.id
             for passage in passages

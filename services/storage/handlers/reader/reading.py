@@ -18,6 +18,7 @@ from services.storage.domain.records import (
 )
 from services.storage.domain.releases import RELATIVE_CLOSED, audience_of, is_readable
 from services.storage.handlers.releases import advocate_limits, download_rules
+from services.storage.sealing.leaving import has_conversion_failed
 from shared.domain.access import derived_access
 from shared.domain.access.derived_access import Access
 from shared.domain.access.policy import Subject
@@ -61,7 +62,8 @@ class ReleaseView:
     open_titles: Callable[[], Mapping[str, str]] = field(default=dict, compare=False)
     """Gives the editions' own titles, by edition; none in a view for anybody but the recipient."""
     paused: bool = False
-    """Whether a hold after a restore keeps it closed."""
+    """Whether it is closed for now: by a hold after a restore, or as it ``awaits_conversion``."""
+    awaits_conversion: bool = False
     open_order: Callable[[], Mapping[str, str]] = field(default=dict, compare=False)
     """Gives, by edition, what sorts it by date; as ``open_titles``."""
     load_pages: Callable[[], Mapping[str, OriginalPages]] = field(default=dict, compare=False)
@@ -205,7 +207,7 @@ def readable_release(
 
     Raises Refused ``release-closed`` once it is recalled or over, Refused ``not-found`` (hidden)
     for anybody but the recipient or without the membership that it was opened for.
-    Raises Refused ``paused`` while it is held after a restore.
+    Raises Refused ``paused`` while it is held after a restore, or its case could not be converted.
     """
     view = own_release(release_id, subject, uow=uow, clock=clock, only=only)
     if view.paused:
@@ -247,7 +249,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         items = [one for one in named if one.release == release.id]
     downloads = download_rules.allowed(release, uow)
     recalled = release.state is ReleaseState.RECALLED
-    paused = not recalled and is_person_held(release.case, release.person, uow)
+    is_held = not recalled and is_person_held(release.case, release.person, uow)
     if source := advocate_limits.find_relative_access(release, uow):
         editions = frozenset(item.edition for item in items)
         own = Access(until=release.expires_at, downloads=downloads, editions=editions)
@@ -256,17 +258,20 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         release, downloads = replace(release, expires_at=left.until), left.downloads
         if not left.open and not recalled:
             release = replace(release, state=ReleaseState.RECALLED, recall_reason=RELATIVE_CLOSED)
+    is_open = is_readable(release, now) and not is_held
+    awaits_conversion = is_open and has_conversion_failed(release.case, uow)
     case = uow.find(CaseFact, id=release.case)
     return ReleaseView(
         release,
         case[0].reference if case else release.case,
-        is_readable(release, now) and not paused,
+        is_open and not awaits_conversion,
         _put_files_in_order(items, uow),
         destroyed=not uow.count(CaseKey, id=release.case, state=KeyState.ACTIVE),
         titles=titles_of({item.document for item in items}, uow),
         downloads=downloads,
         for_advocate=source is not None,
-        paused=paused,
+        paused=is_held or awaits_conversion,
+        awaits_conversion=awaits_conversion,
     )
 
 

@@ -52,7 +52,6 @@ from services.redaction.handlers.documents.selections import (
 )
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.reading.register.report_names import list_real_report_names
-from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.secret_questions import load_file_secrets
 from shared.domain.copies.audience import Audience, AudienceKind
@@ -87,7 +86,6 @@ class FilePlans:
     ) -> None:
         self._item, self._reading = item, reading
         self._units, self._vault, self._actor = units, vault, actor
-        open_rules(item.case, units, vault)  # what an earlier release decided must count
         with units() as uow:
             self._review = review = uow.get(Review, item.document)
             record = uow.get(CaseRegister, item.case)

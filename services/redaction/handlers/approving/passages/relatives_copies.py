@@ -25,7 +25,6 @@ from services.redaction.handlers.documents.case_files import open_text, pass_ove
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.register.stored_register import open_salt
 from services.redaction.handlers.documents.reviews import name_documents
-from services.redaction.handlers.rules.copies.records import record_older_copies
 from services.redaction.handlers.rules.passages.left_out import list_labels
 from shared.ports.unit_of_work import UnitOfWork
 from shared.ports.vault import Vault
@@ -48,7 +47,6 @@ def _list_live_copies(
 def gather_approved(record: RelativesRecord, uow: UnitOfWork) -> tuple[str, ...]:
     """Return ``Selection.approved`` for a record, as it is before a change closes her copy."""
     review = record.review
-    record_older_copies(review.case, uow, record.vault, review.id)
     editions = uow.find(Edition, document=review.id, audience=str(record.audience), state=LIVE)
     shown = [
         Choice(edition.item, start, end, SHOWN)

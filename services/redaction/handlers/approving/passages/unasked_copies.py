@@ -10,7 +10,9 @@ from dataclasses import dataclass, replace
 from services.redaction.domain.copies.approved import ApprovedCopy
 from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.passages.selections import SHOWN, parse_choices, write_choices
-from services.redaction.domain.records import Edition, Item
+from services.redaction.domain.ranges import Covered
+from services.redaction.domain.reading.model import Reading
+from services.redaction.domain.records import Edition, Item, Review
 from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.told_work import tell_intake, tell_officers
 from services.redaction.handlers.approving.board.work_queue import list_case_work
@@ -18,8 +20,9 @@ from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.copies.withdrawals import LIVE, withdraw_edition
 from services.redaction.handlers.documents.reviews import open_reading
 from services.redaction.handlers.reading.destroyed_files import list_destroyed
-from services.redaction.handlers.rules.copies.older_selections import find_asked
+from services.redaction.handlers.rules.passages.questions import list_older_questions
 from services.redaction.handlers.rules.reconciling import compare_copies
+from services.redaction.handlers.rules.second_reading.document_questions import list_older_answers
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
 from shared.domain.ids import new_id
@@ -126,3 +129,13 @@ def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Sele
         confirmed=(),
         has_unasked=False,
     )
+
+
+def find_asked(
+    item: Item, reading: Reading, audience: Audience, uow: UnitOfWork, *, for_request: bool
+) -> Covered:
+    """Return the places of a file that a second reader answered for under an earlier release."""
+    answered = list_older_answers(uow.get(Review, item.document), audience, uow)
+    id_source = f"{item.id} {audience}" if for_request else item.id
+    questions = list_older_questions(reading, item.id, id_source, answered)
+    return Covered(place for question in questions for place in question.places)

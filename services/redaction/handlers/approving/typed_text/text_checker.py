@@ -23,7 +23,7 @@ from services.redaction.handlers.documents.register.stored_register import (
     linked_part,
     open_register,
 )
-from services.redaction.handlers.rules.catching_up import open_rules
+from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.proof.report import Report
 from services.redaction.proof.withholding.withheld import Withheld
 from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
@@ -72,7 +72,7 @@ class TextChecker:
     def find_words(self, texts: Texts) -> list[Finding]:
         """What the audience's copy of a document would lose, and what resembles a secret."""
         found = []
-        rules = open_rules(self.record.id, self.units, self.vault, next(iter(self.registers), None))
+        rules = CaseRules(self.record.id, self.units, self.vault, next(iter(self.registers), None))
         for field, text in texts:
             detected = [self.detect(text, one) for one in self.registers]
             hidden = rules.find_marks(field, text, self.audience, detected[0] if detected else ())

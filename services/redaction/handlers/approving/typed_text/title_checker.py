@@ -90,5 +90,5 @@ class TitleChecker:
     def _close(self, case: str, documents: Sequence[str], audience: str, uow: UnitOfWork) -> None:
         live = uow.find(Edition, document=documents, audience=audience, state=LIVE)
         failed = {edition.id: ClosingReason.TITLE_IDENTIFIES for edition in live}
-        note_failed_checks(case, failed, uow, self.vault)
+        note_failed_checks(failed, uow)
         compare_copies(case, documents, uow, self.vault)

@@ -40,7 +40,6 @@ from services.redaction.handlers.reading.detection.ambiguous_names import identi
 from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, load_terms
 from services.redaction.handlers.rules.case_table.confirmations import confirm_row
 from services.redaction.handlers.rules.case_table.following import find_marks, list_open_papers
-from services.redaction.handlers.rules.catching_up import open_rules
 from services.redaction.handlers.rules.copies.closing import Closings
 from services.redaction.handlers.rules.role_changes import ROLE, get_entry_role
 from shared.domain.errors import Conflict, Invalid
@@ -133,7 +132,6 @@ def apply(case: str, change: Change, by: Officer, units: UnitOfWorkFactory) -> A
     ``changed`` counts the marks that followed it. Raises Invalid, Conflict or Refused ``own-work``
     when it cannot be made; nothing of it stands then.
     """
-    open_rules(case, units, by.vault)
     with units() as uow:
         register = by.register(uow.get(CaseRegister, case))
     if typed := [one for one in (change.get("label"), change.get("role")) if one]:

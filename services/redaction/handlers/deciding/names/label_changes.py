@@ -22,9 +22,7 @@ from services.redaction.handlers.rules.copies.live import (
     read_until_settled,
 )
 from services.redaction.handlers.rules.copies.records import (
-    list_unrecorded,
     open_case,
-    record_older_copies,
 )
 from services.redaction.handlers.rules.copies.stamps import stamp_case, stamp_documents
 from services.redaction.handlers.rules.reconciling import compare_copies
@@ -101,8 +99,8 @@ class LabelsAhead:
         def read_once(known: ReadAhead, reader: UnitOfWork) -> ReadAhead:
             stamps = stamp_documents(case, _list_at_stake(case, reader), reader)
             affected = self.find_affected(change, stamps, reader)
-            if opened is None or list_unrecorded(case, reader):
-                return {}  # An earlier release's copies must be recorded first, which saving does.
+            if opened is None:
+                return {}
             due = None if is_every_copy_due else affected
             return read_copies_ahead(planned, opened, known, reader, due)
 
@@ -132,7 +130,6 @@ def put_in_force(
     at_stake = _list_at_stake(case, uow)
     if at_stake:
         ahead.require_for(change)
-    record_older_copies(case, uow, vault)
     stamps = stamp_documents(case, at_stake, uow)
     affected = ahead.find_affected(change, stamps, uow)
 

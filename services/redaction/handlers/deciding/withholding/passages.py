@@ -95,7 +95,7 @@ def withhold(
     passage = Passage(
         passage_id, item, document, review.case, review.version, start, end, whole,
         tuple(sorted(named)), reason, person, clock.now(), at_approval,
-        shown_to=None if relatives is None else list_unnamed(named, relatives),
+        shown_to=list_unnamed(named, relatives),
         for_request=_names_requester(review.case, named, uow) or None,
     )  # fmt: skip
     passage = _resume_if_stopped(passage, uow)
@@ -212,7 +212,7 @@ def lift(document: str, passage_id: str, audience: str, *, person: str, uow: Uni
     if not found:
         raise Invalid("passage-missing", "This passage is not withheld in this document.")
     require_readable(found[0], uow)
-    if audience not in list_added_later(found[0], list_relatives(review.case, uow) or ()):
+    if audience not in list_added_later(found[0], list_relatives(review.case, uow)):
         raise Conflict(
             "passage-named",
             "You can do this only for a relative who was not chosen by name when the passage was "

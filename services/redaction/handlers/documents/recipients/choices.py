@@ -138,7 +138,7 @@ class CaseRecipients:
             published = {purposes.REPORT, purposes.IMPROVEMENTS}
             return self._has_public_request or self.get_title(document).purpose in published
         if audience.startswith(AudienceKind.FAMILY):
-            return self.relatives is None or audience in self.relatives
+            return audience in self.relatives
         return audience in PROFESSIONALS
 
     def list_chosen(self, review: Review) -> tuple[str, ...]:

@@ -14,12 +14,7 @@ def list_invited(case: str, uow: UnitOfWork) -> set[Audience]:
     return {Audience.parse(one.audience) for one in members if one.audience}
 
 
-def list_relatives(case: str, uow: UnitOfWork) -> list[str] | None:
-    """As audiences: the register's relatives, those who were invited, and requesters.
-
-    None for a register that an earlier release saved, until the upgrade has opened it.
-    """
-    registered = uow.get(CaseRegister, case).relatives
-    if registered is None:
-        return None
+def list_relatives(case: str, uow: UnitOfWork) -> list[str]:
+    """As audiences: the register's relatives, those who were invited, and requesters."""
+    registered = uow.get(CaseRegister, case).relatives or ()
     return sorted({*registered, *map(str, list_invited(case, uow) | list_requesters(case, uow))})

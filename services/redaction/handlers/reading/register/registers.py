@@ -57,7 +57,6 @@ from services.redaction.handlers.rules.copies.live import (
     read_copies_ahead,
     read_until_settled,
 )
-from services.redaction.handlers.rules.copies.records import list_unrecorded, record_older_copies
 from services.redaction.handlers.rules.copies.today import OpenedCase
 from services.redaction.handlers.rules.reconciling import reconcile_change
 from shared.contracts.envelope import Event
@@ -125,7 +124,7 @@ def on_case_linked(event: Event, uow: UnitOfWork, *, vault: Vault) -> None:
         uow.add(LinkedRegister(f"{event.case}.{number}", event.case, case, number))
         registers[case] = open_register(record, vault, _LINKER).register
     review = _started(event.case, event.occurred_at, uow, vault)
-    _copy_into(
+    copy_registers_into(
         review, open_stored(review, vault, _LINKER), registers, event.occurred_at, uow, vault
     )
 
@@ -178,7 +177,7 @@ def _started(case: str, at: datetime, uow: UnitOfWork, vault: Vault) -> CaseRegi
     return uow.get(CaseRegister, case)
 
 
-def _copy_into(
+def copy_registers_into(
     record: CaseRegister,
     before: CaseSecrets,
     changed: Mapping[str, Register],
@@ -214,24 +213,12 @@ def _plan_copying(
             theirs = copies(changed[link.case].entries, link.number, taken)
             links.append(replace(link, entries=len(theirs)))
         entries += theirs
-    if record.version and record.sealed_linked_incidents is None:
-        # An earlier release made the links, and the other cases' days have not been copied yet.
-        changed = {**open_linked_registers(record.id, uow, vault), **changed}
     dated = with_linked_incidents(record, changed, vault)
     has_other_days = _open_linked_incidents(dated, vault) != _open_linked_incidents(record, vault)
     if entries == old and not has_other_days and record.version:
         return links, None
     register = replace(before.register, entries=entries)
     return links, _plan_version(dated, before, register, uow, vault)
-
-
-def open_linked_registers(review: str, uow: UnitOfWork, vault: Vault) -> dict[str, Register]:
-    """Return the registers of a national review's cases by id, but for destroyed cases."""
-    registers = {}
-    for link in uow.find(LinkedRegister, review=review):
-        if opened := open_surviving_register(uow.get(CaseRegister, link.case), vault, _LINKER):
-            registers[link.case] = opened.register
-    return registers
 
 
 def on_register_changed(
@@ -263,11 +250,7 @@ def new_register(case: str, vault: Vault, at: datetime) -> CaseRegister:
         sealed_labels=b"",
         changed_by="",
         changed_at=at,
-        listed=True,
         relatives=(),
-        copies_checked=True,
-        rules_checked=True,
-        passages_checked=True,
         dates_as_written=True,
     )
 
@@ -306,7 +289,7 @@ def save_register(
     version = _plan_own_version(changed, before, register, uow, vault)
     _put_in_force(version, actor, uow, vault, ahead)
     for review, theirs in _open_linking_reviews(case, uow, vault):
-        _copy_into(review, theirs, {case: register}, changed.changed_at, uow, vault, ahead)
+        copy_registers_into(review, theirs, {case: register}, changed.changed_at, uow, vault, ahead)
     return record.version + 1
 
 
@@ -358,8 +341,6 @@ def _read_copies(
     record = version.record
     if not version.may_take_away:
         return {}
-    if list_unrecorded(record.id, uow):
-        return {}  # An earlier release's copies must be recorded first, which only saving can do.
     labeller = labels.open_labels(record, vault)
     opened = OpenedCase(vault, version.register, record.version, version.before.salt, labeller)
     return read_copies_ahead(record, opened, known, uow)
@@ -407,6 +388,8 @@ def _open_linking_reviews(
     """Yield the national reviews that link a case, but for destroyed ones."""
     for link in uow.find(LinkedRegister, case=case):
         review = uow.get(CaseRegister, link.review)
+        if not review.is_converted:
+            continue  # It must not hold this case up. Its conversion copies the register anew.
         if opened := open_surviving_register(review, vault, _LINKER):
             yield review, opened
 
@@ -429,7 +412,6 @@ def _plan_version(
         record,
         version=version,
         object=register_object(case, version, before.salt, text),
-        listed=True,
         relatives=own_part(record, register).relatives,
     )
     readers = list_readers(case, uow)
@@ -472,7 +454,6 @@ def _put_in_force(
 ) -> None:
     record, before, register = version.record, version.before.register, version.register
     case, person = record.id, actor.id
-    record_older_copies(case, uow, vault)
     text = dump_register(register)
     vault.seal(record.object, context(case, record.version), [text.encode()], actor)
     uow.save(record)

@@ -39,7 +39,7 @@ from services.redaction.handlers.documents.second_reading.reopenings import (
     find_reopening,
     list_reasons,
 )
-from services.redaction.handlers.rules.copies.records import describe_older_copy, open_case
+from services.redaction.handlers.rules.copies.records import open_case
 from services.redaction.handlers.rules.copies.stamps import (
     has_same_labels,
     stamp_case,
@@ -51,7 +51,6 @@ from shared.domain.copies.closing_reasons import ClosingReason
 from shared.observe.changes import expecting_no_change
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
-from shared.version import __version__
 
 _MOST_READINGS = 4
 """How often a case is looked at ahead of a change. Each time only what has changed is read."""
@@ -162,7 +161,7 @@ def carry_stamps(
 
 def _list_behind_labels(case_record: CaseRegister, uow: UnitOfWork) -> set[str]:
     """Return the documents with a copy that was compared with older labels."""
-    stamps = uow.tally(ApprovedCopy, ("case_stamp",), case=case_record.id, release=__version__)
+    stamps = uow.tally(ApprovedCopy, ("case_stamp",), case=case_record.id)
     older = [stamp for (stamp,) in stamps if not has_same_labels(stamp, case_record)]
     if not older:
         return set()
@@ -272,7 +271,7 @@ class _Loader:
     def load(self, review: Review, editions: Sequence[Edition], stamp: str) -> Iterator[DueCopy]:
         """Yield these editions of one document."""
         document = DocumentToday(review, self._case, self._uow)
-        records = {edition.id: self._load_record(edition) for edition in editions}
+        records = {edition.id: self._uow.get(ApprovedCopy, edition.id) for edition in editions}
         reasons = list_reasons(find_reopening(review, self._uow))
         needs_page_check = any(why is Why.REPEATED_PAGE for why, _ in reasons)
 
@@ -311,12 +310,6 @@ class _Loader:
                 )
                 renewed = self._renew(record, review, copy, today, stamp)
                 yield DueCopy(edition, copy, renewed, bool(record.open_questions), record)
-
-    def _load_record(self, edition: Edition) -> ApprovedCopy:
-        for record in self._uow.find(ApprovedCopy, id=edition.id):
-            return record
-        # An earlier release approved it, and a caller without the vault could not record it.
-        return describe_older_copy(edition, self._case_record, self._case, self._uow)
 
     def _awaits_rereading(self, review: Review) -> bool:
         """Return whether its marks are those of an older register, so that questions would mislead.

@@ -110,8 +110,8 @@ class CopyToday(NamedTuple):
 class DocumentToday:
     """Today's decisions about one document, loaded once for all its copies.
 
-    With ``before``, what people decided at that time or later is left out. A copy that ``is_older``
-    was made by a release in which nobody chose passages.
+    With ``before``, what people decided at that time or later is left out. Unless it is
+    ``with_choices``, a relative's copy lacks only what is withheld, whatever was chosen for her.
     """
 
     def __init__(
@@ -121,7 +121,7 @@ class DocumentToday:
         uow: UnitOfWork,
         before: datetime | None = None,
         *,
-        is_older: bool = False,
+        with_choices: bool = True,
     ) -> None:
         self._review = review
         self._case = case
@@ -133,7 +133,7 @@ class DocumentToday:
             passage for passage in passages_of(review, uow) if self._counts(passage.withheld_at)
         ]
         self._readings: dict[str, Reading] = {}
-        self._is_older = is_older
+        self._with_choices = with_choices
         self.omissions = DocumentOmissions.load(
             review, self._items, self._passages, self._open_reading, self._open_reading, uow
         )
@@ -241,7 +241,7 @@ class DocumentToday:
     def _describe_omissions(
         self, item: Item, audience: Audience, *, for_request: bool
     ) -> Omissions:
-        if self._is_older:
+        if not self._with_choices:
             withheld = self.omissions.list_withheld(
                 item, audience, self._register, for_request=False
             )

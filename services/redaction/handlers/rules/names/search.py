@@ -56,8 +56,6 @@ from services.redaction.engine.names.case_names import (
 from services.redaction.handlers.documents.by_document import find_proposals
 from services.redaction.handlers.documents.case_files import (
     is_source,
-    list_files,
-    pass_over,
 )
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.parsed_readings import compute_once
@@ -69,7 +67,6 @@ from services.redaction.handlers.rules.case_table.taken_words import find_index_
 from services.redaction.handlers.rules.case_table.word_rules import WordRules
 from services.redaction.handlers.rules.found_names import CaseNames
 from services.redaction.handlers.rules.names.due_files import hash_search, is_derived, is_own_mark
-from shared.ports.retry import commit_with_retry
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 
@@ -293,19 +290,6 @@ def search_new_files(
         all_findings.append(searched)
         new_marks.extend(marks)
     return all_findings, new_marks
-
-
-def describe_older_files(
-    case: str, units: UnitOfWorkFactory, vault: Vault, document: str = ""
-) -> None:
-    """Make the findings of the files that an earlier release read, so that their names count."""
-    with units() as uow:
-        with_findings = uow.tally(FileFindings, ("id",), case=case)
-        older_files = [item for item in list_files(case, uow) if (item.id,) not in with_findings]
-    for item in older_files:
-        with pass_over(item, document):
-            uow = units()
-            commit_with_retry(partial(index_file, item, uow, vault), uow)
 
 
 def index_file(item: Item, uow: UnitOfWork, vault: Vault) -> None:

@@ -12,7 +12,6 @@ from services.redaction.domain.records import Item, Proposal
 from services.redaction.domain.spans import Category
 from services.redaction.domain.withholding.secret_records import (
     SealedPassage,
-    SealedSecret,
     Secret,
     SecretKind,
     SecretsVersion,
@@ -32,7 +31,6 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
-_OLDER_PURPOSE = "redaction-secret"
 EVERYBODY = tuple(str(kind) for kind in AudienceKind if kind is not AudienceKind.OWN)
 _NAME_PART = re.compile(r"[^\W\d_]{3,}")
 
@@ -81,11 +79,8 @@ def _open_wordings_of_case(
     """Take each wording from its sealed row, or else from its source, or else take its hashes."""
     wanted = {secret.id for secret in secrets}
     with units() as uow:
-        # The older rows first: one that is converted meanwhile is then found in either form.
-        older_rows = [row for row in uow.find(SealedSecret, case=case) if row.id in wanted]
         rows = {row.id: row for row in uow.find(SealedPassage, case=case) if row.id in wanted}
-    wordings = _open_older_rows(case, older_rows, vault)
-    wordings.update(sealed_passages.open_words(case, list(rows.values()), vault))
+    wordings = sealed_passages.open_words(case, list(rows.values()), vault)
 
     destroyed = []
     for secret in secrets:
@@ -103,23 +98,9 @@ def _open_wordings_of_case(
     return wordings
 
 
-def _open_older_rows(case: str, rows: Sequence[SealedSecret], vault: Vault) -> dict[str, Wording]:
-    if not rows:
-        return {}
-    values = vault.open_values(case, _OLDER_PURPOSE, [row.sealed for row in rows])
-    return {
-        row.id: sealed_passages.parse_wording(value)
-        for row, value in zip(rows, values, strict=True)
-    }
-
-
 def store_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
-    """Seal the wording and the hashes of a case's new passages, and forget those that have ended.
-
-    Wordings that an earlier release sealed under the case's key are stored in the same way, and
-    then removed: they would outlast the source documents.
-    """
-    passages = _list_passages_to_seal(case, uow)
+    """Seal the wording and hashes of a case's new passages, and forget those that have ended."""
+    passages = list_passages_to_seal(case, uow)
     sealed_ids = {secret_id for (secret_id,) in uow.tally(SealedPassage, ("id",), case=case)}
     unsealed = [secret for secret in passages if secret.id not in sealed_ids]
     wordings = open_wordings(unsealed, join_transaction(uow), vault)
@@ -130,11 +111,9 @@ def store_wordings(case: str, uow: UnitOfWork, vault: Vault) -> None:
             uow.add(sealed_passages.seal_passage(secret_id, case, wording, salt, vault))
     for secret_id in sealed_ids - {secret.id for secret in passages}:
         uow.remove(SealedPassage, secret_id)
-    for (secret_id,) in uow.tally(SealedSecret, ("id",), case=case):
-        uow.remove(SealedSecret, secret_id)
 
 
-def _list_passages_to_seal(case: str, uow: UnitOfWork) -> list[Secret]:
+def list_passages_to_seal(case: str, uow: UnitOfWork) -> list[Secret]:
     """Return the case's own secrets but for whole files, which are neither copied nor hashed."""
     secrets = [secret for secret in list_withheld(case, uow) if secret.case == case]
     long_ones = [secret.origin for secret in secrets if secret.kind is SecretKind.FILE]

@@ -1,10 +1,8 @@
 """Redaction tells intake who is on a register."""
 
-from dataclasses import replace
-
 from services.redaction.domain.records import CaseRegister
-from services.redaction.earlier_data.registers import list_the_rest
 from services.redaction.handlers.reading.register import registers
+from tests.builders.redaction.older_cases import convert, mark_as_older
 from tests.builders.redaction.room import CASE
 
 LISTED = "register.people-listed"
@@ -13,7 +11,7 @@ LISTED = "register.people-listed"
 def kept_by_an_earlier_release(room):
     """Nothing was told of the register."""
     with room.units() as uow:
-        uow.save(replace(uow.get(CaseRegister, CASE), listed=None))
+        mark_as_older(CASE, uow, listed=None)
         uow.commit()
 
 
@@ -33,7 +31,7 @@ def test_a_register_of_an_earlier_release_is_listed_once(room):
     """As it would have been when it was saved."""
     kept_by_an_earlier_release(room)
     for _ in range(2):
-        list_the_rest(room.units, room.vault)
+        convert(room)
     when_saved, afterwards = room.sent(LISTED)
     assert afterwards == when_saved
 
@@ -42,7 +40,7 @@ def test_the_register_of_a_destroyed_case_is_passed_over(room):
     """It is not tried again."""
     kept_by_an_earlier_release(room)
     room.vault.destroy_case(CASE)
-    list_the_rest(room.units, room.vault)
+    convert(room)
     assert len(room.sent(LISTED)) == 1
     with room.units() as uow:
         assert uow.get(CaseRegister, CASE).listed

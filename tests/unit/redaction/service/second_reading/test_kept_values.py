@@ -8,7 +8,7 @@ import pytest
 
 from services.redaction.domain.records import Edition, EditionState, ProposalState, RiskAnswer
 from services.redaction.domain.second_reading.residual import BY_PARAGRAPH, RiskKind, make_risk
-from services.redaction.handlers.documents.second_reading.kept_values import shows_unexplained_value
+from services.redaction.earlier_data.kept_values import shows_unexplained_value
 from shared.domain.errors import Conflict
 from shared.ports.vault import Actor
 from tests.builders.redaction.older_cases import upgrade_after

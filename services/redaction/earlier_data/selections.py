@@ -14,8 +14,8 @@ from services.redaction.domain.passages.selections import (
     write_choices,
 )
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.records import Edition, Item, Review
+from services.redaction.handlers.approving.passages.unasked_copies import find_asked
 from services.redaction.handlers.documents.case_files import SEARCHER, pass_over
 from services.redaction.handlers.documents.papers.own_papers import is_paper
 from services.redaction.handlers.documents.reviews import open_reading
@@ -26,8 +26,6 @@ from services.redaction.handlers.documents.selections import (
     store_selection,
 )
 from services.redaction.handlers.rules.copies.today import OpenedCase
-from services.redaction.handlers.rules.passages.questions import list_older_questions
-from services.redaction.handlers.rules.second_reading.document_questions import list_older_answers
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key
@@ -86,13 +84,3 @@ def _shows_unasked(
                 return True
         return False
     return True
-
-
-def find_asked(
-    item: Item, reading: Reading, audience: Audience, uow: UnitOfWork, *, for_request: bool
-) -> Covered:
-    """Return the places of a file that a second reader answered for under an earlier release."""
-    answered = list_older_answers(uow.get(Review, item.document), audience, uow)
-    id_source = f"{item.id} {audience}" if for_request else item.id
-    questions = list_older_questions(reading, item.id, id_source, answered)
-    return Covered(place for question in questions for place in question.places)

@@ -1,7 +1,4 @@
-"""Converts the decisions that releases up to 0.4.0 stored into decisions on terms.
-
-A program that calls the functions of those releases still stores the older kinds.
-"""
+"""Converts the decisions that releases up to 0.4.0 stored into decisions on terms."""
 
 from dataclasses import replace
 
@@ -12,6 +9,7 @@ from services.redaction.domain.marks.workbench_records import CaseDecision
 from services.redaction.domain.records import CaseRegister, Edition, Item
 from services.redaction.domain.spans import BY_HAND, Category
 from services.redaction.domain.withholding.secret_records import Secret, SecretKind
+from services.redaction.earlier_data.passages import open_older_wordings
 from services.redaction.handlers.documents.case_files import SEARCHER
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.labels import REMOVED
@@ -122,6 +120,8 @@ def _open_words(older: CaseDecision, uow: UnitOfWork, vault: Vault) -> str:
     if older.sealed_words:
         return vault.open_value(older.case, WORDS, older.sealed_words).decode()
     secret_id = name_words(older.case, older.fingerprint)
+    if wordings := open_older_wordings(older.case, [secret_id], uow, vault):
+        return wordings[secret_id].text
     secret = Secret(secret_id, older.case, SecretKind.WORDS, "", "", (), "", "", older.decided_at)
     return open_wordings([secret], join_transaction(uow), vault)[secret_id].text
 

@@ -1,0 +1,60 @@
+"""Keeps every request and event from a case until it is converted."""
+
+from collections.abc import Mapping, Sequence
+from functools import partial
+
+from flask import Flask, g
+
+from services.redaction.domain.records import CaseRegister
+from shared.contracts.envelope import Event
+from shared.domain.access.policy import NOWHERE
+from shared.domain.errors import Unavailable
+from shared.observe.changes import expecting_no_change
+from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
+from shared.service import Consumer
+from shared.web.retry import while_nothing_stands
+
+_NEVER_WAIT = frozenset({"membership.revoked", "person.access-changed", "deadline.changed"})
+"""Access must end, and a deadline must show, whatever state a case is in. These open nothing."""
+_UNDER_WAY = (
+    "Lockgate has been upgraded, and is bringing this case up to date. Try again in a few minutes."
+)
+_FAILED = (
+    "Lockgate has been upgraded, and could not bring this case up to date. The administrator has "
+    "been told. Until that is mended, nobody can redact its documents, and its copies are paused. "
+    "Its deadlines still run."
+)
+
+
+def hold_requests(app: Flask, units: UnitOfWorkFactory) -> None:
+    """Answer 503 about a case that waits. The guard has said by then who may hear of the case."""
+
+    def refuse_unconverted() -> None:
+        if case := g.get("target", NOWHERE).case:
+            _require_converted([case], units)
+
+    app.before_request(lambda: while_nothing_stands(refuse_unconverted))
+
+
+def hold_events(consumers: Mapping[str, Consumer], units: UnitOfWorkFactory) -> dict[str, Consumer]:
+    """Return consumers that have the bus bring an event again later, if its case waits."""
+
+    def consume(consumer: Consumer, event: Event, uow: UnitOfWork) -> None:
+        linked = event.body["cases"] if event.type == "case.linked" else []
+        # Not in ``uow``, whose first use would take the write lock before a consumer's slow work.
+        _require_converted([event.case, *linked], units)
+        consumer(event, uow)
+
+    return {
+        event_type: consumer if event_type in _NEVER_WAIT else partial(consume, consumer)
+        for event_type, consumer in consumers.items()
+    }
+
+
+def _require_converted(cases: Sequence[str], units: UnitOfWorkFactory) -> None:
+    with expecting_no_change("redaction"), units() as reader:
+        records = reader.find(CaseRegister, id=cases)
+    for record in records:
+        if not record.is_converted:
+            said = _FAILED if record.conversion_failure else _UNDER_WAY
+            raise Unavailable("case-converting", said)
