@@ -64,18 +64,13 @@ def detect(register: Path, file: Any, *, as_json: bool) -> None:
 
 def _text_of(data: bytes) -> str:
     """Text in any encoding that ``redact`` reads, with line feeds as line ends."""
-    from shared.domain.file_types.filetypes import text_encoding
-    from shared.domain.file_types.text_encodings import decode_text
+    from shared.domain.file_types.filetypes import is_text
+    from shared.domain.file_types.text_encodings import require_text
 
-    encoding = text_encoding(data)
-    try:
-        # A byte order mark counts in the offsets of UTF-8, and so do control characters.
-        text = data.decode() if encoding in {"utf-8", None} else decode_text(data)
-    except UnicodeDecodeError as error:
-        if encoding is None:
-            said = "This is not plain text. For other files use: lockgate redact."
-            raise Invalid("file-not-text", said) from error
-        text = decode_text(data)
+    if not is_text(data):
+        said = "This is not plain text. Save it as UTF-8, or for other files use: lockgate redact."
+        raise Invalid("file-not-text", said)
+    text = require_text(data, "text")
     return text.replace("\r\n", "\n").replace("\r", "\n")
 
 
@@ -167,11 +162,13 @@ def _offline(
     from shared.adapters.clock_system import SystemClock
     from shared.adapters.sandbox import landlock
     from shared.domain.copies.audience import Audience
-    from shared.domain.file_types.text_encodings import decode_text
+    from shared.domain.file_types.text_encodings import require_text
     from shared.settings import load_settings
 
     settings = load_settings()
-    passwords = decode_text(password_file.read_bytes()).splitlines() if password_file else []
+    passwords = []
+    if password_file:
+        passwords = require_text(password_file.read_bytes(), "password file").splitlines()
     if password_file and not any(passwords):
         raise Invalid("password-file-empty", "The password file is empty. Put one on each line.")
     if not landlock.version():

@@ -1,11 +1,12 @@
-"""What is wrong with a PDF, a picture, or a text, seen from few places of the file."""
+"""What is wrong with a PDF or a picture, seen from few places of the file, or with a text."""
 
 import re
 import struct
 from collections.abc import Iterator
 from typing import Any, BinaryIO, cast
 
-from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.filetypes import is_text, read_markup
+from shared.domain.file_types.text_encodings import decode_text
 from shared.domain.file_types.ziptable import ReadAt
 from shared.ports.program import ProgramRefusal, ProgramSource
 
@@ -190,11 +191,13 @@ def text_findings(source: ProgramSource, file_type: str) -> Iterator[str]:
         if _ENCRYPTED_MAIL.search(head.split(b"\r\n\r\n")[0].split(b"\n\n")[0]):
             raise ProgramRefusal("file-encrypted")
         return
-    encoding = text_encoding(head)
-    if encoding is None or not tail.strip(b"\x00"):
+    if not is_text(head) or not tail.strip(b"\x00"):
         raise ProgramRefusal("file-damaged")
-    if file_type == "html" and _SCRIPT.search(head.decode(encoding, "replace")):
-        yield "scripts"
+    if file_type == "html":  # it may declare any encoding, so only its reader can judge that
+        if _SCRIPT.search(read_markup(head)):
+            yield "scripts"
+    elif decode_text(source.read_at(0, source.size)) is None:
+        raise ProgramRefusal("file-encoding")
 
 
 def _tail(source: ProgramSource) -> bytes:

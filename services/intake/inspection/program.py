@@ -1,7 +1,7 @@
 """The program that inspects one untrusted upload; runs inside the sandbox only.
 
-Reads a few places of the file whatever its size and emits one object with the type found and the
-finding codes, refusals and notes alike.
+Reads all of a plain text, and a few places of any other file. Emits one object with the type found
+and the finding codes, refusals and notes alike.
 """
 
 from collections.abc import Iterator, Mapping

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from shared.domain.file_types.delimited import delimiter_of, records
-from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.filetypes import is_text
 from shared.domain.file_types.text_encodings import decode_text
 from shared.ports.program import Emit, ProgramRefusal, ProgramSource
 
@@ -27,9 +27,11 @@ def _tidy_cell(cell: str) -> str:
 
 
 def _read_text(data: bytes) -> Iterator[_Row]:
-    if text_encoding(data) is None:
+    if not is_text(data):
         raise ProgramRefusal("file-damaged")
     text = decode_text(data)
+    if text is None:
+        raise ProgramRefusal("file-encoding")
     for number, cells in enumerate(records(text, delimiter_of(text, 1) or "\t"), 1):
         yield 0, number, cells, False
 

@@ -6,7 +6,9 @@ from shared.ports.source import BytesSource
 
 _PROGRAM = "services.intake.inspection.sheet_program"
 _LIMITS = Limits(wall_seconds=60.0, cpu_seconds=20, memory_bytes=1 << 30, total_bytes=4 << 20)
-_UNREADABLE = "This cannot be read. Save it as CSV or XLSX without a password, or paste the cells"
+_UNREADABLE = (
+    "This cannot be read. Save it as CSV UTF-8 or XLSX without a password, or paste the cells"
+)
 
 
 def read_sheet(sandbox: Sandbox, untrusted: bytes) -> dict[int, list[str]]:

@@ -6,6 +6,7 @@ Pure: reads a few places through ``read_at`` and answers a type. The types Lockg
 
 import re
 import struct
+from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE
 from collections.abc import Collection
 
 from shared.domain.file_types.delimited import delimiter_of
@@ -79,7 +80,7 @@ _CFB = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
 _DOS_HEADER = 0x40
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08")
 
-_BOMS = ((b"\xef\xbb\xbf", "utf-8"), (b"\xff\xfe", "utf-16-le"), (b"\xfe\xff", "utf-16-be"))
+_UTF16_MARKS = (BOM_UTF16_LE, BOM_UTF16_BE)
 _MAIL_HEADER = re.compile(
     r"(?:from|to|cc|bcc|subject|date|received|return-path|message-id|mime-version|delivered-to|"
     r"reply-to|sender|content-type|x-[a-z0-9-]+|dkim-signature|arc-[a-z-]+|thread-topic|"
@@ -273,31 +274,15 @@ def _cfb_name(block: bytes, at: int) -> str:
     return block[at : at + length - 2].decode("utf-16-le", "replace")
 
 
-def text_encoding(sample: bytes) -> str | None:
-    """The encoding of plain text, or None when the bytes are not text.
-
-    UTF-8 and UTF-16 are recognised for sure; anything else without control bytes is taken as
-    Windows-1252, in which every byte means something.
-    """
-    for mark, encoding in _BOMS:
-        if sample.startswith(mark):
-            return encoding
+def is_text(sample: bytes) -> bool:
+    """Return whether the bytes are text: they have a byte order mark, or hardly a control byte."""
+    if sample.startswith((BOM_UTF8, *_UTF16_MARKS)):
+        return True
     unpadded = sample.rstrip(b"\0")
-    if not unpadded or len(sample) - len(unpadded) > _MAX_PADDING:
-        unpadded = sample
-    # The first of those NULs may be the second half of a letter.
-    if (wide := _utf16_without_mark(sample[: len(unpadded) + len(unpadded) % 2])) is not None:
-        return wide
-    sample = unpadded
+    if unpadded and len(sample) - len(unpadded) <= _MAX_PADDING:
+        sample = unpadded
     control = sum(sample.count(bytes([byte])) for byte in _CONTROL)
-    if control > _MAX_CONTROL_SHARE * len(sample) and not _has_only_stray_nuls(sample, control):
-        return None
-    try:
-        sample.decode("utf-8")
-    except UnicodeDecodeError as error:
-        # a sample may end in the middle of a character
-        return "utf-8" if error.start >= len(sample) - 3 and error.start > 0 else "cp1252"
-    return "utf-8"
+    return control <= _MAX_CONTROL_SHARE * len(sample) or _has_only_stray_nuls(sample, control)
 
 
 def _has_only_stray_nuls(sample: bytes, control_count: int) -> bool:
@@ -312,29 +297,20 @@ def _has_only_stray_nuls(sample: bytes, control_count: int) -> bool:
     return odd_count <= _MAX_ODD_SHARE * len(sample)
 
 
-def _utf16_without_mark(sample: bytes) -> str | None:
-    """UTF-16 of mostly western text: every other byte is zero, the rest only in a stray NUL."""
-    pairs = len(sample) // 2
-    if pairs < 2:  # noqa: PLR2004 - too short to tell
-        return None
-    even, odd = sample[0 : 2 * pairs : 2].count(0), sample[1 : 2 * pairs : 2].count(0)
-    if max(even, odd) <= 0.8 * pairs or min(even, odd) > _MAX_ODD_SHARE * pairs:
-        return None
-    encoding = "utf-16-le" if odd > even else "utf-16-be"
-    if not min(even, odd):
-        return encoding
-    text = sample[: 2 * pairs].decode(encoding, "replace")
-    narrow = text.encode()
-    control_count = sum(byte in _CONTROL for byte in narrow)
-    is_text = text.count("\0") == min(even, odd) and _has_only_stray_nuls(narrow, control_count)
-    return encoding if is_text else None
+def read_markup(head: bytes) -> str:
+    """Return a text's beginning well enough to find tags, headers and delimiters, but not names.
+
+    Those are ASCII in every encoding. So this never fails, although a head may end inside a letter,
+    and an email or a web page may be in any encoding that it declares.
+    """
+    encoding = "utf-16" if head.startswith(_UTF16_MARKS) else "utf-8"
+    return head.decode(encoding, "replace").lstrip("\ufeff").replace("\0", "")
 
 
 def _text_type(sample: bytes, hint: str) -> str:
-    encoding = text_encoding(sample)
-    if encoding is None:
+    if not is_text(sample):
         return ""
-    text = sample.decode(encoding, "replace").lstrip("\ufeff").replace("\0", "")
+    text = read_markup(sample)
     by_opening = (
         (_SCRIPT, "executable"),
         (_HTML, "html"),

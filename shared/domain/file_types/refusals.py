@@ -29,7 +29,9 @@ REFUSALS = MappingProxyType(
         "inner files out and upload them separately.",
         "file-type-unsupported": "This kind of file cannot be checked. Save it as PDF, Word, "
         "Excel, PowerPoint, OpenDocument, CSV, email (eml or msg), text, HTML, PNG, JPEG, TIFF or "
-        "ZIP, and upload that.",
+        "ZIP, and upload that. If it is text or CSV already, save it as UTF-8.",
+        "file-encoding": "The text is in an encoding that cannot be read. Open the file, save it "
+        "as UTF-8 (in Excel, as CSV UTF-8), and upload the new copy.",
         "file-office-xml": "This workbook or document is saved as XML, whatever its name ends in, "
         "and cannot be read here. Open it in Excel or Word, save it as xlsx or docx, and upload "
         "the new copy.",

@@ -12,7 +12,7 @@ from shared.domain.file_types.filetypes import (
     cfb_names,
     csv_delimiter,
     identify,
-    text_encoding,
+    is_text,
 )
 from shared.domain.file_types.ziptable import BadZip, bomb_reason, read_table
 from tests.builders import files, formats
@@ -88,24 +88,32 @@ def test_identify_never_fails(data):
 @given(st.text(alphabet=st.characters(codec="utf-8", exclude_categories=["Cc", "Cs"]), min_size=1))
 def test_text_is_text_in_utf8(text):
     """Text without control characters is never taken for something binary."""
-    assert text_encoding(text.encode()) is not None
+    assert is_text(text.encode())
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("shift", range(4))
+def test_a_letter_cut_at_the_end_of_the_sample_is_no_matter(encoding, shift):
+    """Only the head of a long file is looked at."""
+    assert kind(f"<html>{' ' * shift}{'😀' * 20_000}".encode(encoding)) == "html"
 
 
 @pytest.mark.parametrize(
-    ("data", "encoding"),
+    ("data", "expected"),
     [
-        ("Zoë".encode(), "utf-8"),
-        ("Zoë was here".encode("cp1252"), "cp1252"),
-        ("hello".encode("utf-16-le"), "utf-16-le"),
-        ("hello".encode("utf-16-be"), "utf-16-be"),
-        (b"\xef\xbb\xbfx", "utf-8"),
-        (b"\x00\x01\x02\x03" * 10, None),
-        ("ü".encode()[:1].rjust(10, b"a"), "utf-8"),
+        ("Zoë".encode(), True),
+        ("Zoë was here".encode("cp1252"), True),
+        ("hello".encode("utf-16"), True),
+        ("hello".encode("utf-16-le"), False),
+        ("hello".encode("utf-16-be"), False),
+        (b"\xef\xbb\xbfx", True),
+        (b"\x00\x01\x02\x03" * 10, False),
+        ("ü".encode()[:1].rjust(10, b"a"), True),
     ],
 )
-def test_text_encoding(data, encoding):
-    """Encodings are told by marks and shape; a character cut at the sample's end is no matter."""
-    assert text_encoding(data) == encoding
+def test_is_text(data, expected):
+    """UTF-16 without its mark is not taken for text, because it would be misread."""
+    assert is_text(data) is expected
 
 
 def test_csv_delimiter_respects_quotes():

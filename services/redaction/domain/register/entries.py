@@ -17,7 +17,7 @@ from services.redaction.domain.register import typed_values
 from services.redaction.domain.register.generic_words import GENERIC
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Invalid
-from shared.domain.file_types.text_encodings import decode_text
+from shared.domain.file_types.text_encodings import require_text
 from shared.text.folding import fold_case
 from shared.text.words import split_words
 
@@ -147,10 +147,10 @@ def load_register(text: str | bytes) -> Register:
         Invalid: not JSON, a key nobody knows (named), a value of the wrong type or shape (its
             place named), a label used twice or one that itself gives a person's name away.
     """
+    if isinstance(text, bytes):
+        text = require_text(text, "register")
     try:
-        raw = json.loads(
-            text.removeprefix("\ufeff") if isinstance(text, str) else decode_text(text)
-        )
+        raw = json.loads(text.removeprefix("\ufeff"))
     except json.JSONDecodeError as error:
         said = f"The register is not valid JSON at line {error.lineno}, column {error.colno}."
         raise Invalid("register-json", said, line=error.lineno, column=error.colno) from error

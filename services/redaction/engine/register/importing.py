@@ -16,8 +16,8 @@ from services.redaction.domain.register.entries import (
 )
 from services.redaction.domain.register_changes.rows import read_rows, with_rows
 from shared.domain.errors import Invalid
-from shared.domain.file_types.filetypes import identify, text_encoding
-from shared.domain.file_types.text_encodings import decode_text
+from shared.domain.file_types.filetypes import identify, is_text
+from shared.domain.file_types.text_encodings import require_text
 from shared.ports.sandbox import Sandbox
 from shared.ports.source import BytesSource
 
@@ -38,10 +38,10 @@ def is_json(text: str) -> bool:
 def text_in(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> str:
     """A file's text; of a workbook, which is read in the sandbox, its table as CSV.
 
-    Raises Invalid: ``register-rows``, or what reading the workbook is refused with.
+    Raises Invalid: ``file-encoding``, ``register-rows``, or what the workbook is refused with.
     """
     if _is_text(untrusted):
-        return decode_text(untrusted)
+        return require_text(untrusted, "register")
     from services.redaction.readers.host.client import read_document  # noqa: PLC0415 - slow to load
 
     source = BytesSource(untrusted)
@@ -51,7 +51,7 @@ def text_in(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> str:
 def _is_text(untrusted: bytes) -> bool:
     if identify(len(untrusted), BytesSource(untrusted).read_at) == "office-xml":
         return False  # the reader refuses it, and says what to do
-    return text_encoding(untrusted) is not None and not untrusted.startswith(b"PK\x03\x04")
+    return is_text(untrusted) and not untrusted.startswith(b"PK\x03\x04")
 
 
 def register_in(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> Register:
@@ -68,7 +68,7 @@ def register_in(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> Register:
 
 def register_json(untrusted: bytes, sandbox: Callable[[], Sandbox]) -> str:
     """The same as JSON; JSON is handed on as it is, for the verifier reads it in its own way."""
-    text = decode_text(untrusted)
+    text = require_text(untrusted, "register") if _is_text(untrusted) else ""
     if not is_json(text):
         return dump_register(register_in(untrusted, sandbox))
     try:

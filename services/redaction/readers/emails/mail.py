@@ -27,12 +27,7 @@ from services.redaction.readers.base.assemble import Assembly, clean, pieces_of
 from services.redaction.readers.base.pictures_inside import is_ornament, is_placed
 from services.redaction.readers.base.uk_time import convert_date_header
 from services.redaction.readers.emails.smime import is_encrypted, signed_content
-from services.redaction.readers.text.plain import (
-    add_paragraphs,
-    decode_bytes,
-    decode_declared,
-    decode_western,
-)
+from services.redaction.readers.text.plain import add_paragraphs, decode_bytes, decode_declared
 from services.redaction.readers.text.web_page import add_html, decode_html, html_text
 from shared.office.colours import BLACK, name_colour, parse_colour
 from shared.office.crossed_out import is_marked
@@ -264,7 +259,7 @@ def _check_headers(part: Message) -> None:
 
 def _decoded(value: str) -> str:
     """A raw header value as text, its encoded words decoded however damaged they are."""
-    return _ENCODED.sub(_plain_words, decode_western(value.encode("utf-8", "surrogateescape")))
+    return _ENCODED.sub(_plain_words, _said(value.encode("utf-8", "surrogateescape"), "utf-8"))
 
 
 def _plain_words(run: re.Match[str]) -> str:
@@ -277,7 +272,7 @@ def _said(data: bytes, declared: str) -> str:
     try:
         return decode_declared(data, declared)
     except ProgramRefusal:  # a header alone holds back no message
-        return decode_western(data)
+        return data.decode(errors="replace")
 
 
 def _bytes_of(word: re.Match[str]) -> bytes:

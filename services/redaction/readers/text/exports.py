@@ -14,6 +14,7 @@ from zoneinfo import ZoneInfo
 
 from services.redaction.readers.base.uk_time import convert_to_uk
 from shared.domain.file_types.filetypes import CARD
+from shared.domain.file_types.text_encodings import decode_text
 from shared.office.notes import write_note
 from shared.text.date_names import WEEKDAYS
 
@@ -218,7 +219,7 @@ def _card_sign(sign: re.Match[str]) -> str:
 
 def _json_signs(signs: re.Match[str]) -> str:
     text: str = json.loads(f'"{signs[0]}"')
-    try:
-        return text.encode("latin-1").decode("utf-8")  # some write each byte as a letter
-    except UnicodeError:
+    if text.isascii() or max(text) > "\xff":
         return text
+    # Facebook and Instagram write each byte of a letter as a letter of its own.
+    return decode_text(text.encode("latin-1")) or text

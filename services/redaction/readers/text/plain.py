@@ -7,13 +7,13 @@ from services.redaction.domain.reading.formatting import LONGEST_LEAD, Paragraph
 from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import MAX_TEXT, Assembly, clean
 from services.redaction.readers.text.exports import as_meant
-from shared.domain.file_types import text_encodings
-from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.filetypes import is_text
+from shared.domain.file_types.text_encodings import decode_text
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _GAP = re.compile(r"\n(?:[ \t]*+\n)+")
-_SAID_OF_ANYTHING = frozenset(("ascii", "cp1252", "iso8859-1", "utf-8"))
-"""Encodings, by Python's names, that programs declare whatever they write."""
+_SAID_OF_ANYTHING = frozenset(("ascii", "iso8859-1", "utf-8"))
+"""Encodings, by Python's names, that programs declare by default, whatever they write."""
 
 
 def decode(source: ProgramSource) -> str:
@@ -24,30 +24,30 @@ def decode(source: ProgramSource) -> str:
 
 
 def decode_bytes(data: bytes) -> str:
-    """Bytes as text in the encoding they show. Raises ProgramRefusal ``file-damaged``."""
-    if text_encoding(data) is None:
+    """Return the text of bytes. Raises ProgramRefusal ``file-damaged`` or ``file-encoding``."""
+    if not is_text(data):
         raise ProgramRefusal("file-damaged")
-    return clean(text_encodings.decode_text(data))
+    return clean(_decode_or_refuse(data))
 
 
 def decode_declared(data: bytes, declared: str) -> str:
-    """Bytes in the encoding that a message or page declares, where that can be believed.
+    """Return the text of bytes whose encoding a message or page declares.
 
-    Raises ProgramRefusal ``file-damaged`` where nothing known is declared and it is not text.
+    Raises ProgramRefusal as ``decode_bytes`` does, if the declaration is of no use.
     """
     try:
-        name = codecs.lookup(declared).name
-        if name not in _SAID_OF_ANYTHING:
-            return data.decode(declared, "replace")
-        text = decode_western(data)
-        return text if name == "utf-8" else text_encodings.as_windows(text)
-    except LookupError, ValueError:
+        if codecs.lookup(declared).name in _SAID_OF_ANYTHING:
+            return _decode_or_refuse(data)
+        return data.decode(declared, "replace")
+    except LookupError, ValueError:  # no encoding of text has that name
         return decode_bytes(data)
 
 
-def decode_western(data: bytes) -> str:
-    """UTF-8, and every byte that is none as Windows-1252."""
-    return text_encodings.decode_western(data)
+def _decode_or_refuse(data: bytes) -> str:
+    text = decode_text(data)
+    if text is None:
+        raise ProgramRefusal("file-encoding")
+    return text
 
 
 def read(source: ProgramSource, assembly: Assembly, *, ocr: bool) -> None:  # noqa: ARG001

@@ -85,10 +85,10 @@ def test_eml_subject_reads_as_meant_however_it_is_encoded(read, subject):
     assert ["Subject", "Amelia Siân"] in rows(read(data).reading)
 
 
-@pytest.mark.parametrize("declared", ["us-ascii", "iso-8859-1", "windows-1252", "utf-8", "x-odd"])
+@pytest.mark.parametrize("declared", ["us-ascii", "iso-8859-1", "utf-8", "x-odd"])
 @pytest.mark.parametrize("truly", ["utf-8", "cp1252"])
 def test_text_is_read_in_the_encoding_it_is_in(read, declared, truly):
-    """Quotes, dashes and accents survive whatever the message or page says of itself."""
+    """Quotes, dashes and accents survive under a name that programs give by default, or none knows."""
     text = "Siân O’Neill – born 12/03/2015–seen"
     head = f"From: a@b.example\nTo: c@d.example\nContent-Type: text/plain; charset={declared}\n\n"
     assert text in read(head.encode() + text.encode(truly)).reading.text
@@ -110,11 +110,20 @@ def test_a_damaged_header_holds_back_no_message(read):
     assert "Amelia was seen" in read(data).reading.text
 
 
-def test_one_damaged_letter_spoils_no_other(read):
-    """An export that cuts a field within a letter leaves all other names readable."""
-    data = "Zoë Müller".encode() + b", Zo\xc3, " + "Siân O’Neill".encode()
-    assert read(data).reading.text.startswith("Zoë Müller, Zo")
-    assert read(data).reading.text.endswith("Siân O’Neill")
+@pytest.mark.parametrize(
+    ("declared", "text"),
+    [("windows-1252", "Siân O’Neill"), ("iso-8859-2", "Łukasz Wałęsa"), ("cp1256", "محمد")],
+)
+def test_a_declared_encoding_is_believed(read, declared, text):
+    """It need not be one of the three that a plain text can have."""
+    head = f"From: a@b.example\nTo: c@d.example\nContent-Type: text/plain; charset={declared}\n\n"
+    assert text in read(head.encode() + text.encode(declared)).reading.text
+    page = f"<!doctype html><meta charset={declared}><p>"
+    assert text in read(page.encode() + text.encode(declared)).reading.text
+
+
+def test_a_short_note_of_windows_is_read(read):
+    """Its last byte could also be the beginning of a letter of UTF-8."""
     assert read("Seen with Zoë".encode("cp1252")).reading.text == "Seen with Zoë"
 
 

@@ -12,6 +12,7 @@ from services.intake.inspection.client import inspect
 from services.redaction.engine.register.importing import register_in
 from shared.domain.errors import Invalid
 from shared.domain.file_types.filetypes import identify
+from shared.domain.file_types.refusals import REFUSALS
 from shared.ports.source import BytesSource
 
 AS_DATES = "[numbers read as dates]"
@@ -128,7 +129,7 @@ def test_a_workbooks_serial_numbers_keep_their_marks(read):
 TABLE = "Name,Seen by,Notes\nAmy Bran\0nigan,\0,Late\nJo Bell,Nurse,Well\n\0"
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_stray_nuls_leave_a_table_readable_and_its_names_whole(read, sandbox, encoding):
     """It is taken at upload too."""
     data = TABLE.encode(encoding)
@@ -139,13 +140,25 @@ def test_stray_nuls_leave_a_table_readable_and_its_names_whole(read, sandbox, en
     )
 
 
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "utf-16-le", "utf-16-be"])
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
 @pytest.mark.parametrize("padding", [4, 500])
 def test_padding_at_the_end_of_a_table_is_dropped(read, sandbox, encoding, padding):
     """Some programs fill the last block of a file with NULs."""
     data = "Name,Note\r\nAmy,seen\r\nJo,away\r\n".encode(encoding) + bytes(padding)
     assert inspect(sandbox, BytesSource(data), "csv").findings == ()
     assert read(data).reading.text == "Name\tNote\nAmy\tseen\nJo\taway"
+
+
+@pytest.mark.parametrize("encoding", ["mac-roman", "cp850", "utf-16-le", "utf-16-be"])
+def test_a_table_in_another_encoding_is_refused_with_advice(read, sandbox, encoding):
+    """The sender is told at upload, though the only letter that shows it is far down."""
+    data = ("Name,Role\n" + "Amy,child\n" * 20_000 + "François Müller,father\n").encode(encoding)
+    (code,) = inspect(sandbox, BytesSource(data), "csv").findings
+    assert "UTF-8" in REFUSALS[code]
+    with pytest.raises(Invalid, match="UTF-8"):
+        read(data)
+    with pytest.raises(Invalid, match="UTF-8"):
+        register_in(data, lambda: sandbox)
 
 
 def test_a_stray_nul_leaves_a_text_readable(read):

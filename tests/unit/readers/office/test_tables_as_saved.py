@@ -123,14 +123,12 @@ def test_a_title_is_not_the_heading_row(read, kind):
     ]
 
 
-@pytest.mark.parametrize(
-    "encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252", "mac-roman", "cp850"]
-)
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "cp1252"])
 @pytest.mark.parametrize(
     "text", ["Siobhán O'Neill,£20", "Renée,Zoë,Siân", "José Müller", "Chloé had 5 µg and £3"]
 )
-def test_encodings_are_told_by_the_words_they_make(text, encoding):
-    """Windows, Mac and DOS."""
+def test_a_table_reads_the_same_in_each_encoding(text, encoding):
+    """Each is one that Excel saves."""
     assert decode_text(text.encode(encoding)) == text
 
 

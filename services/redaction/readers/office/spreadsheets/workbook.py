@@ -42,7 +42,7 @@ from services.redaction.readers.office.spreadsheets.rows import (
     read_rows,
     rows_of_ticks,
 )
-from shared.domain.file_types.text_encodings import decode_text
+from services.redaction.readers.text.plain import decode_declared
 from shared.office.colours import BLACK, WHITE
 from shared.office.crossed_out import note_struck
 from shared.office.formatting import Format
@@ -219,7 +219,7 @@ class _Book:
         has_activex = any(self._find_linked(part, "control"))
         placed: list[Tick] = []
         for name in self._find_linked(part, "vmlDrawing"):
-            drawing = decode_text(self._package.read(name))
+            drawing = decode_declared(self._package.read(name), "utf-8")
             placed += ticks(drawing, states, has_activex=has_activex)
 
         note = note_unread_control()

@@ -15,7 +15,7 @@ from services.redaction.readers.base.flowing import Paragraph, Row, Table
 from services.redaction.readers.base.formatting_record import UNSTYLED
 from services.redaction.readers.base.package import Package
 from services.redaction.readers.text.web_page import add_html, decode_html
-from shared.domain.file_types.filetypes import text_encoding
+from shared.domain.file_types.filetypes import is_text
 from shared.office.notes import write_note
 
 LINK = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}id"
@@ -64,7 +64,7 @@ class Embedded:
 
     def _read_html(self, name: str) -> str:
         data = self._package.read(name) if self._package.size(name) <= _LARGEST else b""
-        text = decode_html(data) if data and text_encoding(data) else ""
+        text = decode_html(data) if data and is_text(data) else ""
         if _PAGE.match(text):
             return _TITLE.sub("", text)
         return "<br>".join(map(escape, text.splitlines())) if name.endswith(".txt") else ""

@@ -184,6 +184,25 @@ def test_detect_reads_the_encodings_that_redact_reads(command, encoding):
     ]
 
 
+def test_a_text_that_cannot_be_decoded_is_refused_with_advice(command, redact):
+    """Both commands say how to save it."""
+    data = "François was seen.".encode("mac-roman")
+    ended, row, copies = redact(data)
+    assert (ended.exit_code, row["status"], copies) == (3, "quarantined", [])
+    assert "UTF-8" in ended.stderr
+    assert "UTF-8" in command(data, "detect").stderr
+
+
+def test_a_registered_name_is_found_in_utf8_with_a_damaged_letter(command, tmp_path):
+    """One letter that an export cut in two makes the whole text read as Windows-1252."""
+    child = {"label": "Child A", "kind": "person", "role": "child", "names": ["Siân Müller"]}
+    (tmp_path / "register.json").write_text(json.dumps({"entries": [child]}))
+    ended = command("Siân Müller was seen in a caf".encode() + b"\xc3", "detect", "--json")
+    misread = "SiÃ¢n MÃ¼ller was seen in a cafÃ"
+    spans = [span for span in json.loads(ended.stdout)["spans"] if span["label"] == "Child A"]
+    assert " ".join(misread[span["start"] : span["end"]] for span in spans) == "SiÃ¢n MÃ¼ller"
+
+
 def test_detect_refuses_what_is_no_text_in_one_line(command):
     """It says which command reads other files."""
     ended = command(files.picture_file(["Tilly"]), "detect")
