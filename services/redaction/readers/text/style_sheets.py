@@ -1,12 +1,16 @@
 """The CSS that holds for an element, and the format that it gives to text.
 
-Selectors of tags, classes, ids and ancestors are followed. Others, and rules for some screens only,
-are passed by.
+Rules for some screens only are passed by. Capitals count for nothing, as in a mail program.
 """
 
 import re
-from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from cssselect2 import ElementWrapper, Matcher
+from tinycss2 import parse_blocks_contents, parse_stylesheet, serialize
+from tinycss2.ast import Node
 
 from services.redaction.domain.reading.formatting import (
     ALIGNMENTS,
@@ -16,16 +20,11 @@ from services.redaction.domain.reading.formatting import (
     RIGHT,
     TOP,
 )
+from services.redaction.readers.text.selectors import compile_selectors
 from shared.office.colours import Colour, parse_colour
 from shared.office.formatting import Format
 
-Names = frozenset[str]
-"""What an element can be selected by: "p", ".note", "#top"."""
-
-_COMMENT = re.compile(r"/\*.*?(?:\*/|\Z)|<!--|-->", re.DOTALL)
-_SELECTOR = re.compile(r"[\w.#*>\s-]+")
-_NAME = re.compile(r"[.#]?[\w-]+|\*")
-_EVERYWHERE = re.compile(r"@media\s+(?:only\s+)?(?:screen|all)")
+_EVERYWHERE = re.compile(r"\s*(?:only\s+)?(?:screen|all)\s*")
 _VALUE = re.compile(r"[\w#]+(?:\([^()]*\))?")
 _VARIABLE = re.compile(r"var\(\s*(--[\w-]+)[^()]*\)")
 _BORDER = re.compile(r"(?!.*(?<![\w.])0(?:p[xt]|cm|in)?(?:\s|$)).*(?:solid|double|dashed|dotted)")
@@ -35,57 +34,72 @@ _POINTS = {"": 0.75, "px": 0.75, "pt": 1, "cm": 28.35, "in": 72, "%": 4.7}
 _SAME = {"background-color": "background", "mso-highlight": "background"}
 
 
-def list_names(tag: str, values: Mapping[str, str]) -> Names:
-    """The names of an element with these attributes."""
-    classes = (f".{one}" for one in values.get("class", "").casefold().split())
-    return frozenset(("*", tag, f"#{values.get('id', '').casefold()}", *classes))
+class _Declaration(NamedTuple):
+    name: str
+    value: str
+    is_important: bool
 
 
 class StyleSheet:
-    """The rules of one page."""
+    """The rules of one page, from the text of its style elements."""
 
-    def __init__(self) -> None:
-        self._rules: dict[str, list[tuple[tuple[int, ...], list[Names], str]]] = defaultdict(list)
+    def __init__(self, sheets: Iterable[str]) -> None:
+        self.has_rules = False
+        self._matcher = Matcher()
         self._variables: dict[str, str] = {}
-        self._count = 0
+        for sheet in sheets:
+            self._add_rules(sheet.casefold())
 
-    def add(self, sheet: str) -> None:
-        """Take in the text of a style element."""
-        heads: list[str] = []
-        pieces = re.split("([{}])", _COMMENT.sub(" ", sheet))
-        for text, brace in zip(pieces[::2], pieces[1::2], strict=False):
-            if brace == "{":
-                heads.append(text.rpartition(";")[2].strip().casefold())
-            elif heads:
-                selectors = heads.pop().replace(":link", "").split(",")
-                if all(map(_EVERYWHERE.fullmatch, heads)):
-                    self._variables |= _parse_style(text)
-                    for selector in filter(_SELECTOR.fullmatch, selectors):
-                        self._add_rule(selector, text)
+    def _add_rules(self, sheet: str | Sequence[Node]) -> None:
+        for rule in parse_stylesheet(sheet, skip_comments=True):
+            if rule.type == "qualified-rule":
+                self._add_rule(rule)
+            elif rule.type == "at-rule" and _is_for_every_screen(rule):
+                self._add_rules(rule.content or ())
 
-    def _add_rule(self, selector: str, style: str) -> None:
-        steps = [frozenset(_NAME.findall(one)) for one in selector.replace(">", " ").split()]
-        if steps and all(steps):
-            self._count += 1
-            rank = (selector.count("#"), selector.count("."), len(steps), self._count)
-            self._rules[min(steps[-1])].append((rank, steps, style))
+    def _add_rule(self, rule: Node) -> None:
+        declarations = _parse_declarations(rule.content)
+        self._variables |= {declaration.name: declaration.value for declaration in declarations}
+        for selector in compile_selectors(rule.prelude):
+            self._matcher.add_selector(selector.steps[-1].compiled, (selector, declarations))
+            self.has_rules = True
 
-    def find_style(self, path: Sequence[Names], own: str) -> dict[str, str]:
-        """The properties of the last element of a path from the root, with its ``own`` style."""
-        rules = sorted(rule for name in path[-1] for rule in self._rules.get(name, ()))
-        style = ";".join([*(said for _, steps, said in rules if _selects(steps, path)), own])
-        return _parse_style(_VARIABLE.sub(lambda one: self._variables.get(one[1], ""), style))
+    def find_style(self, element: ElementWrapper | None, own: str) -> dict[str, str]:
+        """Return the properties that the rules give an element, with its ``own`` style."""
+        declarations = [] if element is None else self._list_declarations(element)
+        declarations += _parse_own_style(own)
+        style = {}
+        for name, written, _ in sorted(declarations, key=lambda said: said.is_important):
+            value = _VARIABLE.sub(lambda used: self._variables.get(used[1], ""), written).strip()
+            if value:
+                style[_SAME.get(name, name)] = value
+        return style
+
+    def _list_declarations(self, element: ElementWrapper) -> list[_Declaration]:
+        """Return what the rules declare for an element, with the weakest rule first."""
+        rules = sorted(
+            (selector.specificity, order, declarations)
+            for _, order, _, (selector, declarations) in self._matcher.match(element)
+            if selector.fits_ancestors(element)
+        )
+        return [declaration for _, _, declarations in rules for declaration in declarations]
 
 
-def _selects(steps: Sequence[Names], path: Sequence[Names]) -> bool:
-    above = iter(path[:-1])
-    return steps[-1] <= path[-1] and all(any(step <= one for one in above) for step in steps[:-1])
+def _is_for_every_screen(rule: Node) -> bool:
+    return rule.at_keyword == "media" and bool(_EVERYWHERE.fullmatch(serialize(rule.prelude)))
 
 
-def _parse_style(style: str) -> dict[str, str]:
-    ranked = sorted(style.casefold().split(";"), key=lambda one: "!important" in one)
-    pairs = (map(str.strip, one.partition("!")[0].partition(":")) for one in ranked)
-    return {_SAME.get(name, name): value for name, _, value in pairs if value}
+@lru_cache(maxsize=1024)  # Word writes the same few styles on every paragraph and cell
+def _parse_own_style(style: str) -> tuple[_Declaration, ...]:
+    return _parse_declarations(style.casefold())
+
+
+def _parse_declarations(style: str | Sequence[Node]) -> tuple[_Declaration, ...]:
+    return tuple(
+        _Declaration(node.name, serialize(node.value), node.important)
+        for node in parse_blocks_contents(style, skip_comments=True)
+        if node.type == "declaration"
+    )
 
 
 def find_fill(style: Mapping[str, str], values: Mapping[str, str]) -> Colour | None:

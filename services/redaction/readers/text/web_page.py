@@ -2,11 +2,15 @@
 
 import base64
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from html.parser import HTMLParser
+from itertools import chain
 from typing import NamedTuple
 from urllib.parse import unquote
+from xml.etree.ElementTree import Element, SubElement
+
+from cssselect2 import ElementWrapper
 
 from services.redaction.domain.reading.formatting import ParagraphStyle
 from services.redaction.domain.reading.model import BlockKind
@@ -32,12 +36,10 @@ from services.redaction.readers.base.pictures_inside import (
 from services.redaction.readers.text.html_layout import Grid, Voice
 from services.redaction.readers.text.plain import decode_bytes, decode_declared, find_lead
 from services.redaction.readers.text.style_sheets import (
-    Names,
     StyleSheet,
     apply_style,
     find_alignment,
     find_fill,
-    list_names,
 )
 from shared.office.colours import Colour, is_black, write_fill
 from shared.office.crossed_out import has_struck, note_struck, struck
@@ -87,6 +89,7 @@ _BLOCKS = frozenset(
      "div", "dl", "dt", "fieldset", "figcaption", "figure", "footer", "form", "header", "html",
      "legend", "main", "nav", "ol", "option", "p", "pre", "section", "select", "summary", "ul")
 )  # fmt: skip
+_OF_THE_HEAD = frozenset(("base", "link", "meta", "script", "style", "title"))
 _HEADINGS = {f"h{level}": level for level in range(1, 7)}
 _CELLS = frozenset(("td", "th"))
 _SHADED = frozenset(("p", "div", *_HEADINGS))
@@ -214,6 +217,63 @@ def _whole(text: str, otherwise: int) -> int:
     return int(text.strip()) if _WHOLE_NUMBER.fullmatch(text) else otherwise
 
 
+def _find_ended(tag: str, open_tags: Iterable[str]) -> str:
+    """Return the open element that a start tag ends, if any. The innermost is given first."""
+    if tag not in _ENDS:
+        return ""
+    ended, around = _ENDS[tag]
+    furthest = ""
+    for name in open_tags:
+        if name in ended:
+            furthest = name
+        elif name in around:
+            break
+    return furthest
+
+
+def _list_elements(text: str) -> Iterator[ElementWrapper]:
+    """Return one element for each start tag of a page, in their order, for selectors to match."""
+    tree = _Tree()
+    tree.feed(text)
+    tree.close()
+    head, body = map(ElementWrapper.from_html_root, (tree.head, tree.body))
+    return chain.from_iterable(top.iter_subtree() for top in chain(head, body))
+
+
+class _Tree(HTMLParser):
+    """Nests elements as ``_Page`` does, but ahead of it: ``:last-child`` asks what follows."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.head, self.body = Element(""), Element("")
+        self._open: list[Element] = []
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        if ended := _find_ended(tag, (element.tag for element in reversed(self._open))):
+            self.handle_endtag(ended)
+        if self._open:
+            parent = self._open[-1]
+        elif tag in _OF_THE_HEAD and len(self.body) == 0:
+            parent = self.head  # so that what follows a fragment's style is its first child
+        else:
+            parent = self.body
+        element = SubElement(parent, tag, {name: (value or "").casefold() for name, value in attrs})
+        if tag in _VOID:
+            return
+        if len(self._open) >= _MAX_DEPTH:
+            raise ProgramRefusal("file-too-deep")
+        self._open.append(element)
+
+    def handle_endtag(self, tag: str) -> None:
+        if any(element.tag == tag for element in reversed(self._open)):
+            while self._open.pop().tag != tag:
+                pass
+
+    def handle_data(self, data: str) -> None:
+        if self._open:
+            self._open[-1].text = data  # ":empty" asks only whether there is any
+
+
 class _Page(HTMLParser):
     """Follows open elements and cuts the text into blocks."""
 
@@ -229,10 +289,8 @@ class _Page(HTMLParser):
         self._hiding = 0
         self._striking = 0
         self._pictures = pictures
-        self._styles = StyleSheet()
-        for sheet in _STYLE.findall(text):
-            self._styles.add(sheet)
-        self._path: list[Names] = []
+        self._styles = StyleSheet(_STYLE.findall(text))
+        self._elements = _list_elements(text) if self._styles.has_rules else iter(())
         self._rows: list[Row] = []  # of the open table: its fills are judged together
         self._fills: dict[int, Colour] = {}
         self._tables: list[int] = []
@@ -254,10 +312,9 @@ class _Page(HTMLParser):
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         values = {name: value or "" for name, value in attrs}
-        if tag not in _VOID:
-            self._end_before(tag)
-        names = list_names(tag, values)
-        style = self._styles.find_style([*self._path, names], values.get("style", ""))
+        if ended := _find_ended(tag, (name for name, _, _ in reversed(self._open))):
+            self.handle_endtag(ended)
+        style = self._styles.find_style(next(self._elements, None), values.get("style", ""))
         values["style"] = ";".join(map(":".join, style.items()))
         hides = "hidden" in values or bool(_HIDDEN_STYLE.search(values["style"]))
         if tag == "img" or tag in _DRAWN:
@@ -280,7 +337,6 @@ class _Page(HTMLParser):
         elif tag == "li" and not hides and not self._hiding:
             self._begin_entry(values)
         strikes = tag in _STRUCK or bool(_STRUCK_STYLE.search(values["style"]))
-        self._path.append(names)
         self._open.append((tag, hides, strikes))
         self._striking += strikes
         self._hiding += hides
@@ -328,17 +384,6 @@ class _Page(HTMLParser):
         if note and not hidden:
             self._text.append(f" {note} ")
             self._plain = True
-
-    def _end_before(self, tag: str) -> None:
-        ended, around = _ENDS.get(tag, (frozenset(), _TABLE))
-        furthest = ""
-        for name, _, _ in reversed(self._open):
-            if name in ended:
-                furthest = name
-            elif name in around:
-                break
-        if furthest:
-            self.handle_endtag(furthest)
 
     def _void(self, tag: str, values: dict[str, str]) -> None:
         if tag == "br":
@@ -395,7 +440,6 @@ class _Page(HTMLParser):
             name, hides, strikes = self._open.pop()
             self._after(name)
             self._looks.pop()
-            self._path.pop()
             self._hiding -= hides
             self._striking -= strikes
             self._skipping -= name in _SKIPPED
