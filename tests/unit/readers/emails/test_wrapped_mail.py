@@ -1,6 +1,7 @@
 """Messages whose text is wrapped: in RTF, in a signature, in winmail.dat."""
 
 import io
+import time
 
 import pytest
 from PIL import Image
@@ -17,6 +18,9 @@ pytestmark = pytest.mark.slow
 
 TEXT = mail.entity(b"text/plain; charset=utf-8", "Zoë had a bruise.".encode())
 WITH_FILE = mail.mixed(TEXT, mail.entity(b"text/plain; name=notes.txt", b"inside"))
+STREAMED = bytes.fromhex("308006092a864886f70d010702a08030800201013100308006092a864886f70d010701")
+"""How a signed envelope without lengths begins, up to its content."""
+NO_SIGNERS = b"\x31\x00" + bytes(6)
 ENVELOPE = b"application/pkcs7-mime; name=smime.p7m"
 
 
@@ -96,10 +100,18 @@ def test_a_signed_file_is_handed_out_without_its_envelope(read):
     assert read(data).attachments == (("a.pdf", b"%PDF-1.4 x"),)
 
 
+def test_a_long_envelope_in_small_pieces_is_opened_quickly():
+    """Joined one by one, the pieces would take minutes."""
+    pieces = (b"\x04\x82\x03\xe8" + b"a" * 1000) * 40_000
+    started = time.process_time()
+    content = signed_content(STREAMED + b"\xa0\x80\x24\x80" + pieces + bytes(6) + NO_SIGNERS)
+    assert len(content) == 40_000_000
+    assert time.process_time() - started < 15
+
+
 def test_an_envelope_written_as_a_stream_is_opened():
     """Outlook gives no lengths, and the content in pieces."""
-    kinds = bytes.fromhex("308006092a864886f70d010702a08030800201013100308006092a864886f70d010701")
-    data = kinds + b"\xa0\x80\x24\x80\x04\x03ab\0\x04\x02\0c" + bytes(12)
+    data = STREAMED + b"\xa0\x80\x24\x80\x04\x03ab\0\x04\x02\0c" + bytes(6) + NO_SIGNERS
     assert signed_content(data) == b"ab\0\0c"
     assert signed_content(data[:-6]) is None
 
