@@ -4,10 +4,7 @@ import sys
 import threading
 from typing import Self
 
-import click
-
-_WIDTH = 30
-_CLEAR_LINE = "\r\x1b[K"
+from tqdm import tqdm
 
 
 class ProgressBar:
@@ -15,39 +12,33 @@ class ProgressBar:
 
     def __init__(self, files: int) -> None:
         self._shares = [0.0] * files
-        self._lock = threading.Lock()
-        self._shown = sys.stderr.isatty()
+        tqdm.set_lock(threading.RLock())  # its own is for processes, and starts one to track it
+        self._bar = tqdm(
+            total=files,
+            bar_format="[{bar}] {percentage:3.0f}%",
+            ascii="-#",
+            # A container's terminal may say that its size is 0, and tqdm would then draw nothing.
+            ncols=37,
+            nrows=24,
+            leave=False,
+            disable=not sys.stderr.isatty(),
+        )
 
     def __enter__(self) -> Self:
-        """Draw it empty."""
-        self._draw()
+        """Return the bar, which is drawn empty."""
         return self
 
     def __exit__(self, *_: object) -> None:
         """Take it away."""
-        with self._lock:
-            self._clear()
-            self._shown = False
+        self._bar.close()
 
     def print_line(self, line: str) -> None:
         """Print a line above it."""
-        with self._lock:
-            self._clear()
-            click.echo(line, err=True)
-            self._draw()
+        self._bar.write(line, file=sys.stderr)
 
     def advance_file(self, number: int, share: float) -> None:
         """Note what share of a file, counted from 1, is done."""
-        with self._lock:
+        with self._bar.get_lock():
             self._shares[number - 1] = max(self._shares[number - 1], share)
-            self._draw()
-
-    def _clear(self) -> None:
-        if self._shown:
-            click.echo(_CLEAR_LINE, nl=False, err=True)
-
-    def _draw(self) -> None:
-        if self._shown:
-            done = sum(self._shares) / len(self._shares)
-            bar = "#" * round(_WIDTH * done)
-            click.echo(f"{_CLEAR_LINE}[{bar:-<{_WIDTH}}] {done:4.0%}", nl=False, err=True)
+            self._bar.n = sum(self._shares)
+            self._bar.refresh()
