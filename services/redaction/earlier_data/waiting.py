@@ -6,6 +6,7 @@ from functools import partial
 from flask import Flask, g
 
 from services.redaction.domain.records import CaseRegister
+from shared.contracts import events
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import NOWHERE
 from shared.domain.errors import Unavailable
@@ -31,7 +32,7 @@ def hold_requests(app: Flask, units: UnitOfWorkFactory) -> None:
 
     def refuse_unconverted() -> None:
         if case := g.get("target", NOWHERE).case:
-            _require_converted([case], units)
+            _require_converted(_glance_at([case], units))
 
     app.before_request(lambda: while_nothing_stands(refuse_unconverted))
 
@@ -41,8 +42,13 @@ def hold_events(consumers: Mapping[str, Consumer], units: UnitOfWorkFactory) -> 
 
     def consume(consumer: Consumer, event: Event, uow: UnitOfWork) -> None:
         linked = event.body["cases"] if event.type == "case.linked" else []
-        # Not in ``uow``, whose first use would take the write lock before a consumer's slow work.
-        _require_converted([event.case, *linked], units)
+        cases = [event.case, *linked]
+        if _begins_with_slow_work(event):
+            # The first use of ``uow`` would take the write lock.
+            _require_converted(_glance_at(cases, units))
+        else:
+            # Several quick events may share ``uow``, and no other unit can be opened beside it.
+            _require_converted(uow.find(CaseRegister, id=cases))
         consumer(event, uow)
 
     return {
@@ -51,9 +57,17 @@ def hold_events(consumers: Mapping[str, Consumer], units: UnitOfWorkFactory) -> 
     }
 
 
-def _require_converted(cases: Sequence[str], units: UnitOfWorkFactory) -> None:
+def _begins_with_slow_work(event: Event) -> bool:
+    is_work = "redaction.work" in events.spec(event.type, event.version).queues
+    return is_work or event.type == "case.details-entered"
+
+
+def _glance_at(cases: Sequence[str], units: UnitOfWorkFactory) -> list[CaseRegister]:
     with expecting_no_change("redaction"), units() as reader:
-        records = reader.find(CaseRegister, id=cases)
+        return reader.find(CaseRegister, id=cases)
+
+
+def _require_converted(records: Sequence[CaseRegister]) -> None:
     for record in records:
         if not record.is_converted:
             said = _FAILED if record.conversion_failure else _UNDER_WAY

@@ -5,10 +5,12 @@ from dataclasses import replace
 import pytest
 
 from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.recipients.case_reading import CaseReading
 from services.redaction.domain.records import CaseRegister, Edition, EditionState
 from services.redaction.earlier_data import conversions, copy_records
 from services.redaction.handlers.documents.reviews import edition_context
 from shared.adapters.database.unit_of_work import SqlUnitOfWork
+from shared.contracts.envelope import Event
 from shared.domain.errors import Conflict, Corrupt, Unavailable
 from shared.domain.purposes import PUBLIC_READ
 from shared.ports.vault import Actor
@@ -265,3 +267,16 @@ def test_a_national_review_waits_for_its_case_and_never_holds_it_up(case, monkey
     case.exchange.tick(CONVERT)
     review.settle()
     assert review.read("note", "reviewer") == ""
+
+
+def test_quick_events_still_share_a_transaction(case):
+    """Looking whether their case waits opens no second one beside it."""
+    body = {"names": True, "number": 1}
+    now, queue = case.exchange.clock.now(), "redaction.facts"
+    heard = [
+        Event(f"evt-{n}", "reading.chosen", 1, "intake", now, case.id, "a", n, body) for n in (1, 2)
+    ]
+    with case.exchange.units() as uow:
+        for event, _is_new in uow.receive_all(heard, queue):
+            case.exchange._services["redaction"].consumers[event.type](event, uow)
+        assert uow.count(CaseReading, id=case.id, names=True)

@@ -11,7 +11,7 @@ from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Proposal, ProposalState
 from services.redaction.handlers.approving.questions import clearance
 from services.redaction.handlers.documents import by_document, parsed_readings
-from services.redaction.handlers.rules.catching_up import open_rules
+from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.passages import questions
 from services.redaction.handlers.rules.second_reading import file_questions
 from shared.adapters.database.unit_of_work import SqlUnitOfWork
@@ -172,10 +172,10 @@ def test_only_a_changed_document_is_loaded_again(site):
 def test_nothing_cached_is_used_once_the_keys_are_destroyed(site):
     """Neither a reading's questions nor the words that were taken out in the case."""
     assert site.look("asked", MOTHER).risks
-    assert open_rules(CASE, site.units, site.vault).words.taken.select_for(b"")
+    assert CaseRules(CASE, site.units, site.vault).words.taken.select_for(b"")
     site.vault.destroy_case(CASE)
     with pytest.raises(Refused, match="case-key-destroyed"):
-        open_rules(CASE, site.units, site.vault).words.taken.select_for(b"")
+        CaseRules(CASE, site.units, site.vault).words.taken.select_for(b"")
     with pytest.raises(Refused, match="case-key-destroyed"):
         site.look("asked", MOTHER)
 

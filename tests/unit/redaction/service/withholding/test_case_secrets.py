@@ -19,7 +19,7 @@ from services.redaction.handlers.deciding import changes
 from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import reviews
 from services.redaction.handlers.documents.reviews import open_reading
-from services.redaction.handlers.rules.catching_up import open_rules
+from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.handlers.rules.withholding import secret_search
 from services.redaction.web.desk import Desk
 from shared.domain.copies.audience import Audience
@@ -298,7 +298,7 @@ def test_a_secret_is_sealed_and_found_in_typed_text(site):
     site.accept("doc-1", b"A line was added. " + TEXT, version=2)
     site.work()
     for audience, certain in ((FATHER, [True]), ("PUBLIC", [True]), (MOTHER, [])):
-        rules = open_rules(CASE, site.units, site.vault)
+        rules = CaseRules(CASE, site.units, site.vault)
         found = rules.find_passages(f"It says: {SECRET}", Audience.parse(audience))
         assert [place.certain for _, place in found] == certain
 

@@ -3,7 +3,7 @@
 import pytest
 
 from services.redaction.domain.second_reading.residual import BY_PARAGRAPH
-from services.redaction.handlers.rules.catching_up import open_rules
+from services.redaction.handlers.rules.case_rules import CaseRules
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Conflict, Refused
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
@@ -51,7 +51,7 @@ def test_somebody_who_asks_for_their_records_later_does_not_get_it(site):
     site.through("doc-1", SIBLING)
     assert "bedroom door" not in words_of(copy_for(site, "doc-1", SIBLING))
     reader = Audience.parse(SIBLING)
-    assert open_rules(CASE, site.units, site.vault).find_passages(SECRET, reader)
+    assert CaseRules(CASE, site.units, site.vault).find_passages(SECRET, reader)
 
 
 def test_undoing_its_removal_does_not_show_it_to_those_added_meanwhile(site):
