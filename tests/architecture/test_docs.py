@@ -35,6 +35,7 @@ FOREIGN = re.compile(
     re.IGNORECASE | re.MULTILINE,
 )
 UNWANTED = re.compile(r"\b(?:TBC|TBD|lorem)\b|(?<!PKCS )#\d|coming soon")
+_INTO_MANUAL = re.compile(r"\b(docs/[\w/.-]+\.md)(?:#([\w-]+))?")
 _CODE = re.compile(r"`([^`\n]+)`")
 PROMISES_RELEASED = 11
 """How many guarantees the last release gave. A later one may only add to them."""
@@ -134,35 +135,37 @@ def test_every_page_can_be_reached() -> None:
             continue
         reached.add(page)
         waiting += [(page.parent / target.partition("#")[0]).resolve() for target in links(page)]
-    assert set(PAGES) - list_forwarding_pages() <= reached
+    assert set(PAGES) <= reached
 
 
-def list_forwarding_pages() -> set[Path]:
-    """Return the pages that only say where their text is now."""
-    return {page for page in PAGES if prose(page).startswith("# This page has moved")}
+def list_product_files() -> Iterator[Path]:
+    """Yield the files from which errors, alerts and pages take their words."""
+    yield from (PROJECT / "Makefile", PROJECT / "docker-compose.yml")
+    for folder in ("services", "shared", "deploy"):
+        for path in (PROJECT / folder).rglob("*"):
+            is_built = not {"__pycache__", "node_modules"}.isdisjoint(path.parts)
+            if path.is_file() and not is_built:
+                yield path
 
 
-def test_a_link_that_a_release_gave_still_leads_somewhere() -> None:
-    """Its errors, alerts and pages outlive an upgrade. Only those links get a forwarding page."""
-    released = (PROJECT / "tests/upgrade/manual_links.txt").read_text().split()
-    pages = set()
-    for link in released:
-        name, _, anchor = link.partition("#")
-        page = PROJECT / name
-        assert page.is_file(), link
-        assert not anchor or anchor in anchors(page), link
-        pages.add(page)
-    assert list_forwarding_pages() <= pages
+def find_dead_addresses(text: str) -> Iterator[str]:
+    """Yield each address in the manual that a text gives, and that has no page or no heading."""
+    for address in _INTO_MANUAL.finditer(text):
+        page, anchor = PROJECT / address[1], address[2]
+        if not page.is_file() or (anchor and anchor not in anchors(page)):
+            yield address[0]
 
 
-def test_no_page_links_to_a_forwarding_page() -> None:
-    """A reader of today's manual is sent straight to the text."""
-    linked = {
-        (page.parent / target.partition("#")[0]).resolve()
-        for page in PAGES
-        for target in links(page)
-    }
-    assert not linked & list_forwarding_pages()
+def test_every_link_that_the_product_gives_leads_somewhere() -> None:
+    """Errors, alerts and pages name only pages and headings that the manual has."""
+    planted = "See docs/tea.md, docs/python.md#tea and docs/python.md#text-without-capitals."
+    assert list(find_dead_addresses(planted)) == ["docs/tea.md", "docs/python.md#tea"]
+    dead = [
+        f"{path.relative_to(PROJECT)}: {address}"
+        for path in list_product_files()
+        for address in find_dead_addresses(path.read_text(encoding="utf-8", errors="replace"))
+    ]
+    assert not dead, "\n".join(dead)
 
 
 def find_machines_and_indexes(page: Path) -> Iterator[str]:
