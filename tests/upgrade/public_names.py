@@ -1,19 +1,14 @@
 """The Python names that a release promises to programs, and what those are called with.
 
-They are the names in the tables of ``docs/python.md``. Run in a checkout of the release, this
-prints what belongs in ``names/VERSION.json``. The files of 0.1.0 to 0.6.0 have the same form, but
-hold every public name of every module, because those releases promised them all.
+They are the names in the tables of ``docs/python.md``.
 """
 
 import ast
 import importlib
 import inspect
-import json
 import re
-import sys
 import textwrap
 from enum import EnumMeta
-from functools import reduce
 from pathlib import Path
 
 DECLARATION = Path(__file__).resolve().parents[2] / "docs" / "python.md"
@@ -62,7 +57,10 @@ def list_members(kind):
 
 
 def describe_declared():
-    """Return the parameters of each declared name and member, by module. Fails if one is gone."""
+    """Return the parameters of each declared name and member, by module.
+
+    Fails if the manual declares a name that the code lacks.
+    """
     described = {}
     for module, names in read_declared().items():
         loaded = importlib.import_module(module)
@@ -93,26 +91,3 @@ def still_takes(then, now):
         and {*map(bare, then)} <= {*map(bare, now)}
         and all(one.endswith("=") or one.startswith("*") or bare(one) in needed for one in now)
     )
-
-
-def list_broken(promised):
-    """Return each name of a release's record that is gone, or refuses a call that it took."""
-    broken = []
-    for module, names in promised.items():
-        loaded = importlib.import_module(module)
-        for name, then in names.items():
-            try:
-                now = parameters(reduce(getattr, name.split("."), loaded))
-            except AttributeError:
-                broken.append(f"{module}:{name} is gone")
-            else:
-                if then is not None and now is not None and not still_takes(then, now):
-                    broken.append(f"{module}:{name} took ({then}), takes ({now})")
-    return broken
-
-
-if __name__ == "__main__":
-    sys.path.insert(0, "")
-    rows = describe_declared().items()
-    lines = (f"{json.dumps(module)}: {json.dumps(names)}" for module, names in rows)
-    sys.stdout.write("{\n" + ",\n".join(lines) + "\n}\n")

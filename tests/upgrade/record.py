@@ -6,7 +6,10 @@ Run once a release, on its last commit; never run again for one that is out. Wha
 
     events.json       every version of every event and what its body takes
     messages.jsonl    two signed messages of each, byte for byte as they are sent
-    api.json          the description of each service's API
+    api.json          the description of each service's API, which has every documented route
+    names.json        the Python names that the manual declares, with their parameters
+    commands.json     every command, with its options
+    settings.json     every setting
     rows-SERVICE.jsonl  two rows in every table, after ``steps.json``'s step of the schema
 """
 
@@ -30,9 +33,18 @@ from tests.platform_kit import FakeClock
 from tests.security.matrix import Keyring
 from tests.security.route_objects import BUILDERS, World
 from tests.upgrade import made_up
+from tests.upgrade.interfaces import describe_commands, list_settings
+from tests.upgrade.public_names import describe_declared
 from tests.upgrade.rules import rule_of
 
 RELEASED = Path(__file__).parent / "released"
+
+
+def find_last_release() -> Path:
+    """Return the folder of the newest release that is recorded."""
+    return max(
+        RELEASED.iterdir(), key=lambda folder: [int(part) for part in folder.name.split(".")]
+    )
 
 
 def record(version: str, described: dict[str, Any]) -> Path:
@@ -43,6 +55,9 @@ def record(version: str, described: dict[str, Any]) -> Path:
     _write(folder / "events.json", [rule_of(spec) for spec in specs])
     (folder / "messages.jsonl").write_bytes(b"".join(message + b"\n" for message in messages()))
     _write(folder / "api.json", described)
+    _write(folder / "names.json", describe_declared())
+    _write(folder / "commands.json", describe_commands())
+    _write(folder / "settings.json", list_settings())
     _write(folder / "steps.json", {service: _rows(folder, service) for service in SERVICES})
     return folder
 

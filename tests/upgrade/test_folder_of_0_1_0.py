@@ -12,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from services.commands.demo.command import players
+from tests.builders.upgrade.closing_copy import RELEASES, check_old_copy_closes
 from tests.builders.upgrade.releases import (
     RELEASE,
     bundle_of,
@@ -38,8 +39,9 @@ def test_the_data_folder_of_the_first_release_opens_whole(release: Path, tmp_pat
     assert lockgate(release, settings, "--version").split()[-1] == "0.1.0"
     with run_site(release, settings):
         lockgate(release, settings, "demo", "--url", settings.base_url, "--out", "received")
-        reviewer = players(settings)["reviewer"]
-        before = bundle_of(reviewer)
+        people = players(settings)
+        reviewer = people["reviewer"]
+        before, given_before = bundle_of(reviewer), reviewer.api("GET", RELEASES)
     with zipfile.ZipFile(io.BytesIO(before)) as archive:
         assert sum(name.endswith(".pdf") for name in archive.namelist()) >= 4
 
@@ -52,3 +54,4 @@ def test_the_data_folder_of_the_first_release_opens_whole(release: Path, tmp_pat
         assert bundle_of(reviewer) == before
     finally:
         new.stop()
+    check_old_copy_closes(settings, people, given_before)

@@ -13,6 +13,7 @@ import pytest
 from services.commands.demo.stories.client import wait_for
 from services.storage.fsck.public import LogKey, reader, verify_public
 from shared.settings import Settings
+from tests.builders.upgrade.closing_copy import RELEASES, check_old_copy_closes
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
 from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.builders.upgrade.whole_story import (
@@ -83,6 +84,7 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
     lockgate(PROJECT, settings, "log", "export", export)
     assert verify_public(reader(export), key, [checkpoint], need_entries=True).ok
     lockgate(release, settings, "log", "verify", export)  # a verifier that was handed out
+    check_old_copy_closes(settings, story.players, before["reviewer", RELEASES])
 
 
 @pytest.mark.parametrize(

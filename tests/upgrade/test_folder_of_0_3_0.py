@@ -138,3 +138,4 @@ def test_the_whole_story_of_the_third_release_opens_with_nothing_lost(
         check_board(story, site.answers)
         site.check_pages_copies_and_export()
         check_team(story)
+    site.check_old_copy_closes()

@@ -71,6 +71,7 @@ def test_the_whole_story_of_the_fourth_release_opens_with_nothing_lost(
         site.check_users_read_the_same()
         check_rows_still_decide(story, decided_note)
         site.check_pages_copies_and_export()
+    site.check_old_copy_closes()
 
 
 @pytest.mark.long

@@ -176,3 +176,4 @@ def test_the_whole_story_of_the_fifth_release_opens_with_nothing_lost(
         assert whole.download_reports(story) == reports
     assert site.count_emails(TO_THE_MANAGER) == 1
     assert site.count_emails("corrected") == corrections
+    site.check_old_copy_closes()

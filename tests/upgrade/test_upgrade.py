@@ -1,6 +1,7 @@
 """A release beside the one before it: what each sends, asks and keeps, the other can bear.
 
 ``released/VERSION`` is what a release wrote down of itself (``tests.upgrade.record``).
+What a program may rely on is compared in ``test_interfaces.py``.
 """
 
 import json
@@ -20,8 +21,8 @@ from shared.contracts.events import SERVICES
 from shared.domain.errors import LockgateError
 from tests.faults.frame import Outcome, Report
 from tests.upgrade import made_up
-from tests.upgrade.record import RELEASED, descriptions, fill, messages, units_of
-from tests.upgrade.rules import broken_promises, misfits, rule_of
+from tests.upgrade.record import RELEASED, fill, find_last_release, messages, units_of
+from tests.upgrade.rules import misfits, rule_of
 
 releases = pytest.mark.parametrize("release", sorted(RELEASED.iterdir()), ids=lambda one: one.name)
 ONE_WAY = {("storage", "0002"): [("case_key", "wrapped")]}
@@ -59,9 +60,9 @@ def test_messages_of_the_release_are_understood(release: Path, faults: Report) -
         assert set(rule["queues"]) <= set(events.spec(rule["type"], rule["version"]).queues)
 
 
-@releases
-def test_messages_of_today_are_understood_by_the_release(release: Path, faults: Report) -> None:
+def test_messages_of_today_are_understood_by_the_last_release(faults: Report) -> None:
     """What today's workers send of the types it knows is of a version and form that it takes."""
+    release = find_last_release()
     rules = {(rule["type"], rule["version"]): rule for rule in kept(release, "events.json")}
     members = json.loads((release / "messages.jsonl").read_bytes().splitlines()[0]).keys()
     known = {name for name, _ in rules}
@@ -94,15 +95,6 @@ def test_only_a_label_that_needs_it_takes_the_newer_version(label: str, version:
     body = {"release": "rel-1", "audience": f"FAMILY:{label}", "person": "per-1"}
     assert events.choose_version("release.joined-late", body) == version
     events.check_body("release.joined-late", version, "storage", body)
-
-
-# --- HTTP -----------------------------------------------------------------------------------------
-@releases
-def test_clients_of_the_release_are_answered(release: Path) -> None:
-    """No operation, member of an answer or optional member of a request is taken from a client."""
-    now = descriptions()
-    for service, before in kept(release, "api.json").items():
-        assert list(broken_promises(before, now[service])) == []
 
 
 # --- databases ------------------------------------------------------------------------------------
@@ -210,22 +202,6 @@ def by_column(dump: bytes) -> dict[str, list[dict]]:
 
 
 # --- the rules themselves -------------------------------------------------------------------------
-@releases
-def test_what_breaks_a_client_is_noticed(release: Path) -> None:
-    """An operation that is gone, and each member that is needed, missing or no longer answered."""
-    before = kept(release, "api.json")["intake"]
-    for part, what in (("post", "is gone"), ("201", "does not answer 201")):
-        after = json.loads(json.dumps(before))
-        remove_first(after["paths"], part)
-        assert any(what in found for found in broken_promises(before, after)), what
-
-
-def remove_first(whole: dict, name: str) -> bool:
-    """Take the first member of that name out, however deep it lies."""
-    if name in whole:
-        del whole[name]
-        return True
-    return any(remove_first(one, name) for one in whole.values() if isinstance(one, dict))
 
 
 def test_what_does_not_fit_is_noticed() -> None:

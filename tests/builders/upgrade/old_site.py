@@ -8,6 +8,7 @@ from pathlib import Path
 
 from services.commands.demo.stories.review_story import ReviewStory
 from tests.builders.upgrade import whole_story as whole
+from tests.builders.upgrade.closing_copy import RELEASES, check_old_copy_closes
 from tests.builders.upgrade.releases import extract_release, lockgate, play_whole_story, run_site
 from tests.builders.upgrade.snapshot import find_losses, read_answer
 from tests.installations import PROJECT, fresh_settings
@@ -75,6 +76,11 @@ class OldSite:
         assert self._read_as_guests() == self._guests_releases
         for who, path in self._bundles:
             assert read_answer(story.players[who], path) == self.answers[who, path], (who, path)
+
+    def check_old_copy_closes(self) -> None:
+        """Run today's code again, and check that a change closes a copy that the release made."""
+        given_before = self.answers["reviewer", RELEASES]
+        check_old_copy_closes(self._settings, self._story.players, given_before)
 
     def count_emails(self, words: str) -> int:
         """Return how many emails with these words in their subject the site has sent."""

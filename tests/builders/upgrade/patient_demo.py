@@ -17,7 +17,12 @@ def run_patiently() -> int:
     """Run the command line; a record that stays barred still ends the story."""
     sys.path[0] = str(Path.cwd())
     from services.cli import main
-    from services.commands.demo import checks, client
+    from services.commands.demo import checks
+
+    try:
+        from services.commands.demo.stories import client
+    except ModuleNotFoundError:  # where it was up to 0.6.0
+        from services.commands.demo import client
 
     assert Path(client.__file__).is_relative_to(Path.cwd())
     plain = client.Player.call
