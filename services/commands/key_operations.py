@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
+from itertools import batched
 from pathlib import Path
 
 from services.commands.packages.keeping import FEWEST_LETTERS
@@ -102,8 +103,7 @@ def change_passphrase(passphrase: str) -> str:
 
 
 def _in_lines(text: str) -> str:
-    groups = text.split("-")
-    lines = [groups[at : at + _GROUPS] for at in range(0, len(groups), _GROUPS)]
+    lines = batched(text.split("-"), _GROUPS, strict=False)
     return "\n".join("    " + " ".join(line) for line in lines)
 
 

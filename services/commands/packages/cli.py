@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable
+from itertools import batched
 from pathlib import Path
 from typing import Self
 
@@ -113,8 +114,8 @@ def _say(fingerprint: str, public: Path) -> None:
 
 def _print_shares(shares: list[str], needed: int, fingerprint: str) -> None:
     for number, text in enumerate(shares, start=1):
-        lines = text.split("-")
-        shown = "\n".join("    " + " ".join(lines[at : at + 5]) for at in range(0, len(lines), 5))
+        lines = batched(text.split("-"), 5, strict=False)
+        shown = "\n".join("    " + " ".join(line) for line in lines)
         click.echo(_PAGE.format(
             number=number, shares=len(shares), needed=needed, fingerprint=fingerprint, text=shown
         ))  # fmt: skip

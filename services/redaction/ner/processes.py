@@ -5,6 +5,7 @@ import math
 from array import array
 from collections.abc import Sequence
 from functools import partial
+from itertools import batched
 from typing import Any
 
 from services.redaction.detectors.ner.scores import LEAST
@@ -62,7 +63,7 @@ class ModelProcesses:
 
         Raises Unavailable ``model-failed`` whatever went wrong, since the text is not the cause.
         """
-        parts = [sequences[at : at + _AT_ONCE] for at in range(0, len(sequences), _AT_ONCE)]
+        parts = list(batched(sequences, _AT_ONCE, strict=False))
         answers = map_in_order(self._ask_one, parts, min(self._jobs, len(parts)))
         return [one for part in answers for one in part]
 

@@ -18,7 +18,7 @@ import secrets
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
-from itertools import count
+from itertools import batched, count
 from typing import Any
 
 from services.storage.domain.records import LOG, LogLeaf, LogState
@@ -267,8 +267,8 @@ def _known(uow: UnitOfWork, entries: Sequence[LogEntry]) -> dict[str, LogLeaf]:
     ids = [entry.id for entry in entries]
     return {
         leaf.entry: leaf
-        for start in range(0, len(ids), _STEP)
-        for leaf in uow.find(LogLeaf, entry=ids[start : start + _STEP])
+        for batch in batched(ids, _STEP, strict=False)
+        for leaf in uow.find(LogLeaf, entry=batch)
     }
 
 

@@ -7,6 +7,7 @@ that cannot be read, is Unavailable; all operations may be repeated. Follows no 
 import json
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict
+from itertools import batched
 from typing import Any
 from urllib.parse import quote
 
@@ -93,8 +94,8 @@ class HttpVault:
     def open_values(self, case: str, purpose: str, sealed: Sequence[bytes]) -> list[bytes]:
         """Several of them in their order, as many in one question as fit."""
         opened: list[bytes] = []
-        for first in range(0, len(sealed), _VALUES):
-            some = [to_text(one) for one in sealed[first : first + _VALUES]]
+        for batch in batched(sealed, _VALUES, strict=False):
+            some = [to_text(one) for one in batch]
             sent = {"case": case, "purpose": purpose, "values": some}
             answer = self._json("POST", "/values/open-all", json=sent)["values"]
             opened += [from_text(one) for one in answer]

@@ -1,6 +1,7 @@
 """Takes the typesetter's links out of a paper, since an edition may hold no annotation."""
 
 from collections.abc import Iterator
+from itertools import batched
 from typing import Any
 
 from pikepdf import Array, Dictionary, Name, Object, Pdf
@@ -16,7 +17,7 @@ def remove_links(pdf: Pdf) -> None:
             del page.obj["/Annots"]
     root = pdf.Root.StructTreeRoot
     numbers = root.ParentTree.Nums.as_list()
-    pairs = ((numbers[at], numbers[at + 1]) for at in range(0, len(numbers), 2))
+    pairs = batched(numbers, 2, strict=True)
     root.ParentTree.Nums = Array([x for pair in pairs if isinstance(pair[1], Array) for x in pair])
     for top in _list_children(root):
         _retag(top)

@@ -11,6 +11,7 @@ import io
 import re
 from collections.abc import Iterator
 from hashlib import sha256
+from itertools import batched
 from typing import Any
 
 import pikepdf
@@ -82,8 +83,8 @@ class _Structure:
             pages.Kids.append(own.pointer(theirs, page.obj))
         pages.Count = len(pages.Kids)
         numbers = root.ParentTree.Nums.as_list()
-        for at in range(0, len(numbers), 2):
-            self._places += [int(numbers[at]) + moved, own.pointer(theirs, numbers[at + 1])]
+        for key, parent in batched(numbers, 2, strict=True):
+            self._places += [int(key) + moved, own.pointer(theirs, parent)]
         self._names |= {name: own.pointer(theirs, element) for name, element in _named(root)}
         self._root.ParentTreeNextKey = moved + int(root.ParentTreeNextKey)
         self._divisions.append(own.pointer(theirs, _as_part(root, theirs.pointer(own, self._top))))
@@ -137,8 +138,8 @@ def _named(root: Object) -> Iterator[tuple[bytes, Object]]:
     if "/IDTree" not in root:
         return
     names = root.IDTree.Names.as_list()
-    for at in range(0, len(names), 2):
-        yield bytes(names[at]), names[at + 1]
+    for name, element in batched(names, 2, strict=True):
+        yield bytes(name), element
 
 
 def _name_cells(section: Pdf, number: int) -> None:

@@ -10,7 +10,7 @@ import re
 import zlib
 from codecs import utf_16_be_encode
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import groupby, zip_longest
+from itertools import batched, groupby, zip_longest
 from typing import BinaryIO, NamedTuple
 from xml.sax.saxutils import escape
 
@@ -278,7 +278,7 @@ def _wide(text: str) -> bytes:
 def _ranges(blocks: list[int]) -> str:
     """The format allows a hundred ranges at a time."""
     lines = [f"<{b:02X}00> <{b:02X}FF> <{b:02X}00>\n" for b in blocks]
-    groups = [lines[i : i + 100] for i in range(0, len(lines), 100)]
+    groups = batched(lines, 100, strict=False)
     return "".join(f"{len(g)} beginbfrange\n{''.join(g)}endbfrange\n" for g in groups)
 
 

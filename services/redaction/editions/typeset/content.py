@@ -10,7 +10,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import groupby, pairwise, takewhile, zip_longest
+from itertools import batched, groupby, pairwise, takewhile, zip_longest
 from typing import Any, TypeVar
 
 from services.redaction.domain.reading.formatting import (
@@ -268,8 +268,7 @@ class Content:
         return content, {"size": sizes.pop()} if sizes - {PLAIN.size} else {}
 
     def _lists(self, blocks: list[EditedBlock]) -> Iterator[Node]:
-        for at in range(0, len(blocks), _MOST_ENTRIES):
-            some = blocks[at : at + _MOST_ENTRIES]
+        for some in batched(blocks, _MOST_ENTRIES, strict=False):
             roots = _nested([(block.level, self._entry(block)) for block in some])
             for _, alike in groupby(roots, key=lambda entry: entry["numbered"]):
                 items = list(alike)

@@ -12,7 +12,7 @@ import weakref
 import zlib
 from collections.abc import Hashable, Iterator
 from dataclasses import asdict, dataclass, replace
-from itertools import chain
+from itertools import batched, chain
 from typing import Any
 
 from services.redaction.domain.ranges import merge_ranges
@@ -114,8 +114,8 @@ class ShownPages:
         """Have the verifier read those of these pages that are held and that it has not read."""
         with self.lock:
             due = [at for at in numbers if at in self and not self._pages[at].reading]
-            for first in range(0, len(due), _TOGETHER):
-                pages = [self.describe(number) for number in due[first : first + _TOGETHER]]
+            for batch in batched(due, _TOGETHER, strict=False):
+                pages = [self.describe(number) for number in batch]
                 if reading:
                     pages = [
                         one | {"words": _list_typed(reading, one["number"], one["dpi"])}

@@ -21,7 +21,7 @@ from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 from functools import partial
 from hashlib import sha256
-from itertools import accumulate, islice
+from itertools import accumulate, batched, islice
 from typing import Any
 
 import pypdfium2
@@ -386,8 +386,8 @@ def _read_both_ways(cuts: Iterator[Cut], engine: str, dpi: int) -> list[Read] | 
 def read_lines(cuts: Sequence[Image.Image], engine: str) -> list[Read] | None:
     """What each of some cuts of a line says; None when the engine fails."""
     found: list[Read] = []
-    for at in range(0, len(cuts), _CUTS):
-        framed = [ImageOps.expand(cut, _EDGE, cut.tobytes()[0]) for cut in cuts[at : at + _CUTS]]
+    for batch in batched(cuts, _CUTS, strict=False):
+        framed = [ImageOps.expand(cut, _EDGE, cut.tobytes()[0]) for cut in batch]
         if (answer := _ask(framed, engine, DPI, _AS_LINES)) is None:
             return None
         found += answer
@@ -461,7 +461,7 @@ def _turned(
             found[at] = [one.move_words(way.locate) for one, way in zip(more, turned, strict=True)]
         else:
             cuts = [cut for one in read.stretches for cut in _other_ways(page, one)]
-            sheets += [(at, cuts[first : first + _CUTS]) for first in range(0, len(cuts), _CUTS)]
+            sheets += [(at, list(batch)) for batch in batched(cuts, _CUTS, strict=False)]
     pictures = [stacked([cut.picture for cut in cuts]) for _, cuts in sheets]
     if (more := _ask(pictures, engine, dpi) if sheets else []) is None:
         return None

@@ -1,6 +1,7 @@
 """What a page's annotations mean beyond their look: comments, and marks for redaction."""
 
 from collections.abc import Iterator
+from itertools import batched
 from typing import Any
 
 from services.redaction.readers.marks import mark
@@ -24,7 +25,7 @@ def describe_annotation(note: Any) -> Iterator[Mark]:
     if kind in _SILENT:
         return
     points = _read_points(note, "/QuadPoints") or _read_points(note, "/Rect")
-    boxes = [box_of(points[at : at + 4]) for at in range(0, len(points), 4)]
+    boxes = [box_of(corners) for corners in batched(points, 4, strict=False)]
     if kind == "/Redact":
         yield from (Mark(mark.REDACTION, box, on_words=True) for box in boxes)
     elif kind == "/Link":

@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable
 from datetime import datetime
+from itertools import batched
 
 from services.intake.people.domain import RECENT
 from services.intake.people.records import AccountChange, CaseMembership, Change, Person
@@ -27,9 +28,8 @@ def since(moment: datetime, people: Collection[str], uow: UnitOfWork) -> list[Ac
 def tell(notice: str, person: str, people: Iterable[str], uow: UnitOfWork) -> None:
     """Have ``people`` sent a notice about a person's account, once the unit is committed."""
     told = sorted(set(people))
-    for start in range(0, len(told), _PEOPLE_IN_AN_EVENT):
-        some = told[start : start + _PEOPLE_IN_AN_EVENT]
-        body = {"person": person, "notice": notice, "people": some}
+    for some in batched(told, _PEOPLE_IN_AN_EVENT, strict=False):
+        body = {"person": person, "notice": notice, "people": list(some)}
         uow.emit("account.changed", case="", aggregate=person, body=body)
 
 

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
+from itertools import batched
 from operator import attrgetter
 
 from services.intake.domain.cases import Case, CaseState
@@ -149,8 +150,7 @@ def clocks_by_case(
 ) -> Iterator[tuple[Timeline, list[CaseClock]]]:
     """For each case the facts that hold, and every clock that has started."""
     today, calendar = desk.today(), desk.calendar(uow)
-    for start in range(0, len(cases), _BATCH):
-        some = cases[start : start + _BATCH]
+    for some in batched(cases, _BATCH, strict=False):
         ids = [one.id for one in some]
         recorded = by("case", uow.find(ClockFact, case=ids))
         asked = by("case", uow.find(AgencyRequest, case=ids))

@@ -7,8 +7,9 @@ pixel on, and cut apart: a picture for each costs the typesetter more than the s
 import io
 import json
 import threading
+from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import islice
+from itertools import batched, islice
 from typing import NamedTuple
 
 from PIL import Image
@@ -129,15 +130,14 @@ class Chips:
         drawn = {key: made.pop(key) for key in keys if key in made}
         made.update(drawn)  # as the newest
         together = max(1, int(_SHEET / max((key.size for key in wanted), default=_SHEET)))
-        for at in range(0, len(wanted), together):
-            some = wanted[at : at + together]
+        for some in batched(wanted, together, strict=False):
             for key, picture in zip(some, self._render(some), strict=True):
                 drawn[key] = made[key] = picture
         for key in list(islice(made, max(len(made) - _KEPT, 0))):
             del made[key]
         return drawn
 
-    def _render(self, keys: list[ChipKey]) -> list[Chip]:
+    def _render(self, keys: Sequence[ChipKey]) -> list[Chip]:
         chips = [{**key._asdict(), "text": _shown(key)} for key in keys]
         content = json.dumps({"dpi": self._dpi, "chips": chips}, ensure_ascii=False)
         made, boxes = typeset_picture(_TEMPLATE, content, self._dpi)

@@ -5,6 +5,7 @@ Both are logged before the commit, with ids only.
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from itertools import batched
 
 from services.redaction.domain.marks.workbench_records import PageCopy
 from services.redaction.domain.papers.authorship import PARTNERSHIP
@@ -168,6 +169,6 @@ def _select(reviews: Sequence[Review], documents: Collection[str]) -> list[Revie
 
 
 def _log(kind: str, case: str, documents: Sequence[str], facts: Facts, vault: Vault) -> None:
-    for start in range(0, len(documents), _PER_LOG_ENTRY):
-        listed = ",".join(documents[start : start + _PER_LOG_ENTRY])
+    for batch in batched(documents, _PER_LOG_ENTRY, strict=False):
+        listed = ",".join(batch)
         vault.log(LogEntry(new_id("change"), kind, case, {**facts, "documents": listed}))

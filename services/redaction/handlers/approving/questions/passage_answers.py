@@ -7,6 +7,7 @@ that was withdrawn. An answer without keys, as release 0.3.0 kept it, holds for 
 import hashlib
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import batched
 
 from services.redaction.domain.records import Edition, Review, ReviewState, RiskAnswer
 from services.redaction.domain.second_reading.records import PassageAnswer
@@ -101,8 +102,7 @@ def _find_given(
 
 
 def _split(values: Iterable[str]) -> list[tuple[str, ...]]:
-    ordered = sorted(values)
-    return [tuple(ordered[at : at + _AT_ONCE]) for at in range(0, len(ordered), _AT_ONCE)]
+    return list(batched(sorted(values), _AT_ONCE, strict=False))
 
 
 def keep_answers(given: Sequence[tuple[RiskAnswer, Iterable[str]]], uow: UnitOfWork) -> None:

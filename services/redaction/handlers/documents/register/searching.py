@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
+from itertools import batched
 
 from services.redaction.domain.detection.found_names import FileFindings
 from services.redaction.domain.records import (
@@ -127,6 +128,6 @@ def announce_searched(case: str, documents: Sequence[str], version: int, uow: Un
 def _announce(
     event_type: str, case: str, version: int, editions: Sequence[str], uow: UnitOfWork
 ) -> None:
-    for start in range(0, len(editions), _MOST_IN_AN_EVENT):
-        body = {"version": version, "editions": editions[start : start + _MOST_IN_AN_EVENT]}
+    for batch in batched(editions, _MOST_IN_AN_EVENT, strict=False):
+        body = {"version": version, "editions": list(batch)}
         uow.emit(event_type, case=case, aggregate=f"{case}.search", body=body)

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from datetime import datetime
 from functools import cache
+from itertools import batched
 from typing import NamedTuple
 
 from services.redaction.domain.case_table.hidden_words import (
@@ -369,8 +370,7 @@ def _load_candidates(groups: Collection[Marks], uow: UnitOfWork) -> list[Proposa
     item_ids = {group.key.item for group in groups}
     states = {group.state for group in groups}
     candidates: list[Proposal] = []
-    for first in range(0, len(fingerprints), _VALUES_PER_QUERY):
-        batch = fingerprints[first : first + _VALUES_PER_QUERY]
+    for batch in batched(fingerprints, _VALUES_PER_QUERY, strict=False):
         candidates += uow.find(Proposal, fingerprint=batch, item=item_ids, state=states)
 
     with_pictures = {group.key.item for group in groups if group.key.category == PICTURE}

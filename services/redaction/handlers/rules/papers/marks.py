@@ -6,6 +6,7 @@ any other is kept. No decision for the whole case changes a paper that nobody ha
 
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
+from itertools import batched
 
 from services.redaction.domain.detection.overlap import PEOPLE
 from services.redaction.domain.marks.decisions import is_kept_by_rule, span_of
@@ -123,8 +124,7 @@ def list_in_records(
 
     papers = {key for (key,) in uow.tally(Review, ("id",), case=review.case, agency=PARTNERSHIP)}
     fingerprints = sorted({mark.fingerprint for mark in marks if mark.category not in DATES})
-    for first in range(0, len(fingerprints), _FINGERPRINTS_PER_QUERY):
-        batch = fingerprints[first : first + _FINGERPRINTS_PER_QUERY]
+    for batch in batched(fingerprints, _FINGERPRINTS_PER_QUERY, strict=False):
         found = uow.tally(
             Proposal, ("fingerprint", "document"), case=review.case, fingerprint=batch
         )

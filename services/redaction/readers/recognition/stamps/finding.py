@@ -7,6 +7,7 @@ needs none of this: it is read with the page. Writing by hand that lies on print
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import batched
 from statistics import median
 from typing import NamedTuple
 
@@ -197,7 +198,7 @@ def _join_bands(bands: Sequence[Box], clear: Image.Image) -> list[Box]:
     choices: list[list[Box]] = []
     for count in range(1, _MOST_PIECES + 1):
         step = math.ceil(len(bands) / count)
-        choices.append([around(bands[top : top + step]) for top in range(0, len(bands), step)])
+        choices.append([around(piece) for piece in batched(bands, step, strict=False)])
     least = min(map(count_lost, choices))
     return next(boxes for boxes in choices if count_lost(boxes) <= least + _WORD_AREA)
 
