@@ -32,7 +32,7 @@ _FILES = {
     "unit/readers/emails": ("mail_and_text"),
     "unit/readers/office": ("meaning_kept office"),
     "unit/readers/pdfs": ("pdf_cells"),
-    "unit/redaction": ("action_dates line_states page_cache secret_matching signing"),
+    "unit/redaction": ("action_dates line_states secret_matching signing"),
     "unit/redaction/chronology": ("accounting when"),
     "unit/redaction/editions": ("apply characters kept"),
     "unit/redaction/editions/pages": ("chips covers rules"),

@@ -130,17 +130,15 @@ def _file(item: Any) -> tuple[str, bytes | Path]:
 
 
 def _withheld(given: Any) -> Withheld:
-    optional = {"secrets", "wording", "paper"}
+    optional = {"secrets", "paper"}
     if not isinstance(given, dict) or {*given, *optional} != set(Withheld.__slots__):
         raise _unreadable()
     paper = given.pop("paper", None)
-    secrets, wording = given.pop("secrets", None), given.pop("wording", [])
-    texts = [*given.values(), *wording] if isinstance(wording, list) else [None]
-    if not all(isinstance(text, str) for text in texts):
+    secrets = given.pop("secrets", None)
+    if not all(isinstance(text, str) for text in given.values()):
         raise _unreadable()
     return Withheld(
         **given,
-        wording=wording,
         secrets=None if secrets is None else _read_secrets(secrets),
         paper=None if paper is None else _read_paper(paper),
     )

@@ -34,7 +34,7 @@ from services.redaction.proof.registered.search import View, made_ready, search
 from services.redaction.proof.report import FileReport, Finding, Report, ranges
 from services.redaction.proof.spreadsheets.workbook import table_faults, workbook_faults
 from services.redaction.proof.typeset.pictures import NOT_PROVED, prove_pictures
-from services.redaction.proof.typeset.wording import _list_lost_words, list_missing
+from services.redaction.proof.typeset.wording import _list_lost_words
 from services.redaction.proof.views.looking import look, open_part
 from services.redaction.proof.views.parts import Found, Part, Unreadable, sniff
 from services.redaction.proof.withholding.case_secrets import SecretRuns
@@ -100,7 +100,7 @@ def verify_files(
             findings += [
                 Finding(index, "file/structure", code) for code in _faults(data, kind, looked)
             ]
-        if withheld and (differing := _list_differences(withheld, data, looked)):
+        if withheld and (differing := _list_differences(withheld, data)):
             findings.append(Finding(index, "file/pdf-text", "words-differ", words=differing))
         if words and index in words and (lost := _list_lost_words(words[index], looked.said)):
             findings.append(Finding(index, "file/pdf-text", "words-missing", words=lost))
@@ -114,7 +114,7 @@ def verify_files(
         "structure": edition, "kept": bool(kept), "ocr": seen_by_eye,
         "same-pixels": shared or looked.compared, "covers": looked.compared,
         "proved-pictures": looked.pictured,
-        "wording": bool(withheld and (withheld.paper or withheld.wording)),
+        "wording": bool(withheld and withheld.paper),
         "withheld": withheld is not None and bool(withheld.source.strip()),
         "all-words": bool(words),
     }  # fmt: skip
@@ -139,11 +139,10 @@ def verify_files(
     )
 
 
-def _list_differences(withheld: Withheld, data: bytes, looked: _Looked) -> list[str]:
+def _list_differences(withheld: Withheld, data: bytes) -> list[str]:
     """Return the words at which a paper's copy is not what it must be."""
-    missing = list_missing(withheld.wording, looked.said) if withheld.wording else []
     difference = find_difference(withheld.paper, data) if withheld.paper else None
-    return missing if difference is None else [difference, *missing]
+    return [] if difference is None else [difference]
 
 
 def views(

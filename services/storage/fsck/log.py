@@ -16,7 +16,6 @@ from services.storage.fsck.public import (
     Head,
     LogAccount,
     LogKey,
-    Problem,
     open_head,
     parse_entry,
     reader,
@@ -24,7 +23,7 @@ from services.storage.fsck.public import (
 )
 from services.storage.fsck.tables import Row, Tables
 
-__all__ = ["LogAccount", "LogKey", "Problem", "sealed_objects", "verify_folder", "verify_rows"]
+__all__ = ["LogAccount", "LogKey", "sealed_objects", "verify_folder", "verify_rows"]
 
 
 def verify_rows(

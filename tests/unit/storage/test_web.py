@@ -27,12 +27,12 @@ from services.storage.transparency.witnessing import (
     WitnessState,
     standings_to_json,
 )
-from services.storage.web.downloads.streaming import download
 from shared.crypto.notes import NoteVerifier, SignatureType, verify_checkpoint
 from shared.domain.access.policy import Role
 from shared.domain.errors import Refused
 from shared.ports.page_facts import Returns
 from shared.web.access.projection import MembershipFact
+from shared.web.downloads import download
 from tests.builders.storage.room import Room
 from tests.builders.storage.site import HERE, Site, form_token, items_of, openings, post, release_of
 

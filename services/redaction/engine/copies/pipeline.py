@@ -62,7 +62,6 @@ from services.redaction.editions.withheld import (
     with_covers,
     without_blocks,
 )
-from services.redaction.engine.copies.page_cache import PageCache
 from services.redaction.engine.copies.proved_pictures import ProvedPictures
 from services.redaction.engine.proving.expected_words import (
     _count_typed_words,
@@ -169,7 +168,6 @@ def build(
     labeller: Labeller,
     render: Render,
     witness: Witness | None = None,
-    cache: PageCache | None = None,
     pictures: ProvedPictures | None = None,
     built: BuildCache | None = None,
     grounds: Grounds | None = None,
@@ -177,9 +175,9 @@ def build(
     """The edition of one reading, as a file of its ``edition_type``.
 
     ``witness`` sees every page of the source, and those that it holds are not drawn again.
-    ``cache`` is of this reading alone. ``pictures`` are this audience's copies of the
-    ``list_picture_parts``; a picture without one has only its note. ``built`` has what other
-    editions of this reading were made of. Pages that have ``grounds`` stay real type.
+    ``pictures`` are this audience's copies of the ``list_picture_parts``; a picture without one
+    has only its note. ``built`` has what other editions of this reading were made of. Pages that
+    have ``grounds`` stay real type.
 
     Raises Invalid for pages nobody has read or looked at, and for content that cannot be placed.
     """
@@ -214,7 +212,7 @@ def build(
             return built.get(key)
         built.put(key, file := typeset())
         return file
-    return _build_pages(reading, wanted, made, render, witness, cache, built, grounds)
+    return _build_pages(reading, wanted, made, render, witness, built, grounds)
 
 
 def _build_pages(
@@ -223,7 +221,6 @@ def _build_pages(
     made: Sequence[Replacement],
     render: Render,
     witness: Witness | None,
-    cache: PageCache | None,
     built: BuildCache | None,
     grounds: Grounds | None,
 ) -> bytes:
@@ -238,7 +235,7 @@ def _build_pages(
         build_page_edition(
             reading,
             made,
-            _show_pages(reading, render, witness, cache or PageCache(0), typed),
+            _show_pages(reading, render, witness, typed),
             out,
             title=wanted.title,
             regions=regions,
@@ -425,7 +422,6 @@ def _show_pages(
     reading: Reading,
     render: Render,
     witness: Witness | None,
-    cache: PageCache,
     typed: Collection[int] = (),
 ) -> Iterator[RenderedPage | Callable[[], RenderedPage]]:
     """The pixels of every page. Nothing is drawn or opened for those that were set as type.
@@ -443,7 +439,7 @@ def _show_pages(
             return held.unpack(drawn.number)
         if drawn.number in typed or drawn.number not in read:
             return drawn
-        return cache.get_page(drawn.number, partial(show_page, drawn, read[drawn.number], reading))
+        return show_page(drawn, read[drawn.number], reading)
 
     if read and all(number in held for number in painted):
         for number in read:

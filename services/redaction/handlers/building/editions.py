@@ -367,9 +367,7 @@ def _build(
             if grounds:
                 grounds.read(job.reading)
     render = _make_renderer(job.item, workshop.vault, workshop.sandbox, _BUILDER, dpi)
-    return pipeline.build(
-        job.reading, wanted, labeller, render, witness, None, pictures, cache, grounds
-    )
+    return pipeline.build(job.reading, wanted, labeller, render, witness, pictures, cache, grounds)
 
 
 def _find_kept_by_one_person(job: _Job, workshop: Workshop) -> set[tuple[int, int]]:

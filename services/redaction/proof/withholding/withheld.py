@@ -29,8 +29,7 @@ class Withheld:
     """A file's text with the passages and without, both without what labels replace.
 
     ``labels`` are all labels in one text; ``notices`` is what an edition says of its own accord.
-    ``secrets`` come from the whole case. A copy must say what ``paper`` has and no more, and
-    must have each stretch of ``wording`` somewhere.
+    ``secrets`` come from the whole case. A copy must say what ``paper`` has and no more.
     """
 
     source: str
@@ -38,7 +37,6 @@ class Withheld:
     labels: str
     notices: str
     secrets: Secrets | None = None
-    wording: Sequence[str] = ()
     paper: PaperText | None = None
 
 

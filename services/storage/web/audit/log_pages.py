@@ -6,7 +6,6 @@ from flask import Blueprint, Response, render_template, request
 
 from services.storage.transparency.publishing import Publisher
 from services.storage.web.desk import Desk
-from services.storage.web.downloads.streaming import download
 from services.storage.web.schemas import (
     QuestionSchema,
     to_question,
@@ -19,6 +18,7 @@ from services.storage.web.words import (
 from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
 from shared.web.access.guard import guarded, identity
+from shared.web.downloads import download
 from shared.web.pages.forms import read_form
 
 SHOWN = 100

@@ -13,7 +13,6 @@ from werkzeug.wrappers import Response as Redirect
 from services.storage.domain.records import CaseFact
 from services.storage.handlers.audit.seen import PERSON, Sought
 from services.storage.web.audit.seen_desk import SeenDesk
-from services.storage.web.downloads.streaming import download
 from services.storage.web.releases.access import list_shared
 from services.storage.web.schemas import SoughtSchema, to_sought
 from shared.domain.access.policy import Action, Target
@@ -21,6 +20,7 @@ from shared.domain.errors import Invalid
 from shared.ports.page_facts import FindSender, ask_nobody
 from shared.ports.vault import RELEASE_READ
 from shared.web.access.guard import guarded, identity, may
+from shared.web.downloads import download
 from shared.web.pages.forms import read_form
 
 MOST_SHOWN = 500

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from flask import Response
 
-from shared.web.downloads import download as download  # noqa: PLC0414 - a public name here
+from shared.web.downloads import download
 
 
 @dataclass(frozen=True, slots=True)

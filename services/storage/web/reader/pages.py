@@ -14,7 +14,6 @@ from services.storage.domain.records import ReleaseItem
 from services.storage.domain.search import LONGEST, Query
 from services.storage.handlers.reader.label_key import list_bracketed
 from services.storage.handlers.reader.reading import ReleaseView
-from services.storage.web.downloads.streaming import download
 from services.storage.web.reader.api import BundleSearchSchema, PageNoteSchema
 from services.storage.web.reader.notes import Notes
 from services.storage.web.reader.passages import Passages
@@ -24,6 +23,7 @@ from services.storage.web.reader.reviewer_names import list_named_labels, show_n
 from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
 from shared.web.access.guard import guarded, identity, subject
+from shared.web.downloads import download
 from shared.web.pages.forms import read_form
 
 Guard = Callable[[Any], Any]

@@ -7,11 +7,11 @@ from marshmallow import Schema, fields, validate
 from werkzeug.wrappers import Response as Redirect
 
 from services.storage.web.desk import Desk
-from services.storage.web.downloads.streaming import download
 from shared.crypto.recipients import fingerprint
 from shared.domain.access.policy import Action
 from shared.domain.errors import Invalid
 from shared.web.access.guard import guarded, identity
+from shared.web.downloads import download
 from shared.web.pages.forms import read_form
 
 LONGEST_KEY = 2400

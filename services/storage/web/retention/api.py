@@ -6,7 +6,6 @@ from typing import Any
 from flask import Response
 from flask_smorest import Blueprint
 
-from services.storage.web.downloads.streaming import download
 from services.storage.web.retention.desk import CaseView, RetentionDesk
 from services.storage.web.retention.forms import (
     ConfirmSchema,
@@ -20,6 +19,7 @@ from services.storage.web.retention.forms import (
 from services.storage.web.retention.pages import sees, target_of
 from shared.domain.access.policy import Action
 from shared.web.access.guard import guarded, identity
+from shared.web.downloads import download
 
 
 def blueprint(desk: RetentionDesk) -> Blueprint:

@@ -13,7 +13,6 @@ from services.storage.domain.retention import (
     HOLD_REASONS,
     LIFT_REASONS,
 )
-from services.storage.web.downloads.streaming import download
 from services.storage.web.retention.desk import RetentionDesk
 from services.storage.web.retention.forms import (
     ConfirmSchema,
@@ -27,6 +26,7 @@ from services.storage.web.retention.forms import (
 from shared.domain.access.policy import Action, Target
 from shared.domain.errors import Conflict, Invalid, Refused
 from shared.web.access.guard import guarded, identity, may
+from shared.web.downloads import download
 from shared.web.pages.forms import read_form
 
 Answer = Redirect | tuple[str, int]

@@ -18,7 +18,6 @@ from services.redaction.editions.papers import outline as paper_outline
 from services.redaction.editions.papers import paper_edition
 from services.redaction.engine.copies import pipeline
 from services.redaction.proof.verify import verify_files
-from services.redaction.proof.withholding.withheld import Withheld
 from shared.domain.copies.audience import Audience
 from tests.builders import word_report
 from tests.builders.editions.papers import PAPER, list_pages, read, save
@@ -209,15 +208,3 @@ def test_the_pages_must_draw_what_the_tags_say(change):
         contents.write(change(contents.read_bytes()))
         pdf.save(copy := BytesIO())
     assert list_findings(reading, copy.getvalue()) == ["words-differ"]
-
-
-def test_a_program_may_still_give_stretches_of_wording():
-    """That is how release 0.5.0 asks for the check."""
-    reading = read_paragraphs(SCRIPTS["English"])
-    wording = [*reading.text.split("\n"), "All was well."]
-    register = pipeline.proof_register(WANTED.register, WANTED.audience)
-    withheld = Withheld("", "", "", "", wording=wording)
-    report = verify_files(
-        register, [("paper.pdf", build(reading))], ocr=False, withheld=withheld, quote=True
-    )
-    assert [list(finding.words) for finding in report.findings] == [["All was well."]]
