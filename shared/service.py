@@ -29,7 +29,8 @@ class Service:
     """One service, composed. ``consumers`` maps event type to its consumer.
 
     ``web`` is the WSGI application, mounted at ``mount`` ("" for the front desk). ``figures`` set
-    the gauges that need the service's own ports, each time that metrics are read.
+    the gauges that need the service's own ports, each time that metrics are read. ``admit``
+    sees every event before its consumer does, and raises Unavailable if it must come again later.
     """
 
     name: str
@@ -39,6 +40,7 @@ class Service:
     consumers: Mapping[str, Consumer] = field(default_factory=dict)
     ticks: Sequence[Tick] = ()
     figures: Sequence[Callable[[], None]] = ()
+    admit: Consumer | None = None
 
 
 def run_for_each[T](items: Iterable[T], work: Callable[[T], None]) -> None:

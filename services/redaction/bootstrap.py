@@ -172,14 +172,14 @@ def build(
     waiting.hold_requests(application, units)
     close_wrong_files(application, units)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
-    consumers = _consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr)
     return Service(
         name=NAME,
         mount=MOUNT,
         web=application,
         uow=units,
         ticks=(conversions.make_timer(units, vault, clock),),
-        consumers=waiting.hold_events(consumers, units),
+        consumers=_consumers(units, vault, sandbox, workshop, detect, title_checker, ocr=ocr),
+        admit=partial(waiting.hold_event, units=units),
         figures=(partial(look_at_searches, units, vault, clock),),
     )
 

@@ -22,6 +22,7 @@ from shared.observe.trace import Kind, Step, step
 from shared.ports.bus import Bus, Outcome, Received, Verdict
 from shared.ports.messaging import AlreadyHandled, Units
 from shared.ports.retry import retry_transaction
+from shared.ports.unit_of_work import UnitOfWork
 from shared.runtime.verdicts import Patience, verdict_for
 from shared.service import Consumer, Service
 
@@ -85,7 +86,7 @@ class ConsumerLoop:
             for received, (event, new) in zip(several, turns, strict=True):
                 under_way = steps.enter_context(step("event", Kind.CONSUMER, event.traceparent))
                 if new:
-                    self._consumer(event.type)(event, uow)
+                    self._consume(self._consumer(event.type), event, uow)
                 outcome = DONE if new else KNOWN
                 self._trace(under_way, event, received, outcome)
                 handled.append((under_way, received, outcome))
@@ -138,11 +139,16 @@ class ConsumerLoop:
             with units_of(self.service)() as uow:
                 if not uow.receive(event, received.queue):
                     return KNOWN
-                consumer(event, uow)
+                self._consume(consumer, event, uow)
                 uow.commit()
         except AlreadyHandled:
             return KNOWN
         return DONE
+
+    def _consume(self, consumer: Consumer, event: Event, uow: UnitOfWork) -> None:
+        if self.service.admit:
+            self.service.admit(event, uow)
+        consumer(event, uow)
 
     def _consumer(self, event_type: str) -> Consumer:
         try:

@@ -1,7 +1,6 @@
 """Keeps every request and event from a case until it is converted."""
 
-from collections.abc import Mapping, Sequence
-from functools import partial
+from collections.abc import Sequence
 
 from flask import Flask, g
 
@@ -12,7 +11,6 @@ from shared.domain.access.policy import NOWHERE
 from shared.domain.errors import Unavailable
 from shared.observe.changes import expecting_no_change
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
-from shared.service import Consumer
 from shared.web.retry import while_nothing_stands
 
 _NEVER_WAIT = frozenset({"membership.revoked", "person.access-changed", "deadline.changed"})
@@ -37,24 +35,18 @@ def hold_requests(app: Flask, units: UnitOfWorkFactory) -> None:
     app.before_request(lambda: while_nothing_stands(refuse_unconverted))
 
 
-def hold_events(consumers: Mapping[str, Consumer], units: UnitOfWorkFactory) -> dict[str, Consumer]:
-    """Return consumers that have the bus bring an event again later, if its case waits."""
-
-    def consume(consumer: Consumer, event: Event, uow: UnitOfWork) -> None:
-        linked = event.body["cases"] if event.type == "case.linked" else []
-        cases = [event.case, *linked]
-        if _begins_with_slow_work(event):
-            # The first use of ``uow`` would take the write lock.
-            _require_converted(_glance_at(cases, units))
-        else:
-            # Several quick events may share ``uow``, and no other unit can be opened beside it.
-            _require_converted(uow.find(CaseRegister, id=cases))
-        consumer(event, uow)
-
-    return {
-        event_type: consumer if event_type in _NEVER_WAIT else partial(consume, consumer)
-        for event_type, consumer in consumers.items()
-    }
+def hold_event(event: Event, uow: UnitOfWork, *, units: UnitOfWorkFactory) -> None:
+    """Have the bus bring an event again later, if its case waits."""
+    if event.type in _NEVER_WAIT:
+        return
+    linked = event.body["cases"] if event.type == "case.linked" else []
+    cases = [event.case, *linked]
+    if _begins_with_slow_work(event):
+        # The first use of ``uow`` would take the write lock.
+        _require_converted(_glance_at(cases, units))
+    else:
+        # Several quick events may share ``uow``, and no other unit can be opened beside it.
+        _require_converted(uow.find(CaseRegister, id=cases))
 
 
 def _begins_with_slow_work(event: Event) -> bool:

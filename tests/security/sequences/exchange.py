@@ -230,6 +230,8 @@ class Exchange:
         try:
             with service.uow() as uow:
                 assert uow.receive(event, queue)
+                if service.admit:
+                    service.admit(event, uow)
                 service.consumers[event.type](event, uow)
                 uow.commit()
         except LockgateError as error:

@@ -271,12 +271,13 @@ def test_a_national_review_waits_for_its_case_and_never_holds_it_up(case, monkey
 
 def test_quick_events_still_share_a_transaction(case):
     """Looking whether their case waits opens no second one beside it."""
-    body = {"names": True, "number": 1}
+    body, service = {"names": True, "number": 1}, case.exchange._services["redaction"]
     now, queue = case.exchange.clock.now(), "redaction.facts"
     heard = [
         Event(f"evt-{n}", "reading.chosen", 1, "intake", now, case.id, "a", n, body) for n in (1, 2)
     ]
     with case.exchange.units() as uow:
         for event, _is_new in uow.receive_all(heard, queue):
-            case.exchange._services["redaction"].consumers[event.type](event, uow)
+            service.admit(event, uow)
+            service.consumers[event.type](event, uow)
         assert uow.count(CaseReading, id=case.id, names=True)

@@ -115,6 +115,21 @@ def several(*names):
     return [given(one) for one in made]
 
 
+def test_an_event_that_is_not_admitted_comes_again(units):
+    """Its consumer is not called, whether it comes alone or with others."""
+
+    def refuse(_event, _uow):
+        raise Unavailable("case-converting", "Later.")
+
+    consuming = loop(units)
+    consuming = replace(consuming, service=replace(consuming.service, admit=refuse))
+    one, two = several("evt-1", "evt-2")
+
+    assert not consuming.handle_together([one, two])
+    assert consuming.handle(one).verdict is Verdict.RETRY
+    assert rows(units) == 0
+
+
 def test_events_take_effect_together(units, monkeypatch):
     """Several are one transaction, and one that was handled before has no effect again."""
     commits = []
