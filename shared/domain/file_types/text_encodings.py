@@ -1,11 +1,21 @@
 """Text files as office programs save them, which seldom say what encoding they are in."""
 
+import re
+
 from charset_normalizer import from_bytes
 
 from shared.domain.errors import Invalid
 
-_MISREAD_MARKS = ("ï»¿", "ÿþ", "þÿ")
-"""The byte order marks in Windows-1252. A damaged file of UTF-8 or UTF-16 would begin so."""
+# Nearly any bytes fit Windows-1252, so the library takes a damaged file of UTF-8 or UTF-16 for
+# that. Its names would be garbled ("SiÃ¢n"), and not be found. No Windows text has these bytes.
+_UNICODE = re.compile(
+    rb"""
+    \A(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)                    # a byte order mark
+    | [\xc2-\xc5][\x80-\xbf] | \xe2\x80[\x80-\xbf]          # UTF-8: a Latin letter or sign
+    | (?:[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}){2}  # UTF-8: two letters in a row
+    """,
+    re.VERBOSE,
+)
 
 
 def decode_text(data: bytes) -> str | None:
@@ -23,7 +33,7 @@ def decode_text(data: bytes) -> str | None:
         chunk_size=0,
         preemptive_behaviour=False,  # or the words "charset=windows-1252" in a note would decide
     ).best()
-    if match is None or str(match).startswith(_MISREAD_MARKS):
+    if match is None or (match.encoding == "cp1252" and _UNICODE.search(data)):
         return None
     return str(match).replace("\0", "")
 

@@ -72,3 +72,15 @@ def test_one_accent_at_the_end_of_a_long_file_is_read(encoding, megabytes):
 def test_what_is_in_none_of_the_encodings_is_not_read(data):
     """Nor is a damaged file whose byte order mark says that it is not in Windows-1252."""
     assert decode_text(data) is None
+
+
+@pytest.mark.parametrize("words", ["Siân", "Chloé Bé", "O’Neill", "£4", "Wąs", "Иван", "李明"])
+def test_utf8_with_a_damaged_byte_is_not_read_as_windows_text(words):
+    """Every name in it would be garbled, and scraps of one could stay readable."""
+    assert decode_text(f"{words} rang".encode() + b"\xe9.") is None
+
+
+@pytest.mark.parametrize("words", ["JOSÉ’S £4", "“the café’” ", "“CAFÉ” – Zoë", "Seán Ó\xa0Briain"])
+def test_windows_text_that_is_partly_valid_utf8_is_read(words):
+    """An accented letter before a quotation mark happens to make a character of UTF-8."""
+    assert decode_text(words.encode("cp1252")) == words
