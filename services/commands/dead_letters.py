@@ -12,7 +12,7 @@ import sys
 import click
 
 from shared.contracts.queues import QUEUES
-from shared.ports.bus import Bus, DeadLetter, DiscardingBus
+from shared.ports.bus import Bus, DeadLetter
 
 _ACTOR = "command-line"
 _CODE = re.compile(r"[a-z0-9-]{1,60}")
@@ -70,8 +70,6 @@ def discard(queue: str, reason: str, message: str, *, yes: bool) -> None:
     if not (reason or message):
         raise click.UsageError("Say which, with --reason or --message. 'list' shows both.")
     bus, gone = _bus(), 0
-    if not isinstance(bus, DiscardingBus):
-        raise click.ClickException("This bus cannot discard dead letters.")
     chosen = _choose_letters(bus, queue, reason, message)
     for one in chosen:
         click.echo(_describe_letter(one))

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from enum import StrEnum
-from typing import Protocol, runtime_checkable
+from typing import Protocol
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,11 +135,6 @@ class Bus(Protocol):
     def replay(self, queue: str, message_id: str) -> bool:
         """Put a dead letter back on its queue with a fresh count; False when not found."""
         ...
-
-
-@runtime_checkable
-class DiscardingBus(Bus, Protocol):
-    """A bus that can also remove a dead letter. Only the operator's command needs one."""
 
     def discard(self, letter: DeadLetter) -> bool:
         """Remove one dead letter with this message and reason for good; False when not found."""

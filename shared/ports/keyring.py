@@ -6,7 +6,7 @@ a tombstone stands in its place in every copy, and one tombstone in any copy tha
 """
 
 from dataclasses import dataclass
-from typing import Protocol, runtime_checkable
+from typing import Protocol
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,11 +83,6 @@ class Keyring(Protocol):
         Copies that do not answer are left for the next time and named.
         """
         ...
-
-
-@runtime_checkable
-class ReservingKeyring(Protocol):
-    """A keyring that also keeps reserved numbers. With any other, nothing is reserved."""
 
     def find_reserved(self) -> dict[str, int]:
         """By series, the highest number that is reserved in any copy that answers."""

@@ -6,7 +6,7 @@ idempotent by the id the caller gives, so that a retry after a crash has no seco
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol, runtime_checkable
+from typing import Protocol
 
 from shared.ports.source import Source
 
@@ -153,11 +153,6 @@ class Vault(Protocol):
     def log(self, entry: LogEntry) -> LogReceipt:
         """Append a fact durably; the same entry id again returns the first receipt."""
         ...
-
-
-@runtime_checkable
-class ReservingVault(Protocol):
-    """A vault that can reserve references. With any other, a restore may repeat one above 100."""
 
     def reserve_references(self, case: str, highest: int) -> None:
         """Keep in the keyring that the case's documents may have numbers up to ``highest``."""

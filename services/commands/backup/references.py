@@ -10,7 +10,7 @@ from services.intake.handlers.documents.naming import find_block_end
 from services.storage.domain.key_sets import case_of
 from shared.domain.calendar import local_date, start_of_day
 from shared.domain.ids import NATIONAL, is_id, read_time
-from shared.ports.keyring import Keyring, ReservingKeyring
+from shared.ports.keyring import Keyring
 from shared.ports.unit_of_work import UnitOfWork
 
 _RESTORES = "restores"
@@ -23,11 +23,9 @@ def skip_issued(keyring: Keyring, now: datetime, uow: UnitOfWork) -> None:
     A document's number is in its case's first block or was reserved in the keyring before it was
     issued. The backup's own highest number stands in for what 0.3.0 did not reserve.
     """
-    reserved, restores = dict[str, int](), 1
-    if isinstance(keyring, ReservingKeyring):
-        reserved = keyring.find_reserved()
-        restores += reserved.get(_RESTORES, 0)
-        keyring.reserve(_RESTORES, restores)
+    reserved = keyring.find_reserved()
+    restores = reserved.get(_RESTORES, 0) + 1
+    keyring.reserve(_RESTORES, restores)
     for (case,) in uow.tally(Case, ("id",)):
         last = uow.find(DocumentName, case=case, order_by="number", descending=True, limit=1)
         highest = max([reserved.get(case, 0), *(one.number for one in last)])

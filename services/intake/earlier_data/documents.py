@@ -54,7 +54,7 @@ def _close_older(closing: WrongFile, uow: UnitOfWork, desk: Desk) -> None:
                 uow.save(replace(record, holds=False))
 
 
-def name_the_rest(units: UnitOfWorkFactory, vault: Vault | None = None) -> None:
+def name_the_rest(units: UnitOfWorkFactory, vault: Vault) -> None:
     """Name the documents that an earlier release accepted, a case at a time."""
     with units() as uow:
         if uow.count(Document) == uow.count(DocumentName):

@@ -13,7 +13,7 @@ from services.intake.people.handlers.signing_in.sign_in import DIRECTORY
 from shared.domain.document_names import SOURCE_KEYS
 from shared.domain.errors import LockgateError
 from shared.domain.ids import new_id
-from shared.ports.vault import LogEntry, ReservingVault, Vault
+from shared.ports.vault import LogEntry, Vault
 from shared.web.access.guard import identity
 from shared.web.access.identity import ANONYMOUS
 
@@ -23,8 +23,6 @@ class _WatchedVault:
 
     def __init__(self, vault: Vault) -> None:
         self._vault = vault
-        if isinstance(vault, ReservingVault):  # from Python 3.12, isinstance skips __getattr__
-            self.reserve_references = vault.reserve_references
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._vault, name)

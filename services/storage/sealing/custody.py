@@ -14,7 +14,7 @@ from services.storage.sealing.case_keys import DIRECTORY, OpenKey, Ring
 from services.storage.sealing.transactions import Turns
 from services.storage.transparency.log import Log
 from shared.ports.clock import Clock
-from shared.ports.keyring import Keyring, ReservingKeyring
+from shared.ports.keyring import Keyring
 from shared.ports.keys import Keys
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
@@ -60,8 +60,7 @@ class Custody:
 
     def reserve_references(self, case: str, highest: int) -> None:
         """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
-        if isinstance(self.ring.keyring, ReservingKeyring):
-            self.ring.keyring.reserve(case, highest)
+        self.ring.keyring.reserve(case, highest)
 
     def _make(self, key_set: str) -> None:
         made, root = self.ring.make(key_set)

@@ -153,13 +153,3 @@ def test_an_upload_is_accepted_only_once_its_number_is_reserved(tmp_path, monkey
         room.check(upload)
         assert [one.number for one in room.find(DocumentName)] == [101]
         assert room.vault.reserved == {case: 200}
-
-
-def test_a_vault_written_for_0_3_0_still_accepts_uploads(tmp_path):
-    """It cannot reserve, and is not asked to."""
-    with closing(Room(tmp_path)) as room:
-        room.vault.__class__ = type("OldVault", (type(room.vault),), {"reserve_references": None})
-        case = room.open_case()
-        with room.unit() as uow:
-            uow.add(SkippedReferences(case, 100))
-        assert room.get(DocumentName, room.document(room.ask(case)[0]).id).number == 101

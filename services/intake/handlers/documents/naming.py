@@ -17,7 +17,7 @@ from services.intake.people.records import Agency
 from shared.domain.document_names import OWN_RECORD, PURPOSES, REPORT
 from shared.domain.languages import ENGLISH
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import ReservingVault, Vault
+from shared.ports.vault import Vault
 
 BLOCK = 100
 """Numbers are reserved so many at a time. Every case has its first block without asking."""
@@ -28,11 +28,11 @@ def find_block_end(number: int) -> int:
     return max(1, -(-number // BLOCK)) * BLOCK
 
 
-def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = None) -> None:
+def name_document(document: Document, uow: UnitOfWork, vault: Vault) -> None:
     """Give it the next reference of its letter; a new version keeps that of the one before.
 
     A file that was moved to an agency with another letter gets a new reference.
-    The number is first reserved through ``vault``, if that can, so that no restore repeats it.
+    The number is first reserved through ``vault``, so that no restore repeats it.
     """
     own = uow.find(OwnDocument, id=document.id)
     before = uow.find(DocumentName, id=document.replaces) if document.replaces else []
@@ -58,7 +58,7 @@ def name_document(document: Document, uow: UnitOfWork, vault: Vault | None = Non
         )
         skipped = uow.find(SkippedReferences, id=document.case)
         number = max([0, *(one.number for one in last), *(one.number for one in skipped)]) + 1
-    if number > BLOCK and isinstance(vault, ReservingVault):
+    if number > BLOCK:
         vault.reserve_references(document.case, find_block_end(number))
     name = DocumentName(document.id, document.case, letter, number, purpose)
     uow.add(name)

@@ -2,7 +2,6 @@
 
 import io
 from datetime import date, timedelta
-from inspect import getattr_static
 from unittest.mock import Mock
 
 import pytest
@@ -215,8 +214,8 @@ def test_every_reading_of_a_form_is_logged(at, monkeypatch):
 
 
 def test_the_vault_that_logs_readings_still_reserves_references(at):
-    """From Python 3.12, ``isinstance`` looks for a protocol's methods with ``getattr_static``."""
-    getattr_static(watch_readings(at.site.vault), "reserve_references")(at.case, 200)
+    """It passes on whatever it does not watch."""
+    watch_readings(at.site.vault).reserve_references(at.case, 200)
     assert at.site.vault.reserved == {at.case: 200}
 
 
