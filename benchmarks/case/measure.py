@@ -134,7 +134,7 @@ def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper
 
 
 def _open_review(settings: Settings, register: Register) -> Review:
-    """Open the case as releases up to 0.6.0 do too, so that each does the same work."""
+    """Open a case that counts days, whatever a tree's default, so each does the same work."""
     return Review.open(settings, register, exact_dates=False)
 
 

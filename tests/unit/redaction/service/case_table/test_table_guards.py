@@ -13,11 +13,11 @@ from services.redaction.domain.records import EditionState, Proposal, ProposalSt
 from services.redaction.handlers.approving import approvals
 from services.redaction.handlers.deciding.marks import proposals
 from services.redaction.handlers.rules import reconciling
-from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from shared.adapters.database.engines import open_engine
 from shared.adapters.database.unit_of_work import sql_unit_of_work
 from tests.builders.redaction.case_table import COLLEAGUE, SECOND, THIRD
 from tests.builders.redaction.case_table import table as table  # noqa: PLC0414 - a fixture
+from tests.builders.redaction.older_cases import convert, mark_as_older
 from tests.builders.redaction.room import APPROVER, CASE, OFFICER
 from tests.builders.redaction.site import HERE
 from tests.builders.redaction.workbench import Bench
@@ -69,8 +69,9 @@ def test_taking_out_ends_a_keep_everywhere_of_an_earlier_release(table, way):
                 decided_at=clock.now(),
             )
         )
-        announce_secrets(case, uow)
+        mark_as_older(case, uow)
         uow.commit()
+    convert(table.site)
     if way == "table":
         table.do("take-out", "Edith Crabtree")
     else:
