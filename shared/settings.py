@@ -8,7 +8,7 @@ holds one, and only that path is kept here.
 import os
 import re
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, fields
 from pathlib import Path
 from typing import Any
@@ -205,10 +205,6 @@ class Settings:
     log_witnesses: tuple[str, ...]
     """The witnesses that countersign the transparency log's checkpoints, separated by commas. Write
     each as ``name+id+key@url``, which is how ``lockgate witness`` prints it.
-    """
-    log_entries_public: bool
-    """Lockgate accepts this setting, but it has no effect. ``/library/tlog`` always serves
-    [only checkpoints and hashes](formats/log.md#public-files).
     """
     scrub_mib_a_second: int
     """How fast the [background check of stored files](runbooks/alerts.md#fsck-reports-a-problem)
@@ -436,12 +432,22 @@ def is_credential(path: Path) -> bool:
     return bool(folder) and path.parent == Path(folder)
 
 
-def _refuse_unknown() -> None:
+def list_unknown_variables(names: Iterable[str]) -> list[str]:
+    """Return those of the names that begin like a setting, and are none in this release."""
     known = {variable(name) for name in _READERS}
-    for name in sorted(os.environ):
-        others = name.startswith((TEST_PREFIX, BENCH_PREFIX)) or not name.startswith(PREFIX)
-        if not others and name not in known:
-            raise Invalid("setting-unknown", f"{name[:80]} is not a setting of Lockgate.")
+    return sorted(
+        name
+        for name in set(names) - known
+        if name.startswith(PREFIX) and not name.startswith((TEST_PREFIX, BENCH_PREFIX))
+    )
+
+
+def _refuse_unknown() -> None:
+    if unknown := list_unknown_variables(os.environ):
+        raise Invalid(
+            "setting-unknown",
+            f"{unknown[0][:80]} is not a setting of Lockgate. Correct its spelling, or remove it.",
+        )
 
 
 def _read(env: Env, name: str, read: Callable[[Env, str], Any]) -> Any:
@@ -590,7 +596,6 @@ _READERS: dict[str, Callable[[Env, str], Any]] = {
     "pdf_certificate_file": _file,
     "pdf_certificate_password_file": _file,
     "log_witnesses": _listed,
-    "log_entries_public": _flag(default=False),  # accepted, and without effect
     "scrub_mib_a_second": _bounded(16, _FASTEST_SCRUB),
     "sources_from_months": _bounded(6, _MOST_YEARS * 12),
     "sources_due_months": _bounded(12, _MOST_YEARS * 12),
