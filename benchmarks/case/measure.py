@@ -135,7 +135,7 @@ def read_case(tree: Path, data: Path, register: Register, papers: Sequence[Paper
 
 def _open_review(settings: Settings, register: Register) -> Review:
     """Open a case that counts days, whatever a tree's default, so each does the same work."""
-    return Review.open(settings, register, exact_dates=False)
+    return Review.open(settings, register, counts_days=True)
 
 
 def wait_until_idle() -> None:

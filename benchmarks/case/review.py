@@ -60,7 +60,7 @@ class Review:
     _began: float = 0.0
 
     @classmethod
-    def open(cls, settings: Settings, register: Register, *, exact_dates: bool = True) -> Review:
+    def open(cls, settings: Settings, register: Register, *, counts_days: bool = False) -> Review:
         """Open the case with its register and its people, and ask all agencies."""
         known = players(settings)
         like = known[LIKE]
@@ -73,7 +73,7 @@ class Review:
             )
             for key, player in known.items()
         }
-        story = Story(people, lambda _line: None, exact_dates=exact_dates)
+        story = Story(people, lambda _line: None, counts_days=counts_days)
         manager = people["manager"]
         story.open_case()
         listed = people["administrator"].api("GET", "/api/v1/people")

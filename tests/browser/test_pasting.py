@@ -92,7 +92,7 @@ def test_pasted_paragraphs_say_what_imported_ones_say(site, browser) -> None:  #
 @pytest.mark.long
 def test_a_word_table_and_list_reach_the_panels_pdf(lockgate, browser, monkeypatch) -> None:
     """A name in a cell is taken out; a due date stays unless another document has that day."""
-    story = Story(lockgate.players(), lambda _: None, exact_dates=False)
+    story = Story(lockgate.players(), lambda _: None, counts_days=True)
     story.open_case()
     story.invite()
     story.fill_register()

@@ -230,7 +230,7 @@ def go_live(machine: Machine, folder: Path, patch: pytest.MonkeyPatch) -> Site:
     machine.run(answering(SET_UP))
 
     [archive] = (folder / "new").glob("*.tar.gz")
-    story = Story({}, print, audiences=("REVIEWER",), exact_dates=False)  # 0.5.0 refuses the field
+    story = Story({}, print, audiences=("REVIEWER",))
     site = Site(machine, story, f"/root/new/{archive.name}")
     machine.run("systemctl stop lockgate")
     site.run_in_shell(".venv/bin/lockgate add-demo-people")

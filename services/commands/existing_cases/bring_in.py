@@ -70,10 +70,14 @@ def bring_in(
 
 def _check_dates(values: Mapping[str, str]) -> None:
     """Raise UsageError for whatever the site would refuse in the file of dates."""
-    if unknown := values.keys() - {field.name for field in EXISTING_FIELDS}:
+    answers = dict(values)
+    exact_dates = answers.pop("exact_dates", None)
+    if exact_dates is not None and exact_dates.lower() not in {"true", "false"}:
+        raise click.UsageError("Correct the file of dates.\nexact_dates: Write true or false")
+    if unknown := answers.keys() - {field.name for field in EXISTING_FIELDS}:
         raise click.UsageError(f"The file of dates cannot have: {', '.join(sorted(unknown))}.")
     try:
-        check_steps(check_values(EXISTING_FIELDS, values, datetime.now(UTC)))
+        check_steps(check_values(EXISTING_FIELDS, answers, datetime.now(UTC)))
     except WrongFields as error:
         lines = [f"{name}: {advice}" for name, advice in error.errors.items()]
         raise click.UsageError("\n".join(["Correct the file of dates.", *lines])) from error

@@ -4,7 +4,7 @@ from typing import Any
 
 from marshmallow import RAISE, Schema, fields, validate
 
-from services.intake.domain.cases import MAX_TEXT, Guidance
+from services.intake.domain.cases import EXACT_DATES_BY_DEFAULT, MAX_TEXT, Guidance
 from services.intake.domain.deadlines.facts import FactKind
 from services.intake.domain.decision.decisions import Criterion, NationalView, Outcome, Seat
 from services.intake.domain.documents.accepted import WithdrawReason
@@ -43,19 +43,24 @@ class Input(Schema):
         unknown = RAISE
 
 
+def make_exact_dates_field() -> fields.Boolean:
+    """Return the field with which a program that opens a case can ask for counted days."""
+    return fields.Boolean(
+        load_default=EXACT_DATES_BY_DEFAULT,
+        metadata={
+            "description": "Whether the Panel and the partners read dates and ages as written. "
+            "If not, they read days from the incident."
+        },
+    )
+
+
 class OpenCaseSchema(Input):
     """A new case."""
 
     guidance = fields.Enum(Guidance, by_value=True, load_default=Guidance.WT2026)
     aware_at = fields.AwareDateTime(load_default=None)
     reason = text(load_default="")
-    exact_dates = fields.Boolean(
-        load_default=False,
-        metadata={
-            "description": "Whether the Panel and the partners read dates and ages as written. "
-            "If not, they read days from the incident."
-        },
-    )
+    exact_dates = make_exact_dates_field()
 
 
 class FactSchema(Input):

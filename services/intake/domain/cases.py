@@ -19,6 +19,11 @@ MAX_KEY = 200
 HASHED = "sha256:"
 NOTHING_DUE = date.max
 NEVER = date.min
+EXACT_DATES_BY_DEFAULT = True
+"""Whether the Panel and the partners of a new local case read dates and ages as written.
+
+They know the day of the incident, so counting days from it would hide nothing from them.
+"""
 _REFERENCE = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,79}")
 
 

@@ -9,15 +9,11 @@ from services.commands.demo.stories.story import READERS, Story
 SECOND = "family-two"  # an account that has no part in this case
 
 
-def commissioned(
-    lockgate: Any, monkeypatch: pytest.MonkeyPatch, *, exact_dates: bool = True
-) -> Story:
+def commissioned(lockgate: Any, monkeypatch: pytest.MonkeyPatch) -> Story:
     """A case whose partners have signed for a review; its reviewers are known from another."""
     for key in list(READERS):
         monkeypatch.delitem(READERS, key)
-    story = Story(
-        lockgate.players(), lambda _: None, audiences=("REVIEWER",), exact_dates=exact_dates
-    )
+    story = Story(lockgate.players(), lambda _: None, audiences=("REVIEWER",))
     for step in (story.open_case, story.invite, story.fill_register):
         step()
     story.write_decision()

@@ -64,6 +64,15 @@ def test_somebody_who_is_no_manager_is_told_so_in_a_sentence(site, run, tmp_path
     assert "{" not in said
 
 
+@pytest.mark.parametrize(("value", "is_taken"), [("false", True), ('"never"', False)])
+def test_the_file_of_dates_can_ask_for_counted_days(site, run, tmp_path, value, is_taken):
+    """Any other value than true or false is refused before a code is spent."""
+    (tmp_path / "dates.toml").write_text(f"{DATES}exact_dates = {value}\n")
+    said = run(site.url, options=("--dates", str(tmp_path / "dates.toml"))).output
+    assert ("Password" in said) == is_taken
+    assert ("exact_dates: Write true or false" in said) != is_taken
+
+
 def test_three_wrong_codes_end_with_the_reason(site, run):
     """It does not go on until the account is locked."""
     result = run(site.url, PASSWORD, *["no code"] * 4)

@@ -9,6 +9,7 @@ from services.intake.domain.cases import Guidance
 from services.intake.handlers.requests import asking as requests
 from shared.domain.access.policy import Role
 from shared.ports.vault import Actor, ObjectContext
+from tests.builders.intake.brought_in import FINISHED, refer
 from tests.builders.intake.rapid_review import Writing
 from tests.builders.intake.room import MANAGER
 
@@ -21,18 +22,28 @@ def site(tmp_path):
 
 
 def _list_exact(site):
-    return [event.case for event in site.events("exact-dates.chosen")]
+    """Return the cases that have exact dates, but for the one with which the site began."""
+    return [event.case for event in site.events("exact-dates.chosen") if event.case != site.case]
 
 
-def test_a_program_gets_exact_dates_only_if_it_asks(site):
-    """Sending the same request again asks once."""
+@pytest.mark.parametrize(("path", "body"), [("/cases", {}), ("/existing-cases", FINISHED)])
+def test_a_program_gets_exact_dates_unless_it_asks_for_counted_days(site, path, body):
+    """Sending the same request again tells redaction once."""
     manager = site.browser(MANAGER, Role.MANAGER)
-    manager.api("POST", "/cases", json={})
-    sent = {"json": {"exact_dates": True}, "headers": {"Idempotency-Key": "the-same-key"}}
-    manager.api("POST", "/cases", **sent)
-    asked = manager.api("POST", "/cases", **sent).json["id"]
+    counted = manager.api("POST", path, json=body | {"exact_dates": False})
+    sent = {"json": body, "headers": {"Idempotency-Key": "the-same-key"}}
+    manager.api("POST", path, **sent)
+    exact = manager.api("POST", path, **sent).json["id"]
 
-    assert _list_exact(site) == [asked]
+    assert counted.status_code == 201
+    assert _list_exact(site) == [exact]
+
+
+def test_a_case_that_a_program_refers_has_exact_dates(site):
+    """The agency has no say in it."""
+    case = refer(site)
+
+    assert _list_exact(site) == [case]
 
 
 def test_a_paper_brings_the_sealed_list_of_the_agencies_that_were_asked(site):

@@ -112,7 +112,8 @@ class Story:
     pack: bytes = b""
     published: list[bytes] = field(default_factory=list)
     chronologies: dict[str, dict[str, bytes]] = field(default_factory=dict)
-    exact_dates: bool = field(default=True, kw_only=True)
+    counts_days: bool = field(default=False, kw_only=True)
+    """Whether the case is opened so that the Panel reads days from the incident."""
     single_pdfs: dict[str, dict[str, bytes]] = field(default_factory=dict)
     not_given: set[tuple[str, str]] = field(default_factory=set)
     """Each document and relative for whom the officer chose nothing."""
@@ -173,8 +174,8 @@ class Story:
             "aware_at": yesterday.isoformat(),
             "reason": "Recorded the day after.",
         }
-        if self.exact_dates:  # releases up to 0.6.0 refuse the field
-            body["exact_dates"] = True
+        if self.counts_days:
+            body["exact_dates"] = False
         made = ensure("case", opened, lambda: manager.api("POST", "/api/v1/cases", json=body))
         self.case, self.reference = made["id"], made["reference"]
         self.told(f"Case {self.reference} is open; the clock for the notification runs")

@@ -45,7 +45,7 @@ class WholeStory(ReviewStory):
         now = datetime.now(UTC).isoformat()
 
         def refer() -> re.Match[str] | None:
-            # On the page, as people do. A program's referral gives the Panel counted days.
+            # On the page, as people do.
             sent = {**REFERRAL, "idempotency_key": now}
             answer = hospital.send_form(hospital.open_page("/refer"), "/refer", sent)
             return re.search(r"Its reference is ([\w-]+)", answer)

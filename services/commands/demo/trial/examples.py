@@ -48,11 +48,7 @@ class _Part(Story):
     def begin(self, key: str, aware_at: str) -> None:
         """Open the case of this example, or find it again."""
         sent: dict[str, Any] = {
-            "json": {
-                "aware_at": aware_at,
-                "reason": "Recorded the day after.",
-                "exact_dates": True,
-            },
+            "json": {"aware_at": aware_at, "reason": "Recorded the day after."},
             "headers": {"Idempotency-Key": f"trial-example-{key}"},
         }
         made = wait_for(
@@ -122,9 +118,7 @@ def try_file(trial: Trial, name: str, content: bytes, register: Mapping[str, Any
     """Bring a file into a case of its own, with the trial's team; gives the id of its upload."""
     part = _Part(list_players(trial), lambda _line: None)
     manager = part.players["manager"]
-    part.case = wait_for(
-        "case", lambda: manager.api("POST", "/api/v1/cases", json={"exact_dates": True})
-    )["id"]
+    part.case = wait_for("case", lambda: manager.api("POST", "/api/v1/cases", json={}))["id"]
     part.invite()
     part.fill_register(register)
     agency = ensure(

@@ -46,14 +46,24 @@ def add(api: Blueprint, front: Front) -> None:
 
     @api.post("/existing-cases")
     @guarded(Action.CASE_OPEN)
-    @api.arguments(schema_of("brought-in-case", EXISTING_FIELDS))
+    @api.arguments(
+        schema_of("brought-in-case", EXISTING_FIELDS, exact_dates=schemas.make_exact_dates_field())
+    )
     @api.doc(parameters=[IDEMPOTENCY_KEY])
     @api.response(201, schemas.CaseSchema)
     def bring_in(sent: dict[str, Any]) -> Any:
         """Open a case with what was done elsewhere; the same idempotency key answers the same."""
         key = request.headers.get("Idempotency-Key") or new_id("key")
+        exact_dates = sent.pop("exact_dates")
         with front.units() as uow:
-            case = bring_in_case(sent, idempotency_key=key, by=actor(), uow=uow, desk=front.desk)
+            case = bring_in_case(
+                sent,
+                idempotency_key=key,
+                by=actor(),
+                uow=uow,
+                desk=front.desk,
+                exact_dates=exact_dates,
+            )
             uow.commit()
         return case
 

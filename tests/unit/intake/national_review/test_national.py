@@ -86,6 +86,7 @@ def test_a_national_review_opens_once_and_gives_the_panel_nothing_of_its_cases(s
     (review,) = panel.api("GET", "/national-reviews").json
     assert (review["reference"], address) == ("NR-2026-0001", f"/cases/{review['id']}")
     assert [one.body for one in site.events("case.linked")] == [{"cases": cases}]
+    assert review["id"] not in {event.case for event in site.events("exact-dates.chosen")}
     told = [one for one in site.events("case.notice") if one.body["notice"] == "national-review"]
     assert [one.case for one in told] == cases
     assert b"gaps recur" not in site.database()

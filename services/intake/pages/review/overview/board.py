@@ -69,7 +69,6 @@ def add(pages: Blueprint, front: Front) -> None:
                     desk=front.desk,
                     aware_at=aware_at,
                     reason=typed.get("reason", ""),
-                    exact_dates=True,
                 )
                 uow.commit()
         except TypedWrongError as error:

@@ -51,7 +51,6 @@ def add(pages: Blueprint, front: Front) -> None:
                     by=actor(),
                     uow=uow,
                     desk=front.desk,
-                    exact_dates=True,
                 )
                 uow.commit()
         except WrongFields as error:

@@ -5,6 +5,7 @@ from datetime import date, datetime
 
 from services.intake.domain.case_records import WrongFields
 from services.intake.domain.cases import (
+    EXACT_DATES_BY_DEFAULT,
     Case,
     Guidance,
     Threshold,
@@ -56,12 +57,12 @@ def open_case(
     desk: Desk,
     aware_at: datetime | None = None,
     reason: str = "",
-    exact_dates: bool = False,
+    exact_dates: bool = EXACT_DATES_BY_DEFAULT,
 ) -> Case:
     """Open a case under an opaque reference; the opener manages it.
 
     The same idempotency key again answers the same case. With ``aware_at`` the notification clock
-    starts at once. With ``exact_dates`` the Panel and the partners read dates and ages as written.
+    starts at once. Without ``exact_dates`` the Panel and the partners read days from the incident.
     The case's key exists before the case does. Raises Invalid ``idempotency-key``, Conflict
     ``idempotency-key-reused`` for the same one with other details, and what ``record_fact`` raises.
     """

@@ -12,7 +12,7 @@ from services.intake.domain.case_records import (
     WrongFields,
     check_values,
 )
-from services.intake.domain.cases import Case, Guidance
+from services.intake.domain.cases import EXACT_DATES_BY_DEFAULT, Case, Guidance
 from services.intake.domain.deadlines.facts import ELSEWHERE, ClockFact, FactKind, Timeline
 from services.intake.domain.start.earlier_steps import (
     EXISTING_CASE,
@@ -196,7 +196,7 @@ def bring_in_case(
     by: str,
     uow: UnitOfWork,
     desk: Desk,
-    exact_dates: bool = False,
+    exact_dates: bool = EXACT_DATES_BY_DEFAULT,
 ) -> Case:
     """Open a case with its earlier steps, and register the family. A finished one gets no team.
 

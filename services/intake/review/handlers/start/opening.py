@@ -2,7 +2,14 @@
 
 from dataclasses import replace
 
-from services.intake.domain.cases import Case, Guidance, YearCount, check_key, hash_key
+from services.intake.domain.cases import (
+    EXACT_DATES_BY_DEFAULT,
+    Case,
+    Guidance,
+    YearCount,
+    check_key,
+    hash_key,
+)
 from services.intake.handlers.desk import Desk
 from shared.domain.errors import Unavailable
 from shared.domain.ids import NATIONAL, new_id
@@ -18,7 +25,7 @@ def found_or_opened(
     uow: UnitOfWork,
     desk: Desk,
     national: bool = False,
-    exact_dates: bool = False,
+    exact_dates: bool = EXACT_DATES_BY_DEFAULT,
 ) -> tuple[Case, bool]:
     """The case of this person's key, and whether it is new. Nobody manages a new one yet.
 
@@ -55,7 +62,8 @@ def found_or_opened(
         )
     )
     uow.emit("case.opened", case=case_id, aggregate=case_id, body={"reference": case.reference})
-    if exact_dates:
+    # A national review counts days, whatever its linked cases do.
+    if exact_dates and not national:
         uow.emit("exact-dates.chosen", case=case_id, aggregate=case_id, body={})
     return case, True
 

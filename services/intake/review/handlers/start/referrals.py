@@ -153,7 +153,6 @@ def refer(
     by: str,
     uow: UnitOfWork,
     desk: Desk,
-    exact_dates: bool = False,
 ) -> Referral:
     """Open a case that nobody manages yet, and tell every manager. No clock starts.
 
@@ -163,9 +162,7 @@ def refer(
     """
     values = check_values(select_questions(untrusted), untrusted, desk.clock.now())
     try:
-        case, fresh = found_or_opened(
-            Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk, exact_dates=exact_dates
-        )
+        case, fresh = found_or_opened(Guidance.WT2026, idempotency_key, by=by, uow=uow, desk=desk)
     except Unavailable as error:
         # That error speaks to a manager, of her deadlines and her administrator.
         raise Unavailable(
