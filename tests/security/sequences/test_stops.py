@@ -39,8 +39,8 @@ def _upload_section(case, heading, *, has_picture=False):
     case.upload("record", out.getvalue(), kind="docx")
 
 
-def _as_older_page(officer):
-    """Return the screen with the form of release 0.6.0, which named no stops."""
+def _drop_stops(officer):
+    """Return the screen with a form that does not say which stops it showed."""
     [field] = officer.page.xpath("//input[@name='stops']")
     field.drop_tree()
     return officer
@@ -80,13 +80,12 @@ def test_whoever_recorded_a_row_is_not_highlighted(case):
 
 
 def test_she_is_shown_the_secret_that_a_passage_may_give_away_and_only_the_button_passes(secret):
-    """The server refuses the ordinary key, and the older key for a run."""
+    """The server refuses the ordinary key."""
     secret.upload("letter", RETOLD)
     officer = Choosing(secret, "letter")
 
     assert officer.hints == [f"It may give away a secret: {CALLER}"]
     assert officer.press("show").status == 422
-    assert officer.press("show-run", seen="0-0").status == 422
     assert "1 shown" in officer.press("show-hinted").text
 
 
@@ -148,24 +147,20 @@ def test_a_picture_stops_her(case):
     assert officer.press("show").status == 422
 
 
-def test_an_older_page_passes_only_a_stop_that_it_warned_of(secret):
-    """Release 0.6.0 did not say that a passage's heading may give a secret away."""
-    secret.upload("letter", RETOLD)
+@pytest.mark.parametrize("action", ["show-hinted", "show-parts"])
+def test_a_form_that_names_no_stops_passes_none(secret, action):
+    """It fails closed, whether the stop is in the passage or in its heading."""
+    secret.upload("letter", f"{RETOLD} {KETTLE}")
     _upload_section(secret, RETOLD)
 
-    assert _as_older_page(Choosing(secret, "letter")).press("show-hinted").status == 303
-    under_heading = _as_older_page(Choosing(secret, "record").go_to("kettle"))
+    in_passage = _drop_stops(Choosing(secret, "letter"))
+    first_part = in_passage.page.xpath("//input[@name='part']/@value")[0]
+    ticked = {"part": first_part} if action == "show-parts" else {}
+    refused = in_passage.press(action, **ticked)
+    assert refused.status == 422
+    assert "Read why Lockgate stopped" in refused.text
+    under_heading = _drop_stops(Choosing(secret, "record").go_to("kettle"))
     assert under_heading.press("show-hinted").status == 422
-
-
-def test_an_older_pages_run_shows_one_passage_and_only_if_it_was_on_the_screen(case):
-    """Nothing is shown in bulk."""
-    case.upload("note", f"{MEETING}\n\n{KETTLE}\n\n{FENCE}")
-    assert _as_older_page(Choosing(case, "note")).press("show-run", seen="0-1").status == 422
-
-    officer = _as_older_page(Choosing(case, "note")).press("show-run", seen="0-0 0-1 0-2")
-    assert "1 shown" in officer.text
-    assert officer.words == KETTLE
 
 
 def test_each_answer_leads_past_headings_and_she_can_leave_one_out_from_its_passage(case):

@@ -57,7 +57,7 @@ from shared.web.access.guard import guarded, identity
 Range = tuple[int, int]
 
 _PATH = "/documents/<document>/passages"
-_SHOWING = frozenset({"show", "show-hinted", "show-run", "show-parts"})
+_SHOWING = frozenset({"show", "show-hinted", "show-parts"})
 _DECIDING_TICKED_PARTS = frozenset({"show-parts", "secret", "leave-out"})
 
 
@@ -167,7 +167,8 @@ def _show(
     record: RelativesRecord, current: Position, action: str, argument: str, ticked: Sequence[Range]
 ) -> list[Choice]:
     """Return the choices that show the current passage, or a part of it, and never another."""
-    stops_seen = request.form["stops"].split() if "stops" in request.form else None
+    # A form that does not say which stops it showed passes none.
+    stops_seen = request.form.get("stops", "").split()
 
     if action == "show-parts":
         going = [*ticked, *_list_parts_left_out(current)]
@@ -176,11 +177,6 @@ def _show(
         new = choosing.show_parts(current, chosen, _read_reason(record))
         choosing.require_stops_seen(record, current, stops_seen)
         return new
-    if action == "show-run":  # Only a page of release 0.6.0 sends it.
-        run = choosing.list_run(record, current, request.form.get("seen", "").split())
-        if not run:
-            raise Invalid("run-empty", "Decide this passage separately")
-        return choosing.show_run(run)
     passes_stops = action == "show-hinted"
     return choosing.show(record, current, despite_hints=passes_stops, stops_seen=stops_seen)
 

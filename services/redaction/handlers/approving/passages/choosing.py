@@ -18,7 +18,6 @@ from services.redaction.domain.passages.selections import (
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import Edition, Review, ReviewState
 from services.redaction.domain.withholding.withheld import LEFT_OUT
-from services.redaction.engine.passages.hints import Hint
 from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.told_work import tell_intake
 from services.redaction.handlers.approving.board.waiting_work import announce_newly_waiting
@@ -29,7 +28,7 @@ from services.redaction.handlers.approving.passages.relatives_record import (
     Position,
     RelativesRecord,
 )
-from services.redaction.handlers.approving.passages.stops import Stop, list_stops
+from services.redaction.handlers.approving.passages.stops import list_stops
 from services.redaction.handlers.documents.copies.withdrawals import LIVE
 from services.redaction.handlers.documents.recipients.choices import list_chosen
 from services.redaction.handlers.documents.selections import store_selection
@@ -65,25 +64,14 @@ def check_reason(record: RelativesRecord, reason: str) -> str:
     return reason
 
 
-def require_stops_seen(
-    record: RelativesRecord, position: Position, seen: Collection[str] | None
-) -> None:
-    """Raise Invalid ``passage-hinted`` if a passage has a stop whose id is not among ``seen``.
-
-    ``seen`` is None for a page of release 0.6.0, which does not say what it showed.
-    """
+def require_stops_seen(record: RelativesRecord, position: Position, seen: Collection[str]) -> None:
+    """Raise Invalid ``passage-hinted`` if a passage has a stop whose id is not among ``seen``."""
     for stop in list_stops(record, position):
-        was_seen = _was_warned_of(stop) if seen is None else stop.id in seen
-        if not was_seen:
+        if stop.id not in seen:
             raise Invalid(
                 "passage-hinted",
                 "Not shown yet. Read why Lockgate stopped at this passage, then decide",
             )
-
-
-def _was_warned_of(stop: Stop) -> bool:
-    """Return whether release 0.6.0 warned of a stop. It overlooked the secrets of a heading."""
-    return not stop.is_in_heading or stop.kind is Hint.PICTURE
 
 
 def show(
@@ -91,7 +79,7 @@ def show(
     position: Position,
     *,
     despite_hints: bool,
-    stops_seen: Collection[str] | None = None,
+    stops_seen: Collection[str],
 ) -> list[Choice]:
     """Return the choices that show a passage.
 
@@ -105,26 +93,6 @@ def show(
         return []
     require_stops_seen(record, position, stops_seen if despite_hints else ())
     return choose(position, position.file.list_readable(position.number), SHOWN)
-
-
-def list_run(record: RelativesRecord, first: Position, seen: Collection[str]) -> list[Position]:
-    """Return what release 0.6.0's "Show up to the next warning" shows: ``first``, or nothing.
-
-    Nothing is shown in bulk, and nothing that has a stop, was left out or was not ``seen``.
-    """
-    is_open = first.state in {PassageState.UNDECIDED, PassageState.SHOWN}
-    is_stopped = first.needs_decision and bool(list_stops(record, first))
-    return [first] if is_open and not is_stopped and first.id in seen else []
-
-
-def show_run(run: Sequence[Position]) -> list[Choice]:
-    """Return the choices that show the passage of ``list_run``."""
-    return [
-        choice
-        for position in run
-        if position.needs_decision
-        for choice in choose(position, position.file.list_readable(position.number), SHOWN)
-    ]
 
 
 def show_parts(position: Position, chosen: Collection[Range], verdict: str) -> list[Choice]:
