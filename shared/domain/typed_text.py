@@ -349,9 +349,3 @@ _INPUTS = {
         storage/seen before page since""",
 }
 BY_NAME = {one.name: one for one in _INPUTS}
-BY_INPUT = {
-    f"{place}.{field}": typed
-    for typed, lines in _INPUTS.items()
-    for place, *fields in map(str.split, lines.strip().splitlines())
-    for field in fields
-}

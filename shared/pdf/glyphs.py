@@ -87,11 +87,6 @@ def _write_name(sign: str, facts: dict[str, Any]) -> str:
     return f"[emoji: {'flag of ' if _FLAG.search(sign) else ''}{name}]"
 
 
-def all_covered() -> list[str]:
-    """Every character of the table, for checking it against the fonts."""
-    return sorted(_COVERED)
-
-
 def drawable(
     text: str, longest: int = 60, *, has_glyph: Callable[[str], bool] = can_draw, remark: str = ""
 ) -> tuple[str, frozenset[str]]:

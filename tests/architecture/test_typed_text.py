@@ -3,13 +3,17 @@
 from marshmallow import Schema, fields
 
 from shared.domain.access.policy import Action
-from shared.domain.typed_text import BY_INPUT, find_audiences
+from shared.domain.typed_text import _INPUTS, find_audiences
 from tests.typed_inputs import find_controls, find_inputs, find_text_fields
 
 
 def test_every_input_declares_its_readers():
     """A new field needs a place in shared/domain/typed_text.py, and one that is gone loses it."""
-    assert find_inputs() == set(BY_INPUT)
+    declared = set()
+    for lines in _INPUTS.values():
+        for place, *names in map(str.split, lines.strip().splitlines()):
+            declared |= {f"{place}.{name}" for name in names}
+    assert find_inputs() == declared
 
 
 def test_a_new_field_or_text_box_is_noticed():

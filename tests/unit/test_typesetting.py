@@ -9,7 +9,7 @@ import pypdfium2
 import pytest
 
 from shared.pdf import typesetting
-from shared.pdf.glyphs import all_covered
+from shared.pdf.glyphs import _COVERED
 from shared.pdf.typesetting import _draw_outlines, section, typeset
 
 WORDS = (
@@ -55,7 +55,7 @@ def test_typed_words_and_numbers_come_out_apart_and_in_order(seed):
 @pytest.mark.parametrize("seed", range(3))
 def test_no_mixture_of_fonts_stops_a_report(seed):
     """Characters that print alone also print side by side."""
-    composed = [one for one in all_covered() if is_normalized("NFC", one)]
+    composed = [one for one in sorted(_COVERED) if is_normalized("NFC", one)]
     text = "".join(Random(seed).choices([*composed, *"⩽ﬃ " * 100], k=600))
     assert "shown>" not in "".join(read_words(section("", [text])))
 

@@ -130,13 +130,6 @@ class Store:
         opened = [self.open(backup) for backup in self.ids()]
         return sorted(opened, key=lambda one: (one.made_at, one.id), reverse=True)
 
-    def newest(self) -> Manifest:
-        """The newest backup; Invalid ``backup-missing`` where there is none."""
-        found = self.all()
-        if not found:
-            raise _missing()
-        return found[0]
-
     def faults(self, manifest: Manifest) -> list[Part]:
         """Authenticate every byte of a backup; the parts that are not whole, or missing."""
         return [part for part in manifest.parts() if not self._is_whole(part)]

@@ -381,18 +381,6 @@ class Desk:
             shown_copies=shown_copies,
         )
 
-    def decide(self, document: str, chosen: Sequence[str], state: ProposalState) -> int:
-        """Decide the chosen proposals."""
-        return self.decide_marks(document, chosen, state).changed if chosen else 0
-
-    def decide_value(self, document: str, proposal: str, state: ProposalState) -> int:
-        """Decide a value everywhere in the case."""
-        return self.decide_marks(document, [proposal], state, everywhere=True).changed
-
-    def decide_label(self, document: str, label: str, state: ProposalState) -> int:
-        """Decide everything under a label, everywhere in the case."""
-        return self.apply_change(document, "decide-label", under=label, state=state).changed
-
     def accept_rest(self, document: str) -> int:
         """Accept what is still open in a document, and the other places of those words in it."""
         made = self.apply_change(document, "accept-rest")
@@ -571,7 +559,7 @@ class Desk:
     ) -> Checking:
         """The same as its second reader sees it. ``looked`` are its questions, if at hand."""
         looked = looked or self.look(record.review.id, [record.audience])
-        return Checking(record, looked, partial(self.preview, audience=record.audience))
+        return Checking(record, looked)
 
     @contextmanager
     def _change(self) -> Iterator[UnitOfWork]:

@@ -225,13 +225,3 @@ def test_the_reason_that_is_announced_and_logged_is_the_true_one(case, text, cha
     assert _get_reason(case) == reason
     [entry] = case.exchange.list_log_entries(case.id, "edition-withdrawn")
     assert entry["facts"]["reason"] == reason
-
-
-def test_a_programs_own_unit_of_work_needs_no_newer_method(case, monkeypatch):
-    """Release 0.5.0's port had no ``concatenate``."""
-    monkeypatch.delattr(type(case.exchange.units()), "concatenate")
-    _share(case, "note", NAMED, "reviewer")
-
-    _rename_the_neighbour(case)
-
-    assert _get_reason(case) == "label-changed"

@@ -12,9 +12,7 @@ from reportlab.pdfgen.canvas import Canvas
 
 from services.redaction.domain.records import Edition, EditionState
 from services.redaction.engine.copies import pipeline
-from services.redaction.handlers.approving.passages import checking
 from services.redaction.handlers.documents.reviews import edition_context
-from services.redaction.web.papers.lines import CheckedFile
 from shared.ports.vault import Actor
 from tests.builders import files, marked_files
 from tests.security.canary.pictures import draw_bars, save_picture
@@ -204,30 +202,6 @@ def test_she_is_shown_the_description_of_a_papers_picture(case):
     hand_in(case, REPORT, describe_picture(file, "The flat above the chip shop"), "docx")
     reader = PaperCheck(case, REPORT, "approver").press("show", audience=AUDIENCES["public"])
     assert "describes a picture as: The flat above the chip shop" in reader.copy
-
-
-def test_programs_written_for_0_6_0_can_still_ask_for_the_drawn_words(case, monkeypatch):
-    """No page calls these two methods any more, so the test takes the objects that pages made."""
-    made = {}
-    for promised in (checking.Checking, CheckedFile):
-
-        def remember(self, *arguments, make=promised.__init__):
-            make(self, *arguments)
-            made[type(self)] = self
-
-        monkeypatch.setattr(promised, "__init__", remember)
-    hand_in(case, "record", KETTLE, "txt")
-    Choosing(case, "record").show("kettle").submit()
-    Checking(case, "record")
-    hand_in(case, REPORT, GATE, "txt")
-    PaperCheck(case, REPORT, "approver")
-
-    check, file = made[checking.Checking], made[CheckedFile]
-    monkeypatch.setattr(check, "_write_copy", lambda *_: [])  # A page's own needs its request.
-    [[passage]] = check.list_pages()
-    assert check.read(passage) == [KETTLE]
-    [(_, pieces)] = file.list_paragraphs(next(iter(file.copies)))
-    assert pieces == [(GATE, False)]
 
 
 def _write_with_picture(where):

@@ -46,7 +46,7 @@ def small(tmp_path: Path) -> tuple[Store, str, Path]:
     blobs = {"a/b": store.add([b"object"]), "a/c": store.add([b"an old"])}
     made = Manifest("ab" * 16, datetime.now(UTC), {}, "", {"storage": one}, two, blobs)
     store.write(made)
-    assert store.faults(store.newest()) == []
+    assert store.faults(store.all()[0]) == []
     return store, made.id, place
 
 

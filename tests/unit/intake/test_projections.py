@@ -82,8 +82,9 @@ def test_quarantine_and_blocked_editions_are_trouble_with_a_reason(room, documen
 def test_editions_keep_the_newest_word(room, document):
     """A proof after a block unblocks; a block told late does not undo it."""
     body = {"edition": "ed-1", "document": document.id, "audience": "PANEL", "reason": "x"}
+    file = {"version": 1, "object": "obj-1", "sha256": "ab" * 32, "file_type": "pdf"}
     with room.unit() as uow:
-        projections.edition_proved(event("x", document.case, body, 5), uow)
+        projections.edition_proved(event("x", document.case, body | file, 5), uow)
         projections.edition_blocked(event("x", document.case, body, 4), uow)
     assert room.get(EditionNote, "ed-1").state is EditionState.PROVED
 

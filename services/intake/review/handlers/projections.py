@@ -111,8 +111,7 @@ def edition_proved(event: Event, uow: UnitOfWork) -> None:
     """``edition.proved``: an edition for one audience may be released."""
     _edition(event, EditionState.PROVED, "", uow)
     body = event.body
-    # A caller of 0.1.0 may name no file; that edition is then never served from here.
-    if "object" in body and not uow.count(EditionFile, id=body["edition"]):
+    if not uow.count(EditionFile, id=body["edition"]):
         rests = (body[name] for name in ("version", "object", "sha256", "file_type"))
         uow.add(EditionFile(body["edition"], event.case, *rests))
 

@@ -16,7 +16,6 @@ from typing import Any, NamedTuple, TypeVar, cast
 
 from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
-from services.redaction.handlers.documents.transactions import _concatenate
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 
@@ -146,7 +145,7 @@ def _load_tokens(case: str, uow: UnitOfWork) -> Mapping[str, str]:
     No token is ever used twice, so two transactions that find the same list of them find the same
     documents in the same state.
     """
-    joined = _concatenate(uow, ChangeToken, "token", by=(), case=case).get((), "")
+    joined = uow.concatenate(ChangeToken, "token", by=(), case=case).get((), "")
     kept = _CASES.get(case, _Case)
     known = kept.tokens
     if joined and joined == known.joined:

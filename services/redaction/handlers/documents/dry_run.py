@@ -157,6 +157,14 @@ class _DryUnit:
             counts[tuple(getattr(record, field) for field in by)] += 1
         return dict(counts)
 
+    def concatenate(
+        self, kind: type, field: str, by: Sequence[str], **equals: Any
+    ) -> dict[tuple[Any, ...], str]:
+        groups = defaultdict(list)
+        for text, *values in self.tally(kind, (field, *by), **equals):
+            groups[tuple(values)].append(text)
+        return {values: ",".join(texts) for values, texts in groups.items()}
+
     def add(self, record: Any) -> None:
         self._written[type(record)].put(record)
         self._renew_token(record)

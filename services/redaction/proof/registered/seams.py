@@ -112,10 +112,6 @@ class SeamSearch:
         self._kept = {tight(plain(one.text)) for one in kept}
         self._flows: dict[str, _Flow] = {}
 
-    def find_values(self, view: View) -> Iterator[Needle]:
-        """The values that end in this view after a seam, unless a person kept them."""
-        return (needle for needle, _ in self.quote_values(view))
-
     def quote_values(self, view: View) -> Iterator[tuple[Needle, str]]:
         """Yield the same values, each with its words, which have a line break at the seam."""
         if view.raw or view.syntax:

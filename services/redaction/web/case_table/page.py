@@ -128,13 +128,7 @@ def has_rows_waiting(desk: Desk, case: str) -> bool:
     return any(_waits_for_me(table, row, decides=decides, confirms=confirms) for row in rows)
 
 
-def show_table(
-    desk: Desk,
-    case: str,
-    form: Form,
-    *,
-    withdraws: bool = False,  # noqa: ARG001 - programs of earlier releases give it
-) -> str:
+def show_table(desk: Desk, case: str, form: Form) -> str:
     """The page, at the row that is asked for or else the first that waits for this person."""
     table, me, target = open_table(desk, case), identity().actor, Target(case=case)
     decides, confirms = may(Action.REDACTION_DECIDE, target), may(Action.REDACTION_APPROVE, target)

@@ -400,21 +400,6 @@ class CheckedFile:
         wordings = {apply_within(self.text, copy, start, end) for copy in self.copies.values()}
         return wordings.pop() if len(wordings) == 1 else ""
 
-    def list_paragraphs(self, reader: Audience) -> Iterator[tuple[Block, list[tuple[str, bool]]]]:
-        """Yield each block that is printed, in pieces that say whether they were changed."""
-        copy = self.copies[reader]
-        for block in self.reading.blocks:
-            if block.kind is BlockKind.PART or not self._printed.touches(block.start, block.end):
-                continue
-            pieces, reached = [], block.start
-            for place in _list_changes(copy, block.start, block.end):
-                pieces.append((self.text[reached : max(reached, place.start)], False))
-                if place.start >= block.start:  # Else it was written in an earlier paragraph.
-                    pieces.append((place.text, True))
-                reached = place.end
-            pieces.append((self.text[reached : block.end], False))
-            yield block, [(words.replace("\t", " | "), mark) for words, mark in pieces if words]
-
 
 def _list_changes(copy: Sequence[Replacement], start: int, end: int) -> list[Replacement]:
     return [place for place in copy if place.start < end and start < place.end]

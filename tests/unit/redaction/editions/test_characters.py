@@ -4,7 +4,7 @@ import json
 
 import typst
 
-from shared.pdf.glyphs import all_covered, covered, drawable
+from shared.pdf.glyphs import _COVERED, covered, drawable
 from shared.pdf.typesetting import bundled_fonts
 
 
@@ -27,7 +27,7 @@ def typeset(text: str) -> None:
 
 def test_coverage_table_is_true_for_every_character_in_it():
     """The typesetter draws each character the table claims, in regular and bold."""
-    typeset(" ".join(c for c in all_covered() if not c.isspace()))
+    typeset(" ".join(c for c in sorted(_COVERED) if not c.isspace()))
 
 
 def test_coverage_includes_the_letters_of_uk_names():

@@ -98,17 +98,11 @@ class PageStyles:
         self._segments, self._matcher = segments, matcher
         self._comparable = page.source is not PageSource.NONE and bool(list_families())
 
-    def fit(
-        self,
-        segment: Segment,
-        rough_size: float = 0.0,  # noqa: ARG002
-        *,
-        watermarked: bool = False,
-    ) -> LineStyle:
+    def fit(self, segment: Segment, *, watermarked: bool = False) -> LineStyle:
         """The style of a touched segment. A label takes that of the word before it.
 
-        ``rough_size`` has no effect: the boxes of typed words are exact. On a ``watermarked``
-        page, a word's own ground is a highlight only if the segment has a note.
+        On a ``watermarked`` page, a word's own ground is a highlight only if the segment has
+        a note.
         """
         items = segment.items or ()
         kept = [self._read(item.word) for item in items if item.word]

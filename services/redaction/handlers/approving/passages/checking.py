@@ -6,18 +6,15 @@ unsettles neither, and after a change she is brought back only to the pages that
 """
 
 import hmac
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 
-from services.redaction.domain.copies.comparison import apply_within
 from services.redaction.domain.marks.decisions import require_other_person
 from services.redaction.domain.passages.selection_records import Selection, SelectionState
 from services.redaction.domain.passages.selections import Choice, list_pieces
 from services.redaction.domain.ranges import Covered
-from services.redaction.domain.reading.model import Reading
-from services.redaction.domain.records import Item, ReviewState
+from services.redaction.domain.records import ReviewState
 from services.redaction.domain.second_reading.residual import Risk
-from services.redaction.domain.spans import Replacement
 from services.redaction.handlers.approving.approvals import MAX_NOTE, NOTE
 from services.redaction.handlers.approving.board.waiting_work import (
     announce_newly_waiting,
@@ -39,8 +36,6 @@ from shared.domain.errors import Conflict, Invalid
 from shared.ports.unit_of_work import UnitOfWork
 
 Range = tuple[int, int]
-WriteCopy = Callable[[Item, Reading], Sequence[Replacement]]
-"""Returns what the relative's copy of a file has in place of what."""
 IN_COPY = frozenset({PassageState.SHOWN, PassageState.PART})
 _CONFIRMED, _LEFT_OUT, _SHOWN_AGAIN = "confirmed", "left out", "shown again"
 
@@ -48,12 +43,10 @@ _CONFIRMED, _LEFT_OUT, _SHOWN_AGAIN = "confirmed", "left out", "shown again"
 class Checking:
     """A relative's copy of a record, as a second reader has yet to confirm it."""
 
-    def __init__(self, record: RelativesRecord, looked: Clearance, write_copy: WriteCopy) -> None:
+    def __init__(self, record: RelativesRecord, looked: Clearance) -> None:
         self.record = record
         audience = str(record.audience)
         self.questions = [question for question in looked.risks if audience in question.audiences]
-        self._write_copy = write_copy
-        self._copies: dict[str, Sequence[Replacement]] = {}
         self._notes = _Notes(record)
         self._salt = self._notes.salt
 
@@ -67,13 +60,6 @@ class Checking:
         pages = enumerate(self.list_pages(), start=1)
         return [number for number, page in pages if not confirmed.issuperset(self.hash_page(page))]
 
-    def read(self, position: Position) -> list[str]:
-        """Return each piece of a passage that is shown, in the words of her copy."""
-        file = position.file
-        text, written = file.reading.text, self.get_copy(position)
-        pieces = file.list_shown(position.number)
-        return [apply_within(text, written, *piece) for piece in pieces if piece[0] < len(text)]
-
     def list_risks(self, position: Position) -> list[Risk]:
         """Return the questions about what is shown of a passage, answered or not."""
         shown = Covered(position.file.list_shown(position.number))
@@ -83,13 +69,6 @@ class Checking:
             if question.risk.item == position.file.item.id
             if any(shown.touches(*place) for place in question.risk.places)
         ]
-
-    def get_copy(self, position: Position) -> Sequence[Replacement]:
-        """Return what her copy of a passage's file has in place of what."""
-        item = position.file.item
-        if item.id not in self._copies:
-            self._copies[item.id] = self._write_copy(item, position.file.reading)
-        return self._copies[item.id]
 
     def hash_page(self, page: Sequence[Position]) -> list[str]:
         """Return what confirming a page stores: keyed hashes of its passages and their warnings."""

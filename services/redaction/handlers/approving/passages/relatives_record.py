@@ -309,10 +309,6 @@ class RelativesRecord:
             for repeat in self._left_out_elsewhere.find_repeats(text, *place)
         ]
 
-    def list_hints(self, position: Position, current: Position) -> frozenset[Hint]:  # noqa: ARG002
-        """Return the same as ``list_own_hints``. Programs written for release 0.6.0 call it."""
-        return self.list_own_hints(position)
-
     def list_secrets_at_risk(self, position: Position) -> tuple[str, ...]:
         """Return the ids of the secrets that what can be chosen of a passage may give away."""
         readable = Covered(position.file.list_readable(position.number))

@@ -91,11 +91,6 @@ class Deciding:
             if one.id not in listed and not case.decisions.find_binding(one.id):
                 self.uow.remove(TermDecision, one.id)
 
-    def list_kept_everywhere(self, case: CaseTerms, terms: Iterable[Term]) -> list[Term]:
-        """Those of the terms that are kept in later documents, or are to be."""
-        made = case.decisions.made
-        return [one for one in terms if one.id in made and not made[one.id].take_out]
-
     def record_from_page(
         self,
         review: Review,

@@ -153,7 +153,7 @@ def relabel(
     closings = Closings(case, uow)
     register = open_register(record, vault, Actor(person, "register-change")).register
     labels = _apply_change(change, open_labels(record, vault), register)
-    save_labels(record, labels, change.of.documents, (), uow, vault, ahead)
+    save_labels(record, labels, change.of.documents, uow, vault, ahead)
     if change.kind == _DISMISSED:
         mentions = set(change.of.proposals)
         waiting = uow.find(Proposal, document=change.of.documents, state=ProposalState.OPEN)
@@ -174,7 +174,6 @@ def save_labels(
     record: CaseRegister,
     labels: Labeller,
     documents: tuple[str, ...],
-    outdated: Sequence[Edition],  # noqa: ARG001 - programs of earlier releases give it
     uow: UnitOfWork,
     vault: Vault,
     ahead: LabelsAhead | None = None,

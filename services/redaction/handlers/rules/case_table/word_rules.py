@@ -32,7 +32,6 @@ from services.redaction.domain.spans import BY_EVERYDAY, BY_TAKEN
 from services.redaction.engine.case_table.taken_words import TOKEN, Taken, TakenWords
 from services.redaction.handlers.documents.labels import REMOVED, open_successors
 from services.redaction.handlers.documents.register.stored_register import open_salt
-from services.redaction.handlers.documents.transactions import _concatenate
 from services.redaction.handlers.rules.case_table.taken_words import (
     WordsByFile,
     find_index_key,
@@ -334,9 +333,8 @@ def _load_decision_groups(case: str, uow: UnitOfWork, known: _DecisionGroups) ->
     One change decides many terms alike, and those come from the database as one row.
     """
     groups = {}
-    for values, term_ids in _concatenate(
-        uow, TermDecision, "id", _SHARED_FIELDS, case=case
-    ).items():
+    stored_groups = uow.concatenate(TermDecision, "id", _SHARED_FIELDS, case=case)
+    for values, term_ids in stored_groups.items():
         group = known.get((values, term_ids))
         if group is None:
             shared = dict(zip(_SHARED_FIELDS, values, strict=True))

@@ -40,15 +40,15 @@ class Inks(NamedTuple):
     coloured: Image.Image
     rules: Image.Image
     leaning_rules: Image.Image
-    # This is in RGB, and the print is grey in it. Callers of earlier releases do not give it.
-    depths: Image.Image | None = None
+    # This is in RGB, and the print is grey in it.
+    depths: Image.Image
 
     def measure_tint(self, box: tuple[int, int, int, int], mask: Image.Image) -> float:
         """Return by how many shades the ink in a box differs from the print's colour on average.
 
         The ``mask`` is as large as the box, and says which of its pixels count.
         """
-        if self.depths is None or mask.getbbox() is None:
+        if mask.getbbox() is None:
             return 0.0
         means = ImageStat.Stat(self.depths.crop(box), mask).mean
         return max(means) - min(means)
