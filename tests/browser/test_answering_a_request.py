@@ -144,7 +144,7 @@ def test_a_request_is_made_answered_and_accounted_for(lockgate, browser, tmp_pat
 
     manager.page.goto(pages[story.agencies["school"]])
     chase_and_add(manager, form)
-    manager.page.goto(f"/cases/{story.case}/all-documents")
+    manager.page.goto(f"/redaction/cases/{story.case}/board")
     manager.reads("H-01 Health return")
     manager.look("case with returns")
     assert faults == []

@@ -69,7 +69,7 @@ def test_a_draft_is_checked_by_an_agency_and_read_by_a_relative_and_her_advocate
     officer.follow("Check the draft report", look="fact check")
     read = text_of(officer.download("Download draft 1"))
     assert ("Child A" in read, "to sing" in read, "Tilly" in read) == (True, True, False), read
-    manager.page.goto(f"/documents/{paper}/viewings")
+    manager.page.goto(f"/library/documents/{paper}/seen")
     manager.reads("check the facts in a redacted copy")
     manager.page.goto(f"{here}/drafts")
     manager.look("drafts")

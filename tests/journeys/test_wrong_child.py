@@ -63,7 +63,7 @@ def test_wrong_child_upload(lockgate, tmp_path):
     ends = ends.astimezone(LONDON)
     for path in (case, "/cases"):
         assert f"Due {in_words(ends.date())} at {ends:%H:%M}" in said(page(path))
-    assert f'href="{place}/viewings"' in page(f"{case}/breaches")
+    assert f'href="/library{place}/seen"' in page(f"{case}/breaches")
     seen = wait_for("viewings", lambda: manager.api("GET", f"/api/v1{place}/viewings"))
     assert record["recorded_by"] in {one["person"] for one in seen}
 

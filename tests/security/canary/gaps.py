@@ -3,12 +3,9 @@
 UNOPENED = {
     "It only redirects": """
         / /api-tokens /board /cases/find /session/leave /session/refresh
-        /cases/<case>/returns /cases/<case>/all-documents /cases/<case>/documents /cases/<case>/list
-        /documents/<document>/viewings /library/releases /library/seen
-        /cases/<case>/correspondence /cases/<case>/seats /cases/<case>/signatories
+        /library/releases /library/seen /cases/<case>/correspondence
         /cases/<case>/publication-plan /cases/<case>/reasons-sent
-        /cases/<case>/publication-copies /cases/<case>/publication
-        /redaction/documents/<document>/paragraphs /redaction/documents/<document>/dates""",
+        /cases/<case>/publication-copies /cases/<case>/publication""",
     "A step of signing in or of resetting an account, which shows nothing of a case": """
         /sign-in/code /sign-in/enrol /sign-in/enrol.svg /invitations/<secret>
         /cases/<case>/links/<link>""",

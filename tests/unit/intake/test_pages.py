@@ -392,8 +392,7 @@ def test_the_wrong_childs_file_is_taken_back_with_one_click(site, case, request_
     path = f"/documents/{document.id}/withdraw"
     assert officer.send(path, {"reason": "wrong-child"}, of=page).status_code == 303
     assert site.get(Document, document.id).state is DocumentState.WITHDRAWN
-    seen = officer.get(f"/documents/{document.id}/viewings")
-    assert seen.location == f"/library/documents/{document.id}/seen"
+    assert f'href="/library/documents/{document.id}/seen"' in officer.get(page).text
     assert officer.send(path, {"reason": "because"}, of=page).status_code == 422
 
 

@@ -41,11 +41,6 @@ def add(pages: Blueprint, front: Front) -> None:
     def receipt_page(request_id: str) -> str:
         return _receipt(front, request_id)
 
-    @pages.get("/documents/<document>/viewings")
-    @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
-    def viewings(document: str) -> Any:
-        return redirect(f"/library/documents/{document}/seen", 303)
-
     @pages.get("/documents/<document>/withdraw")
     @guarded(Action.DOCUMENT_WITHDRAW, target=front.of_document)
     def withdraw_form(document: str) -> str:

@@ -18,24 +18,24 @@ EMAILS = {
     "pack-received": Words(
         "The Panel has confirmed receipt",
         "The Panel's signed receipt has arrived and is on the record.",
-        "/board",
+        "/cases",
     ),
     "pack-sent": Words(
         "The review pack was sent to the Panel",
         "The review pack was sent to the Panel's mailbox. When the Panel acknowledges it, the "
         "manager records that on the case.",
-        "/board",
+        "/cases",
     ),
     "pack-code": Words(
         "The Panel needs a code from you",
         "The review pack was too large for an email, so the Panel was sent a link. Open the pack "
         "on the case, make a code, and give it to the Panel's secretariat by telephone.",
-        "/board",
+        "/cases",
     ),
     "pack-rehearsed": Words(
         "Practice site: the review pack was not sent",
         "The review pack was put together and kept here. Nobody at the Panel was sent anything.",
-        "/board",
+        "/cases",
     ),
     "pack-delayed": Words(
         "The review pack has not been sent yet",

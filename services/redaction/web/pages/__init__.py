@@ -16,7 +16,7 @@ from services.redaction.web.other_services import NOT_CONNECTED, OtherServices
 from services.redaction.web.pages import keys
 from services.redaction.web.papers import listing as papers
 from services.redaction.web.papers import wording
-from services.redaction.web.passages import checking, choosing, paragraphs, unasked_copies
+from services.redaction.web.passages import checking, choosing, unasked_copies
 from services.redaction.web.reading import read_again
 from services.redaction.web.recipients import read, reviewer_names
 from services.redaction.web.register import page as register
@@ -45,7 +45,6 @@ def blueprint(
     checking.add(pages, desk)
     keys.add(pages)
     relatives_links.add(pages, desk)
-    paragraphs.add(pages, desk)
     unasked_copies.add(pages, desk)
     case_passages.add(pages, desk)
     who.add(pages, desk)

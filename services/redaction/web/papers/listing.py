@@ -1,12 +1,11 @@
-"""The partnership's own papers: their list, and the addresses of older pages."""
+"""The list of the partnership's own papers."""
 
 from typing import Any
 
-from flask import Blueprint, flash, redirect, render_template, request, url_for
-from flask.typing import ResponseReturnValue
+from flask import Blueprint, render_template, request
 
 from services.redaction.domain.papers.authorship import PARTNERSHIP
-from services.redaction.domain.records import UNDER_REVIEW, ProposalState, Review
+from services.redaction.domain.records import UNDER_REVIEW, Review
 from services.redaction.handlers.documents.papers.own_papers import is_paper, list_altered_papers
 from services.redaction.handlers.documents.recipients.choices import list_written_for
 from services.redaction.web.desk import Desk
@@ -39,24 +38,6 @@ def add(pages: Blueprint, desk: Desk) -> None:
             ]
         called = documents_named(desk, case)
         return render_template("redaction/papers.html", case=case, rows=rows, called=called)
-
-    @pages.get("/documents/<document>/dates")
-    @guarded(Action.REDACTION_DECIDE, desk.find_target)
-    def show_dates(document: str) -> ResponseReturnValue:
-        return redirect(url_for("paper_check.show", document=document), 303)
-
-    @pages.post("/documents/<document>/dates")
-    @guarded(Action.REDACTION_DECIDE, desk.find_target)
-    def decide_dates(document: str) -> ResponseReturnValue:
-        listed, changed = (request.form.getlist(name) for name in ("listed", "change"))
-        for state, chosen in (
-            (ProposalState.ACCEPTED, [one for one in listed if one in changed]),
-            (ProposalState.REJECTED, [one for one in listed if one not in changed]),
-        ):
-            if chosen:
-                desk.decide_marks(document, chosen, state, ProposalState.OPEN)
-        flash("Your choices are saved.", "success")
-        return redirect(url_for("redaction.document_page", document=document), 303)
 
 
 def _describe_paper(desk: Desk, document: str) -> dict[str, Any]:

@@ -6,12 +6,11 @@ from flask import Blueprint, flash, redirect, render_template, request, url_for
 from werkzeug.wrappers import Response
 
 from services.redaction.domain.recipients.relative_names import (
-    NameAccess,
     find_access,
     list_given_names,
     set_names,
 )
-from services.redaction.domain.register.entries import Register, dump_register
+from services.redaction.domain.register.entries import dump_register
 from services.redaction.web import withdrawing
 from services.redaction.web.desk import Desk
 from shared.domain.access.policy import Action, Target
@@ -44,25 +43,19 @@ def add(pages: Blueprint, desk: Desk) -> None:
         except (Conflict, Invalid) as error:
             message = _STALE if error.code == "register-stale" else error.message
             return _render_page(desk, case, request.form.getlist("shown"), message), 422
-        if "relative" not in request.args:
-            return redirect(url_for("redaction.register_page", case=case), 303)
         return redirect(page, 303)
 
 
 def _save(desk: Desk, case: str, page: str) -> None:
     record, before = desk.register(case)
     version = request.form.get("version", -1, type=int)
-    family = desk.family(case)
-    if "relative" in request.args:
-        # Asked first, because a label that she ticked may have gone or passed to somebody else.
-        if version != record.version:
-            raise Conflict("register-stale", _STALE)
-        relative = _find_relative(family)
-        if relative is None:
-            raise _make_unknown_relative_error()
-        after = set_names(before, relative, request.form.getlist("shown"))
-    else:
-        after = _apply_released_form(before, family)
+    # Asked first, because a label that she ticked may have gone or passed to somebody else.
+    if version != record.version:
+        raise Conflict("register-stale", _STALE)
+    relative = _find_relative(desk.family(case))
+    if relative is None:
+        raise Invalid("audience-unknown", "Choose relatives who are on the register.")
+    after = set_names(before, relative, request.form.getlist("shown"))
     if after == before:
         flash("Nothing was changed.")
         return
@@ -73,37 +66,10 @@ def _save(desk: Desk, case: str, page: str) -> None:
     )
 
 
-def _apply_released_form(register: Register, family: Collection[Audience]) -> Register:
-    """Apply the form of 0.6.0 and before, which lists each child's relatives in ``for-<label>``."""
-    chosen_by_label = {
-        entry.label: set(request.form.getlist(f"for-{entry.label}")) for entry in register.entries
-    }
-    for entry in register.entries:
-        allowed = set(map(str, family)) if entry.is_child else set()
-        if not chosen_by_label[entry.label] <= allowed:
-            raise _make_unknown_relative_error()
-    named_before = {relative for entry in register.entries for relative in entry.name_for}
-    for relative in sorted(named_before.union(family)):
-        labels = []
-        for entry in register.entries:
-            access = find_access(entry, relative)
-            is_chosen = str(relative) in chosen_by_label[entry.label]
-            # That form had no say over what "Who may read these details?" gives.
-            is_kept = access.is_given and relative in entry.keep_for
-            if is_kept or (is_chosen and access is not NameAccess.OWN):
-                labels.append(entry.label)
-        register = set_names(register, relative, labels)
-    return register
-
-
 def _find_relative(family: Collection[Audience]) -> Audience | None:
     """Return the relative whom the address names, if copies can be made for them."""
     label = request.args.get("relative")
     return next((relative for relative in family if relative.label == label), None)
-
-
-def _make_unknown_relative_error() -> Invalid:
-    return Invalid("audience-unknown", "Choose relatives who are on the register.")
 
 
 def _render_page(

@@ -159,12 +159,3 @@ def test_a_case_passes_to_another_area_only_with_their_acceptance(site, manager)
     [seen] = site.officer().api("GET", "/referrals").json
     assert (seen["state"], seen["closed_as"]) == ("closed", "passed-on")
     assert told(site, "referral-passed-on") == [{site.officer().person}]
-
-
-def test_the_old_lists_lead_to_one(site, manager):
-    """Managers and partners are sent to the same page."""
-    case = bring_in(manager, NOTIFIED).json["id"]
-    site.appoint_all(case)
-    for old in ("returns", "all-documents", "documents", "list"):
-        for person in (manager, site.browser(LA, Role.SIGNATORY)):
-            assert person.get(f"/cases/{case}/{old}").location == f"/redaction/cases/{case}/board"

@@ -42,6 +42,7 @@ def add(pages: Blueprint, front: Front) -> None:
 
     _add_search(pages, front, first)
 
+    # Emails that releases up to 0.7.0 sent about deliveries link here.
     @pages.get("/board")
     @guarded(Action.BOARD_SEE)
     def board_address() -> Any:

@@ -2,8 +2,7 @@
 
 from typing import Any
 
-from flask import Blueprint, redirect, render_template
-from werkzeug import Response
+from flask import Blueprint, render_template
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import CaseState
@@ -49,14 +48,6 @@ def add(pages: Blueprint, front: Front) -> None:
     def the_case(case: str) -> str:
         with open_case_list(front) as cases:
             return _render_tasks(cases, case)
-
-    @pages.get("/cases/<case>/returns")
-    @pages.get("/cases/<case>/all-documents")
-    @pages.get("/cases/<case>/documents")
-    @pages.get("/cases/<case>/list")
-    @guarded(Action.CASE_SEE, target=front.of_case)
-    def go_to_documents(case: str) -> Response:
-        return redirect(f"/redaction/cases/{case}/board", 303)
 
     @pages.get("/cases/<case>/clocks")
     @guarded(Action.CASE_SEE, target=front.of_case)

@@ -43,8 +43,10 @@ SECTIONS: dict[str, dict[str, Entry]] = {
         "seats": Entry("Who signs", "/cases/{}/people#partners"),
         "tell": Entry("Tell the safeguarding partners", "/cases/{}/partners-told"),
         "team": Entry("People on this case", "/cases/{}/people"),
-        "returns": Entry("Agencies' returns", "/cases/{}/returns#requests", Action.CASE_SEE),
-        "redact": Entry("Redaction", "/cases/{}/all-documents", Action.CASE_SEE),
+        "returns": Entry(
+            "Agencies' returns", "/redaction/cases/{}/board#requests", Action.CASE_SEE
+        ),
+        "redact": Entry("Redaction", "/redaction/cases/{}/board", Action.CASE_SEE),
     },
     "Review and decide": {
         "safety": Entry("Immediate safety", "/cases/{}/safety-action", _SEE),

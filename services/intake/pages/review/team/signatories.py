@@ -37,20 +37,10 @@ def add(pages: Blueprint, front: Front) -> None:
     def draw_partners(case: str, forms: Mapping[str, Form]) -> Markup:
         return _draw_partners(front, case, forms)
 
-    @pages.get("/cases/<case>/signatories")
-    @guarded(Action.CASE_MANAGE, target=front.of_case)
-    def signatories_page(case: str) -> Any:
-        return redirect(f"/cases/{case}/people#partners", 303)
-
     @pages.post("/cases/<case>/signatories")
     @guarded(Action.CASE_MANAGE, target=front.of_case)
     def appoint(case: str) -> Any:
         return _appoint(front, case)
-
-    @pages.get("/cases/<case>/seats")
-    @guarded(Action.CASE_MANAGE, target=front.of_case)
-    def seats_page(case: str) -> Any:
-        return redirect(f"/cases/{case}/people#partners", 303)
 
     @pages.post("/cases/<case>/seats")
     @guarded(Action.CASE_MANAGE, target=front.of_case)

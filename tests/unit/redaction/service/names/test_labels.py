@@ -298,11 +298,12 @@ def test_a_relative_reads_their_childs_name_once_it_is_chosen(shared: Site):
     """Off at first, on the log, for her alone, kept by the entry's form, withdrawn when undone."""
     manager, before = shared.browser(MANAGER), proved(shared)
     assert "Amelia" not in read(shared, "doc-1", "FAMILY:Mother")
-    assert " checked" not in manager.get(f"{NAMES}?relative=Mother")
-    manager.post(ENTRY, NAMES, 422, version=1, **{"for-Child A": "REVIEWER"})
-    manager.post(ENTRY, NAMES, 422, version=1, **{"for-Mother": "FAMILY:Mother"})
-    page = manager.post(ENTRY, NAMES, version=1, ask="yes", **{"for-Child A": "FAMILY:Mother"})
-    assert "Name shown to: Mother" in page
+    hers = f"{NAMES}?relative=Mother"
+    assert " checked" not in manager.get(hers)
+    manager.post(ENTRY, f"{NAMES}?relative=REVIEWER", 422, version=1, shown="Child A")
+    manager.post(ENTRY, hers, 422, version=1, shown="Mother")
+    manager.post(ENTRY, hers, version=1, ask="yes", shown="Child A")
+    assert "Name shown to: Mother" in manager.get(f"/cases/{CASE}/register")
     chosen = {"by": MANAGER, "version": 2, "child": "Child A", "audience": "FAMILY:Mother"}
     assert logged(shared, "child-name-shown") == [chosen]
     shared.work()
@@ -314,7 +315,7 @@ def test_a_relative_reads_their_childs_name_once_it_is_chosen(shared: Site):
     assert "Amelia" not in read(shared, "doc-1")
     entry = {"label": "Child A", "kind": "person", "role": "child", "names": "Amelia"}
     assert "Name shown to" in manager.post(ENTRY, f"{ENTRY}?label=Child A", version=2, **entry)
-    confirm(manager, NAMES, manager.post(ENTRY, NAMES, 200, version=3, ask="yes"))
+    confirm(manager, hers, manager.post(ENTRY, hers, 200, version=3, ask="yes"))
     assert ("doc-1", "FAMILY:Mother") not in proved(shared)
     assert len(logged(shared, "child-name-hidden")) == 1
 

@@ -136,14 +136,13 @@ def test_one_relatives_ticks_leave_anothers_alone(site: Site):
     assert list_ticked(choose(manager, FATHERS)) == []
 
 
-def test_the_released_form_leaves_an_adults_name_alone(site: Site):
-    """A program that sends each child's relatives changes the children's names only."""
+def test_a_form_that_names_no_relative_changes_nothing(site: Site):
+    """It is refused, and every relative keeps the names that they read."""
     manager = site.browser(MANAGER)
-    choose(manager, MOTHERS, "Child A", "Aunt")
+    choose(manager, MOTHERS, "Child A")
     version = list_hidden_fields(manager.get(MOTHERS))["version"]
-    manager.post(MOTHERS, NAMES, version=version, **{"for-Sibling 1": str(MOTHER)})
-    assert list_ticked(manager.get(MOTHERS)) == ["Sibling 1", "Aunt"]
-    assert list_ticked(manager.get(FATHERS)) == ["Sibling 1"]
+    manager.post(MOTHERS, NAMES, 422, version=version, shown="Aunt")
+    assert list_ticked(manager.get(MOTHERS)) == ["Child A"]
 
 
 def test_a_stale_choice_is_refused_and_shown_again(site: Site):
