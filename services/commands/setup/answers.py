@@ -82,7 +82,6 @@ def gather_variables(
     if unknown := given.keys() - {*_QUESTIONS, *(_SETTINGS - _FIXED), *_OF_THE_NETWORK}:
         raise Invalid("setup-answer", f"Setup does not take: {', '.join(sorted(unknown))}.")
     found = _name_all(_list_defaults(site)) | dict(earlier) | _name_all(given)
-    is_all_given = True
     for name, question in _QUESTIONS.items():
         if site == PILOT and not question.in_pilot:
             continue
@@ -90,13 +89,10 @@ def gather_variables(
         if not (has_gateway or (name == "certificate_key" and not found["CERTIFICATE"])):
             optional = site == PILOT and name == "certificate"
             answer = found.get(_name(name))
-            is_all_given = is_all_given and name in given
             if ask and answer is not None and name not in given:
                 answer = _offer(question.words, answer, ask)
             found[_name(name)] = _settle(name, answer, ask, optional=optional)
-    # A file that was whole for 0.6.0 gets no new question, so a script that gives it still works.
-    # The plan warns of its mirror instead.
-    if ask and site == LIVE and not is_all_given and "keyring_mirrors" not in given:
+    if ask and site == LIVE and "keyring_mirrors" not in given:
         found |= ask_for_mirror(found, ask)
     if site == PILOT:
         found |= _name_all({"mail_url": NO_MAIL, "panel_mailbox": "panel@rehearsal.invalid"})

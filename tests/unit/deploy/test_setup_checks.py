@@ -118,13 +118,20 @@ def test_going_live_asks_for_a_mirror_on_another_machine():
     assert found["LOCKGATE_KEYRING_SECRET_KEY_FILE"] == __file__
 
 
-@pytest.mark.parametrize("mirrors", [None, "", "file:///mnt/a,file:///mnt/b"])
-def test_the_answers_of_0_6_0_bring_no_new_question(mirrors):
-    """A script that gives that file, and then says yes to the plan, still works."""
-    given = ANSWERS if mirrors is None else ANSWERS | {"keyring_mirrors": mirrors}
-    found = gather_variables(LIVE, given, {}, pytest.fail)
-    default = "file:///srv/lockgate-mirror"
-    assert found["LOCKGATE_KEYRING_MIRRORS"] == given.get("keyring_mirrors", default)
+@pytest.mark.parametrize("mirrors", ["", "file:///mnt/a,file:///mnt/b"])
+def test_answers_that_name_the_mirror_bring_no_question(mirrors):
+    """A script can give that file, and then say yes to the plan."""
+    found = gather_variables(LIVE, ANSWERS | {"keyring_mirrors": mirrors}, {}, pytest.fail)
+    assert found["LOCKGATE_KEYRING_MIRRORS"] == mirrors
+
+
+def test_the_mirror_is_asked_for_even_if_every_other_answer_is_given():
+    """An empty reply keeps the default."""
+    asked = []
+    found = gather_variables(LIVE, ANSWERS, {}, lambda question: asked.append(question) or "")
+    [question] = asked
+    assert "every case is lost" in question
+    assert found["LOCKGATE_KEYRING_MIRRORS"] == "file:///srv/lockgate-mirror"
 
 
 @pytest.mark.long
