@@ -1,7 +1,6 @@
 """Finding one's way by the case page: its "Next", its task list and its clocks."""
 
 from services.intake.domain.deadlines.clocks import ClockCode
-from services.intake.pages.deadline_words import name_deadline
 from tests.browser.visitor import Visitor
 
 _STATES = {
@@ -75,7 +74,7 @@ def clocks_are(manager: Visitor, **states: str) -> None:
     for key in manager.page.locator("#clocks ~ dl dt").all_inner_texts():
         title, tag = key.splitlines()
         shown[title] = _STATES.get(tag, tag)
-    assert {code: shown.get(name_deadline(ClockCode(code).called)) for code in states} == states
+    assert {code: shown.get(ClockCode(code).called) for code in states} == states
 
 
 def returns_are(manager: Visitor, *, running: int, done: int) -> None:

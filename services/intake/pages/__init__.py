@@ -10,7 +10,6 @@ from flask import Blueprint
 
 from services.intake.front import Front
 from services.intake.pages import help_page, statements
-from services.intake.pages.deadline_words import explain_deadline, name_deadline
 from services.intake.pages.documents import document_pages, file_passwords
 from services.intake.pages.requests import (
     issuing,
@@ -105,8 +104,6 @@ def blueprint(front: Front) -> Blueprint:
     pages = Blueprint("intake", __name__, template_folder="../templates")
     pages.add_app_template_filter(file_size, "file_size")
     pages.add_app_template_global(clock_tag, "clock_tag")
-    pages.add_app_template_global(name_deadline, "name_deadline")
-    pages.add_app_template_global(explain_deadline, "explain_deadline")
     pages.add_app_template_global(drawn, "drawn")
     pages.app_context_processor(_given)
     for room in ROOMS:

@@ -11,29 +11,12 @@ from services.intake.views.review_tasks import own_reviews, review_tasks
 from shared.domain.access.policy import Action
 from shared.web.access.guard import guarded
 
-_API_TITLES = {
-    "Upload a draft": "Hand in a draft",
-    "Upload a learning summary": "Hand in the learning to publish alone",
-    "Upload the reasons for not publishing the report": (
-        "Hand in the reasons for not publishing the report"
-    ),
-    "Documents for meetings": "Papers for meetings",
-}
-"""Programs may find a step by its title, so the API keeps these where the pages say otherwise."""
-
-
-class _Title(fields.String):
-    """The title of a step, as the API names it."""
-
-    def _serialize(self, value: Any, attr: str | None, obj: Any, **kwargs: Any) -> str | None:
-        return super()._serialize(_API_TITLES.get(value, value), attr, obj, **kwargs)
-
 
 class ReviewTaskSchema(Schema):
     """One step, with the address of its page."""
 
     section = fields.String()
-    title = _Title()
+    title = fields.String()
     address = fields.String()
     status = fields.String(allow_none=True)
     words = fields.String()

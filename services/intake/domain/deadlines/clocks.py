@@ -58,16 +58,18 @@ class ClockCode(StrEnum):
         return _TITLES[self]
 
 
+# No title is a statement, such as "Review published": beside "Overdue" it would say the opposite.
+NATIONAL_PUBLICATION = "Publication of the national review"
 _TITLES = {
     ClockCode.C1: "Notify the Panel",
     ClockCode.C2: "Tell the safeguarding partners",
     ClockCode.C3: "Notify the Secretary of State and Ofsted",
     ClockCode.C4: "Ask agencies for records",
-    ClockCode.C7: "Partners sign",
+    ClockCode.C7: "Signing by the partners",
     ClockCode.C5: "Rapid review to the Panel",
     ClockCode.C6: "Agency return",
-    ClockCode.C10: "Local review published",
-    ClockCode.C8: "The Panel answers",
+    ClockCode.C10: "Publication of the local review",
+    ClockCode.C8: "Answer from the Panel",
     ClockCode.C9: "Send notice of the reviewer",
     ClockCode.C11: "Send copies before publication",
     ClockCode.C12: "The review stays public",
@@ -133,7 +135,7 @@ class ClockView:
     def title(self) -> str:
         """What it is called on this case."""
         national = self.national and self.code is ClockCode.C10
-        return "National review published" if national else self.code.called
+        return NATIONAL_PUBLICATION if national else self.code.called
 
     @property
     def is_open(self) -> bool:
@@ -591,7 +593,8 @@ def explain(clock: ClockView) -> Explanation:
     if clock.due is None:
         return Explanation(headline(clock), ())
     due = clock.due
-    said = [f"Day 0 is {in_words(due.day0)}; the last day is {due.rule} after it."]
+    # It does not say "Day 0", which readers know as the day of the incident.
+    said = [f"Counted from {in_words(due.day0)}: the last day is {due.rule} after that date."]
     if not due.rule.startswith("working day"):
         said = [f"Counted from {in_words(due.day0)}: {due.rule}."]
     said += ["This date is usual practice, not law."] if clock.code in _PRACTICE else []

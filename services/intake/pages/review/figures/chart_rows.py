@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date
 
 from services.intake.domain.deadlines.timings import Result, Timeliness
-from services.intake.pages.deadline_words import name_deadline
 from services.intake.review.handlers.figures.case_timeline import CaseTimeline
 from services.intake.review.handlers.figures.counting import Count
 from shared.web.pages.layout import uk_date
@@ -44,16 +43,15 @@ def stages(found: Sequence[Timeliness]) -> list[Bar]:
     """Days taken as a share of the days allowed, so that short and long stages compare."""
     bars = []
     for one in found:
-        name = name_deadline(one.name)
         taken, allowed = one.median_taken, one.median_allowed
         late, overdue = ("Never late" if n is None else n for n in (one.late, one.overdue))
         counted = (one.ended, late, one.running, overdue)
         if taken is None or allowed is None:
-            bars.append(Bar(name, ("None yet", "None yet", *counted), "", None))
+            bars.append(Bar(one.name, ("None yet", "None yet", *counted), "", None))
             continue
         days, share = (f"{taken:g}", f"{allowed:g}"), taken / max(allowed, 1)
         over = one.late is not None and taken > allowed
-        bars.append(Bar(name, (*days, *counted), " of ".join(days), share, mark=1, late=over))
+        bars.append(Bar(one.name, (*days, *counted), " of ".join(days), share, mark=1, late=over))
     return bars
 
 

@@ -6,7 +6,7 @@ from flask import Blueprint, render_template
 
 from services.intake.domain.case_records import CaseRecord
 from services.intake.domain.cases import CaseState
-from services.intake.domain.deadlines.clocks import ClockCode
+from services.intake.domain.deadlines.clocks import NATIONAL_PUBLICATION, ClockCode
 from services.intake.domain.deadlines.facts import FACTS, FactKind
 from services.intake.domain.next_step import Status, Task, tasks
 from services.intake.domain.requests.asking import AgencyRequest
@@ -16,7 +16,6 @@ from services.intake.handlers.deadlines import REASON
 from services.intake.handlers.national import linked, reviews_of
 from services.intake.handlers.requests.chronologies import waiting_for_confirmation
 from services.intake.handlers.requests.recipients import find_untold
-from services.intake.pages.deadline_words import name_deadline
 from services.intake.pages.review.overview.task_list import address_of, summarise_stage, task_lists
 from services.intake.review.handlers.duplicates.referrals import DUPLICATE_REFERRAL
 from services.intake.review.handlers.holds import _is_confirmation_awaited
@@ -179,9 +178,9 @@ def _moved_names(page: CasePage) -> dict[str, str]:
     """What each moved date was for: the clock, and the agency where it is one's return."""
     agencies = {f"{one.request.id}.{ClockCode.C6}": one.agency for one in page.requests}
     national = any(one.kind is FactKind.NATIONAL_REVIEW for one in page.facts)
-    own = {ClockCode.C10: "National review published"} if national else {}
+    own = {ClockCode.C10: NATIONAL_PUBLICATION} if national else {}
     return {
-        one.id: name_deadline(own.get(ClockCode(one.code), ClockCode(one.code).called))
+        one.id: own.get(ClockCode(one.code), ClockCode(one.code).called)
         + (f", {agencies[one.clock]}" if one.clock in agencies else "")
         for one in page.moved
     }
