@@ -1,5 +1,7 @@
 """A child is harmed in one area and lives in another: two care boards and two forces sign."""
 
+from functools import partial
+
 import pytest
 
 from services.intake.domain.decision.decisions import DecisionState
@@ -22,14 +24,15 @@ def test_cross_border(tmp_path, request, make_database):
     request.addfinalizer(site.close)
     at = Deciding(site, make_database)
     seats, signatories = f"/cases/{at.case}/seats", f"/cases/{at.case}/signatories"
-    assert at.manager.send(seats, {"partner": "icb", "body": ""}).status_code == 422
-    at.manager.send(seats, {"seat": "icb", "body-icb": "NHS Eastshire"})
+    send = partial(at.manager.send, of=f"/cases/{at.case}/people")
+    assert send(seats, {"partner": "icb", "body": ""}).status_code == 422
+    send(seats, {"seat": "icb", "body-icb": "NHS Eastshire"})
     review = at.approved_review()
     at.send()
     for seat, (partner, body, post) in FURTHER.items():
         site.add_person(f"per-{seat}")
-        at.manager.send(seats, {"partner": partner, "body": body})
-        at.manager.send(signatories, {"person": f"per-{seat}", "seat": seat, "post": post})
+        send(seats, {"partner": partner, "body": body})
+        send(signatories, {"person": f"per-{seat}", "seat": seat, "post": post})
         assert site.events("decision.opened-for-signature")[-1].body["people"] == [f"per-{seat}"]
     at.settle()  # bodies and posts reach the cover once they are checked
     drafted = at.for_the_pack("pack.drafted")

@@ -77,14 +77,12 @@ def send_copies(review) -> None:
     review.adds("publication-copies", BY_EMAIL)
 
 
-def test_old_addresses_lead_to_their_part_for_those_who_could_open_them(review):
-    """Everybody else is told, as before, that there is nothing there."""
+def test_a_parts_address_leads_to_its_page_for_those_who_may_open_it(review):
+    """Everybody else is told that there is nothing there."""
     case = f"/cases/{review.case}"
     leads = {Role.MANAGER, Role.SIGNATORY}
     readers = {*leads, Role.REVIEWER}
     ways = {
-        "seats": (f"{case}/people#partners", {Role.MANAGER}),
-        "signatories": (f"{case}/people#partners", {Role.MANAGER}),
         "correspondence": (f"/deliveries{case}", leads),
         "publication-plan": (f"{case}/publishing#publication-plan", readers),
         "reasons-sent": (f"{case}/publishing#reasons-sent", leads),
@@ -93,10 +91,10 @@ def test_old_addresses_lead_to_their_part_for_those_who_could_open_them(review):
     }
     for role, person in add_one_of_each_role(review).items():
         browser = review.browser(person, role)
-        for old, (new, allowed) in ways.items():
-            answer = browser.get(f"{case}/{old}")
-            expected = (303, new) if role in allowed else (404, None)
-            assert (answer.status_code, answer.location) == expected, (role, old)
+        for part, (page, allowed) in ways.items():
+            answer = browser.get(f"{case}/{part}")
+            expected = (303, page) if role in allowed else (404, None)
+            assert (answer.status_code, answer.location) == expected, (role, part)
         assert browser.get(f"{case}/people").status_code == (200 if role is Role.MANAGER else 404)
 
 

@@ -674,11 +674,11 @@ def test_signatories_are_appointed_with_a_last_day(site, manager, case):
     path, page = f"/cases/{case}/signatories", f"/cases/{case}/people"
     assert "Nobody has been appointed" in manager.get(page).text
     sent = {"person": LA, "seat": "la", "delegate": "yes", **boxes("until", "31", "12", "2026")}
-    assert manager.send(path, sent).status_code == 303
+    assert manager.send(path, sent, of=page).status_code == 303
     assert "until the end of 31 December 2026" in manager.get(page).text
-    assert manager.send(path, {"person": LA, "seat": "icb"}).status_code == 422
-    assert manager.send(path, {"person": LA}).status_code == 422
-    assert manager.send(path, {**sent, "until-day": "x"}).status_code == 422
+    assert manager.send(path, {"person": LA, "seat": "icb"}, of=page).status_code == 422
+    assert manager.send(path, {"person": LA}, of=page).status_code == 422
+    assert manager.send(path, {**sent, "until-day": "x"}, of=page).status_code == 422
 
 
 def test_the_case_page_names_people_and_shows_moved_dates(site, manager, case, request_id):

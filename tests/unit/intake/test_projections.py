@@ -25,6 +25,8 @@ from shared.domain.errors import Conflict, Invalid
 from tests.builders.intake.events import event
 from tests.builders.intake.room import ICB, LA, MANAGER, POLICE, START
 
+PROVED_FILE = {"version": 1, "object": "obj-1", "sha256": "ab" * 32, "file_type": "pdf"}
+
 
 @pytest.fixture
 def document(room):
@@ -82,9 +84,8 @@ def test_quarantine_and_blocked_editions_are_trouble_with_a_reason(room, documen
 def test_editions_keep_the_newest_word(room, document):
     """A proof after a block unblocks; a block told late does not undo it."""
     body = {"edition": "ed-1", "document": document.id, "audience": "PANEL", "reason": "x"}
-    file = {"version": 1, "object": "obj-1", "sha256": "ab" * 32, "file_type": "pdf"}
     with room.unit() as uow:
-        projections.edition_proved(event("x", document.case, body | file, 5), uow)
+        projections.edition_proved(event("x", document.case, body | PROVED_FILE, 5), uow)
         projections.edition_blocked(event("x", document.case, body, 4), uow)
     assert room.get(EditionNote, "ed-1").state is EditionState.PROVED
 
@@ -96,7 +97,7 @@ def test_an_edition_that_shows_what_the_register_now_hides_needs_people_again(
     """The manager does not read "proved" of what nobody may read any more, in any order."""
     body = {"edition": "ed-1", "document": document.id, "audience": "PANEL"}
     steps = [
-        (projections.edition_proved, event("x", document.case, body, 1)),
+        (projections.edition_proved, event("x", document.case, body | PROVED_FILE, 1)),
         (projections.document_proved, event("x", document.case, body, 2)),
         (
             projections.edition_withdrawn,

@@ -195,7 +195,7 @@ def test_one_form_invites_a_partner_and_gives_them_a_seat(site, manager):
     form = {"email": "dee@example.org", "name": "Dee Shah", "seat": "police", "post": "DCI"}
     for _ in range(2):
         case = f"/cases/{site.open_case()}"
-        assert manager.send(f"{case}/signatories", form).status_code == 303
+        assert manager.send(f"{case}/signatories", form, of=f"{case}/people").status_code == 303
         assert "Dee Shah, DCI" in manager.get(f"{case}/people").text
     manager.send(
         "/team", {"email": "al@example.org", "name": "Al Ng", "place": "la", "post": "DCS"}

@@ -107,7 +107,8 @@ def test_a_delegate_who_is_entered_as_the_partner_needs_a_new_agreement(
 ):
     """She agreed to somebody who signs in another's name."""
     form = {"person": DEPUTY, "seat": "la", "delegate": "yes"}
-    assert manager.send(f"/cases/{first}/signatories", form).status_code == 303
+    sent = manager.send(f"/cases/{first}/signatories", form, of=f"/cases/{first}/people")
+    assert sent.status_code == 303
     press(manager, f"/cases/{first}/people", "Make this the standing team")
     assert site.find(TeamMember, person=DEPUTY)[0].delegate
     other.send("/team", {"person": DEPUTY, "place": "la"})
