@@ -11,7 +11,11 @@ from base64 import b64decode
 from binascii import a2b_qp
 from collections.abc import Iterator, Mapping
 from email import policy
-from email.errors import CloseBoundaryNotFoundDefect, StartBoundaryNotFoundDefect
+from email.errors import (
+    CloseBoundaryNotFoundDefect,
+    InvalidBase64LengthDefect,
+    StartBoundaryNotFoundDefect,
+)
 from email.message import Message
 from email.parser import BytesParser
 from io import BytesIO
@@ -368,7 +372,14 @@ def _payload(part: Message) -> bytes:
         inner = cast("list[Message]", part.get_payload())
         return b"\r\n".join(one.as_bytes(policy=policy.compat32) for one in inner)
     data: Any = part.get_payload(decode=True)
-    return data if isinstance(data, bytes) else b""
+    if not isinstance(data, bytes):
+        return b""
+    if any(isinstance(defect, InvalidBase64LengthDefect) for defect in part.defects):
+        # It was cut off one character into a byte, and so is handed back undecoded. That would
+        # pass for a text without names, which its recipient could decode.
+        letters = re.sub(rb"[^A-Za-z0-9+/]", b"", data)
+        return b64decode(letters[: len(letters) // 4 * 4])
+    return data
 
 
 def _file_name(part: Message) -> str:

@@ -1,5 +1,6 @@
 """Messages whose text is wrapped: in RTF, in a signature, in winmail.dat."""
 
+import base64
 import io
 import time
 
@@ -177,3 +178,14 @@ def test_an_attached_logo_is_left_out_and_a_small_screenshot_is_not(read):
         result = read(data)
         assert [name for name, _ in result.attachments] == ["chat.gif", "image002.gif"]
         assert "images-left-out" in result.reading.warnings
+
+
+@pytest.mark.parametrize("cut", range(4))
+def test_a_part_that_is_cut_off_is_never_handed_out_as_its_base64(read, cut):
+    """It would pass for text with no name in it, and its recipient could decode it."""
+    words = b"Zoe Brannigan had a bruise. " * 4
+    encoded = base64.b64encode(words)[: 100 + cut]
+    head = b"Content-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+    [(_name, data)] = read(mail.HEAD + mail.mixed(TEXT, head + encoded + b"\r\n")).attachments
+    assert len(data) >= 75
+    assert words.startswith(data)
