@@ -71,3 +71,25 @@ def test_no_selector_makes_a_page_slow(sheet, body):
     started = time.process_time()
     assert html_text(f"<style>{sheet}</style>{body}") == "Shown"
     assert time.process_time() - started < 15
+
+
+@pytest.mark.parametrize(
+    ("style", "is_hidden"),
+    [
+        ("max-height:0;overflow:hidden", True),
+        ("overflow: hidden; height: 0px", True),
+        ("position:absolute;left:-9999px", True),
+        ("text-indent:-9999px", True),
+        ("position:absolute;clip:rect(0,0,0,0)", True),
+        ("font-size:1px", True),
+        ("height:0", False),
+        ("line-height:0;overflow:hidden", False),
+        ("height:0.5in;overflow:hidden", False),
+        ("margin-left:-18pt;text-indent:-18pt", False),
+        ("font-size:1em", False),
+    ],
+)
+def test_text_without_room_or_off_the_screen_is_hidden(style, is_hidden):
+    """Word hangs a list's bullets with a small negative indent, which hides nothing."""
+    shown = html_text(f"<p>Shown</p><div style='{style}'>Secret</div>")
+    assert ("Secret" not in shown) is is_hidden

@@ -53,10 +53,15 @@ _DATA = re.compile(r"\s*data:image/[\w.+-]+;base64,", re.IGNORECASE)
 _SPACES = re.compile(r"[ \t\n\r\f]+")
 _HIDDEN_STYLE = re.compile(
     r"display\s*:\s*none|visibility\s*:\s*hidden|opacity\s*:\s*0(?![.\d])"
-    r"|mso-hide\s*:\s*all",
+    r"|mso-hide\s*:\s*all"
+    # Pushed off the screen, or clipped to nothing.
+    r"|(?<![\w-])(?:left|top|text-indent)\s*:\s*-\d{4}"
+    r"|(?<![\w-])clip\s*:\s*rect\((?:[01](?:px)?[\s,]*){4}\)",
     re.IGNORECASE,
 )
-_NO_SIZE = re.compile(r"0(?!\.[5-9]|\.\d*[1-9]\d*(?:in|cm))")
+_NO_ROOM = re.compile(r"(?<![\w-])(?:max-)?(?:height|width)\s*:\s*0(?![.\d])", re.IGNORECASE)
+_CUT_OFF = re.compile(r"(?<![\w-])overflow\s*:\s*hidden", re.IGNORECASE)
+_NO_SIZE = re.compile(r"0(?!\.[5-9]|\.\d*[1-9]\d*(?:in|cm))|1p[xt]")
 _STRUCK_STYLE = re.compile(r"text-decoration(?:-line)?\s*:[^;:]*line-through", re.IGNORECASE)
 _FONT = re.compile(r"(?<![\w-])font-family\s*:\s*([^;,]+)", re.IGNORECASE)
 _WEIGHT = re.compile(r"(?<![\w-])font-weight\s*:\s*(bold|[6-9]00)?", re.IGNORECASE)
@@ -316,7 +321,7 @@ class _Page(HTMLParser):
             self.handle_endtag(ended)
         style = self._styles.find_style(next(self._elements, None), values.get("style", ""))
         values["style"] = ";".join(map(":".join, style.items()))
-        hides = "hidden" in values or bool(_HIDDEN_STYLE.search(values["style"]))
+        hides = "hidden" in values or _is_hidden(values["style"])
         if tag == "img" or tag in _DRAWN:
             self._picture(values | style, hidden=hides or bool(self._hiding))
         if tag in _VOID:
@@ -572,3 +577,8 @@ class _Page(HTMLParser):
             self._assembly.part("Hidden text")
             for text in hidden:
                 self._assembly.add(BlockKind.NOTE, text)
+
+
+def _is_hidden(style: str) -> bool:
+    """Return whether a style keeps an element from view. Text runs out of a box that is not cut."""
+    return bool(_HIDDEN_STYLE.search(style) or (_NO_ROOM.search(style) and _CUT_OFF.search(style)))
