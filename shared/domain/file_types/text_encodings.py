@@ -6,13 +6,15 @@ from charset_normalizer import from_bytes
 
 from shared.domain.errors import Invalid
 
-# Nearly any bytes fit Windows-1252, so the library takes a damaged file of UTF-8 or UTF-16 for
-# that. Its names would be garbled ("SiÃ¢n"), and not be found. No Windows text has these bytes.
-_UNICODE = re.compile(
+# Nearly any bytes fit Windows-1252, so the library takes a damaged or foreign file for that. Its
+# names would be garbled ("SiÃ¢n", "Si‰n"), and not be found. No Windows text has these bytes.
+_NOT_WINDOWS = re.compile(
     rb"""
     \A(?:\xef\xbb\xbf|\xff\xfe|\xfe\xff)                    # a byte order mark
     | [\xc2-\xc5][\x80-\xbf] | \xe2\x80[\x80-\xbf]          # UTF-8: a Latin letter or sign
     | (?:[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}){2}  # UTF-8: two letters in a row
+    | [a-z][\x82-\x84\x86-\x89\x8b\x98\xaf\xb3\xb9\xbf][a-z]   # a rare sign inside a word
+    | [a-z][\x8a\x8e] | \x83[a-z]                             # a capital there, or a florin
     """,
     re.VERBOSE,
 )
@@ -33,7 +35,7 @@ def decode_text(data: bytes) -> str | None:
         chunk_size=0,
         preemptive_behaviour=False,  # or the words "charset=windows-1252" in a note would decide
     ).best()
-    if match is None or (match.encoding == "cp1252" and _UNICODE.search(data)):
+    if match is None or (match.encoding == "cp1252" and _NOT_WINDOWS.search(data)):
         return None
     return str(match).replace("\0", "")
 

@@ -84,3 +84,18 @@ def test_utf8_with_a_damaged_byte_is_not_read_as_windows_text(words):
 def test_windows_text_that_is_partly_valid_utf8_is_read(words):
     """An accented letter before a quotation mark happens to make a character of UTF-8."""
     assert decode_text(words.encode("cp1252")) == words
+
+
+@pytest.mark.parametrize(
+    ("words", "encoding"),
+    [
+        ("Éabha", "mac-roman"),
+        ("Siân", "mac-roman"),
+        ("Chloé was asleep", "mac-roman"),
+        ("Renée", "cp850"),
+        ("Michał Wałęsa i Pawła", "cp1250"),
+    ],
+)
+def test_a_name_in_another_encoding_is_not_read_with_a_sign_inside_it(words, encoding):
+    """A registered name would not be found."""
+    assert decode_text(words.encode(encoding)) is None

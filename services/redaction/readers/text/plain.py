@@ -12,7 +12,7 @@ from shared.domain.file_types.text_encodings import decode_text
 from shared.ports.program import ProgramRefusal, ProgramSource
 
 _GAP = re.compile(r"\n(?:[ \t]*+\n)+")
-_SAID_OF_ANYTHING = frozenset(("ascii", "iso8859-1", "utf-8"))
+_SAID_OF_ANYTHING = frozenset(("ascii", "cp1252", "iso8859-1", "utf-8"))
 """Encodings, by Python's names, that programs declare by default, whatever they write."""
 
 

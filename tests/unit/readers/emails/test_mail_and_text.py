@@ -11,6 +11,7 @@ import pytest
 from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource
 from services.redaction.readers.host import client
 from services.redaction.readers.host.client import read_document, render_pages
+from services.redaction.readers.text.plain import decode_declared
 from shared.domain.errors import Invalid
 from shared.ports.source import BytesSource
 from tests.builders import files
@@ -506,3 +507,9 @@ def test_unreadable_files_are_refused_by_code(read, data, code):
     with pytest.raises(Invalid) as caught:
         read(data)
     assert caught.value.code == code
+
+
+def test_utf8_that_calls_itself_windows_text_is_read_as_utf8():
+    """Mail programs declare their machine's encoding, whatever they write."""
+    assert decode_declared("Siân owes £4".encode(), "windows-1252") == "Siân owes £4"
+    assert decode_declared("Siân owes £4".encode("cp1252"), "windows-1252") == "Siân owes £4"
