@@ -219,7 +219,8 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
             ("copies.closed", "copies.unasked", "papers.altered"), projections.tell_managers
         ),
         "export.agreed": projections.tell_of_export,
-        **dict.fromkeys(("keyring.away", "conversion.failed"), projections.tell_administrators),
+        "keyring.away": projections.tell_administrators,
+        "conversion.failed": projections.tell_of_failed_conversion,
         "file.access-changed": partial(on_file_access_changed, desk=desk),
         "deletion.stopped": wrong_files.on_deletion_stopped,
         "document.deleted": partial(wrong_files.on_document_deleted, desk=desk),

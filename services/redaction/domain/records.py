@@ -108,6 +108,19 @@ class CaseRegister:
         """Whether the case is stored as this release stores it. Nothing works on it until then."""
         return self.release == __version__
 
+    def explain_conversion(self) -> str:
+        """Return what people are told while the case is not converted."""
+        if not self.conversion_failure:
+            return (
+                "Lockgate has been upgraded, and is bringing this case up to date. Try again in a "
+                "few minutes."
+            )
+        return (
+            "Lockgate has been upgraded, and could not bring this case up to date. The "
+            "administrator has been told. Until that is mended, nobody can redact its documents, "
+            "and its copies are paused. Its deadlines still run."
+        )
+
 
 @dataclass(frozen=True, slots=True)
 class Review:

@@ -19,7 +19,7 @@ from services.redaction.earlier_data import (
     registers,
     unasked_copies,
 )
-from shared.domain.errors import LockgateError, Unavailable
+from shared.domain.errors import Conflict, LockgateError, Unavailable
 from shared.ports.clock import Clock
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -103,10 +103,14 @@ def _convert_case(case: str, units: UnitOfWorkFactory, vault: Vault) -> None:
 
 
 def _require_linked_cases(case: str, uow: UnitOfWork) -> None:
-    """Raise Unavailable for a national review whose cases wait, since their rules apply to it."""
+    """Raise for a national review whose cases wait, since their rules apply to it."""
     linked = [link.case for link in uow.find(LinkedRegister, review=case)]
-    if not all(record.is_converted for record in uow.find(CaseRegister, id=linked)):
-        raise Unavailable("linked-case-unconverted", "A linked case must be converted first.")
+    waiting = [record for record in uow.find(CaseRegister, id=linked) if not record.is_converted]
+    said = "A linked case must be converted first."
+    if any(record.conversion_failure for record in waiting):
+        raise Conflict("linked-case-unconverted", said)
+    if waiting:
+        raise Unavailable("linked-case-unconverted", said)
 
 
 def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:

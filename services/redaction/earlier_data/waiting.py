@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from flask import Flask, g
+from flask import Flask, g, request
 
 from services.redaction.domain.records import CaseRegister
 from shared.contracts import events
@@ -15,21 +15,16 @@ from shared.web.retry import while_nothing_stands
 
 _NEVER_WAIT = frozenset({"membership.revoked", "person.access-changed", "deadline.changed"})
 """Access must end, and a deadline must show, whatever state a case is in. These open nothing."""
-_UNDER_WAY = (
-    "Lockgate has been upgraded, and is bringing this case up to date. Try again in a few minutes."
-)
-_FAILED = (
-    "Lockgate has been upgraded, and could not bring this case up to date. The administrator has "
-    "been told. Until that is mended, nobody can redact its documents, and its copies are paused. "
-    "Its deadlines still run."
-)
+_BOARD = "redaction.board_page"
+"""It is the manager's way to a wrong child's file and to who has access. It shows no more then."""
 
 
 def hold_requests(app: Flask, units: UnitOfWorkFactory) -> None:
     """Answer 503 about a case that waits. The guard has said by then who may hear of the case."""
 
     def refuse_unconverted() -> None:
-        if case := g.get("target", NOWHERE).case:
+        case = g.get("target", NOWHERE).case
+        if case and request.endpoint != _BOARD:
             _require_converted(_glance_at([case], units))
 
     app.before_request(lambda: while_nothing_stands(refuse_unconverted))
@@ -62,5 +57,4 @@ def _glance_at(cases: Sequence[str], units: UnitOfWorkFactory) -> list[CaseRegis
 def _require_converted(records: Sequence[CaseRegister]) -> None:
     for record in records:
         if not record.is_converted:
-            said = _FAILED if record.conversion_failure else _UNDER_WAY
-            raise Unavailable("case-converting", said)
+            raise Unavailable("case-converting", record.explain_conversion())

@@ -105,7 +105,7 @@ def test_requests_and_events_wait_for_the_conversion(case):
     assert (refused.status_code, refused.json["code"]) == (503, "case-converting")
     assert refused.headers["Retry-After"]
     page = case.exchange.visit("redaction", case.make_id("officer"), f"/cases/{case.id}/board")
-    assert "bringing this case up to date" in page.text
+    assert (page.status_code, "bringing this case up to date" in page.text) == (200, True)
     path = f"/cases/{case.id}/register"
     assert case.exchange.ask("redaction", stranger, "GET", path).status_code == 404
     case.announce("reading.chosen", names=True, number=1)
@@ -169,6 +169,9 @@ def test_a_failure_pauses_that_case_alone_until_it_is_mended(case, monkeypatch, 
 
     assert ask_for_register(other).status_code == 200
     assert "tithe barn" in other.read("note", "reviewer")
+    board = case.exchange.visit("redaction", case.make_id("manager"), f"/cases/{case.id}/board")
+    assert board.status_code == 200, "her way to a wrong child's file, and to who has access"
+    assert "administrator has been told" in board.text
     assert "administrator has been told" in ask_for_register(case).json["detail"]
     assert get_release(case)["state"] == "paused"
     assert case.ask_storage("reviewer", "GET", file).json["code"] == "paused"
@@ -254,7 +257,7 @@ def test_a_national_review_waits_for_its_case_and_never_holds_it_up(case, monkey
     with monkeypatch.context() as patch:
         fail_with(DAMAGED, case, patch)
         try_to_convert(case.exchange, DAMAGED)
-    assert not get_record(review).is_converted
+    assert get_release(review)["state"] == "paused"
 
     with monkeypatch.context() as patch:
         fail_with(DAMAGED, review, patch)

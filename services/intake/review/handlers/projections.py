@@ -297,6 +297,12 @@ def tell_of_export(event: Event, uow: UnitOfWork) -> None:
     tell("export-agreed", event.body["person"], managers, uow)
 
 
+def tell_of_failed_conversion(event: Event, uow: UnitOfWork) -> None:
+    """``conversion.failed``: administrators must mend it, and the case's managers work round it."""
+    tell_administrators(event, uow)
+    send_notice("case-paused", event.case, event.case, uow, roles=[Role.MANAGER])
+
+
 def tell_administrators(event: Event, uow: UnitOfWork) -> None:
     """Send every administrator the email that is named like the event."""
     people = uow.find(Person, active=True)

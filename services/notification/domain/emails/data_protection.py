@@ -20,10 +20,18 @@ EMAILS = {
     "conversion-failed": Words(
         "Urgent: a case could not be brought up to date after the upgrade",
         "Lockgate could not convert one case to the new version. Nobody can redact its documents, "
-        "and its copies cannot be read or sent, but its statutory deadlines still run. Other cases "
-        "are not affected. Run 'lockgate doctor' on the server: it names the case and the cause, "
-        "and where to find the steps that mend it. Lockgate tries again every minute.",
+        "and its copies cannot be read or sent, but its statutory deadlines still run. Run "
+        "'lockgate doctor' on the server: it names the case and the cause, and where to find the "
+        "steps that mend it. Lockgate tries again every minute.",
         "/",
+    ),
+    "case-paused": Words(
+        "The copies of one of your cases are paused",
+        "Lockgate has been upgraded, and could not bring one of your cases up to date. The "
+        "administrator has been told. Until that is mended, nobody can redact its documents, and "
+        "no copy or pack can be read or sent. Its deadlines still run. You can still remove "
+        "somebody's access, withdraw a file, and take a published review down.",
+        "/cases",
     ),
     "deletion-proposed": Words(
         "Deleting a file needs a second person",

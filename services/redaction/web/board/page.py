@@ -180,7 +180,7 @@ def _render(
     returns = load_part(others.find_returns, case)
     is_destroyed = returns is not None and returns.is_destroyed
     manages_access = may(Action.RELEASE_MANAGE, target)
-    shows_redaction = may(Action.REGISTER_SEE, target) and not is_destroyed
+    shows_redaction = may(Action.REGISTER_SEE, target) and record.is_converted and not is_destroyed
     if shows_redaction:
         documents = _describe_redaction(desk, case, find_names, returns, errors)
     else:
@@ -190,7 +190,7 @@ def _render(
         record=record,
         returns=returns,
         access=load_part(others.list_access, case) if manages_access else None,
-        name_links=list_name_links(desk, case, returns),
+        name_links=list_name_links(desk, case, returns) if record.is_converted else [],
         shows_redaction=shows_redaction,
         manages=may(Action.CASE_MANAGE, target),
         manages_access=manages_access,
