@@ -7,9 +7,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
-_T = TypeVar("_T")
 _KIB = 1024
 
 
@@ -50,7 +48,7 @@ def costing() -> Iterator[Cost]:
     cost.seconds = max(spent() - before, 1e-9)
 
 
-def cost_of(work: Callable[[], _T]) -> tuple[_T, float]:
+def cost_of[T](work: Callable[[], T]) -> tuple[T, float]:
     """What the work gave, and its CPU seconds."""
     with costing() as cost:
         result = work()

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, TypeVar
+from typing import Any
 
 from services.intake.domain.cases import Case
 from services.intake.domain.decision.decisions import Decision
@@ -22,8 +22,6 @@ from shared.domain.access.policy import Action, Role, Target
 from shared.ports.sandbox import Sandbox
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.web.access.guard import identity, may, subject
-
-_File = TypeVar("_File", Upload, Document)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +80,9 @@ class Front:
         uploads = uow.find(Upload, request=request_id, order_by="started_at")
         return self._select_visible(uploads, uow)
 
-    def _select_visible(self, files: Sequence[_File], uow: UnitOfWork) -> list[_File]:
+    def _select_visible[File: (Upload, Document)](
+        self, files: Sequence[File], uow: UnitOfWork
+    ) -> list[File]:
         """Judge the files of one request as their own routes do.
 
         Seeing a request is not enough: it may hold brought-in files that its agency never sent.

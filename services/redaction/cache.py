@@ -5,17 +5,16 @@ import time
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
 from datetime import timedelta
-from typing import Any, Generic, TypeVar
+from typing import Any
 from weakref import WeakSet, WeakValueDictionary
 
 from shared.ports.clock import Clock
 
-T = TypeVar("T")
 MINUTE = timedelta(minutes=1)
 _SWEEP_SECONDS = 15.0
 
 
-class Cache(Generic[T]):
+class Cache[T]:
     """Values for ``lifetime``; beyond ``room``, the least recently used go first.
 
     Without a ``clock``, time is the machine's. Expired values are dropped even if nobody asks.

@@ -6,7 +6,7 @@ people or cases. ``make docs`` copies each metric's help text to docs/metrics.md
 
 import threading
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from prometheus_client import Counter, Gauge, Histogram, Metric, generate_latest
 from prometheus_client.metrics import MetricWrapperBase
@@ -19,7 +19,6 @@ LABELS = frozenset(
 )  # fmt: skip
 SECONDS = (0.005, 0.01, 0.05, 0.1, 0.3, 0.5, 1.0, 5.0, 30.0, 120.0)
 
-_Kind = TypeVar("_Kind", bound=MetricWrapperBase)
 Record = Callable[[str, str, str, float, dict[str, str]], None]
 """Takes one figure: its kind, name, description, value and labels."""
 
@@ -72,9 +71,9 @@ class Metrics:
                 family.samples += [s for s in part.samples if s.name != f"{part.name}_created"]
         return families.values()
 
-    def _series(
-        self, kind: type[_Kind], name: str, text: str, labels: dict[str, str], **options: Any
-    ) -> _Kind:
+    def _series[Kind: MetricWrapperBase](
+        self, kind: type[Kind], name: str, text: str, labels: dict[str, str], **options: Any
+    ) -> Kind:
         unknown = labels.keys() - LABELS
         if unknown:
             raise ValueError(f"label names not listed: {sorted(unknown)}")
@@ -82,7 +81,7 @@ class Metrics:
         with self._lock:
             if key not in self._declared:
                 self._declared[key] = kind(name, text, key[1:], registry=None, **options)
-            metric = cast(_Kind, self._declared[key])
+            metric = cast(Kind, self._declared[key])
         return metric.labels(**labels) if labels else metric
 
 

@@ -8,12 +8,10 @@ import math
 import random
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from shared.domain.errors import Conflict, LockgateError, Unavailable
 from shared.ports.unit_of_work import UnitOfWork
 
-T = TypeVar("T")
 DEFAULT_RACES = 3
 """How many races a piece of work may lose, unless its caller says otherwise."""
 COMMIT_RACES = 9
@@ -35,7 +33,7 @@ def is_lost_race(error: LockgateError) -> bool:
     return is_serialization_failure(error) or is_write_conflict(error)
 
 
-def retry_transaction(
+def retry_transaction[T](
     work: Callable[[], T],
     *,
     races: float = DEFAULT_RACES,
@@ -60,7 +58,7 @@ def retry_transaction(
         races, pause = races - 1, min(2 * pause, longest_pause)
 
 
-def commit_with_retry(work: Callable[[], T], uow: UnitOfWork) -> T:
+def commit_with_retry[T](work: Callable[[], T], uow: UnitOfWork) -> T:
     """What ``work`` answers, once what it did in ``uow`` is durable.
 
     For requests that cannot be answered anew: their body came in a stream, or a part of them stands

@@ -6,9 +6,7 @@ them in its ``tables`` module, which maps each to one table.
 
 from collections.abc import Callable, Mapping, Sequence
 from types import TracebackType
-from typing import Any, Protocol, Self, TypeVar
-
-T = TypeVar("T")
+from typing import Any, Protocol, Self
 
 
 class UnitOfWork(Protocol):
@@ -38,11 +36,11 @@ class UnitOfWork(Protocol):
         """
         ...
 
-    def get(self, kind: type[T], key: str) -> T:
+    def get[T](self, kind: type[T], key: str) -> T:
         """The record with this primary key; raises Invalid ``<table>-missing``."""
         ...
 
-    def find(
+    def find[T](
         self,
         kind: type[T],
         *,
@@ -58,15 +56,17 @@ class UnitOfWork(Protocol):
         """
         ...
 
-    def count(self, kind: type[T], **equals: Any) -> int:
+    def count[T](self, kind: type[T], **equals: Any) -> int:
         """How many records match."""
         ...
 
-    def tally(self, kind: type[T], by: Sequence[str], **equals: Any) -> dict[tuple[Any, ...], int]:
+    def tally[T](
+        self, kind: type[T], by: Sequence[str], **equals: Any
+    ) -> dict[tuple[Any, ...], int]:
         """How many records match for each combination of the fields ``by`` that occurs."""
         ...
 
-    def concatenate(
+    def concatenate[T](
         self, kind: type[T], field: str, by: Sequence[str], **equals: Any
     ) -> dict[tuple[Any, ...], str]:
         """Return what ``tally`` does, with the records' text ``field`` in place of their number.
@@ -94,7 +94,7 @@ class UnitOfWork(Protocol):
         """
         ...
 
-    def remove(self, kind: type[T], key: str) -> None:
+    def remove[T](self, kind: type[T], key: str) -> None:
         """Delete by primary key; a missing one is no error."""
         ...
 

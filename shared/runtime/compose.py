@@ -10,7 +10,6 @@ from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 from urllib.parse import parse_qs, quote, unquote, urlsplit
 
 from sqlalchemy import Engine, make_url
@@ -54,8 +53,6 @@ from shared.ports.mail import MailSender
 from shared.ports.panel import Mailbox, Mailboxes
 from shared.ports.scanner import Scanner
 from shared.settings import Settings, advise_on_address, read_secret
-
-_Bucket = TypeVar("_Bucket", bound=S3Blobs)
 
 _IN_USE = "stores-in-use"
 """A file in the data folder: the folders of objects and keyring were made, and hold something."""
@@ -154,13 +151,13 @@ def _stores(settings: Settings) -> list[Blobs]:
     return [open_blobs(settings), *keyring_stores(settings)]
 
 
-def _bucket(
-    kind: type[_Bucket],
+def _bucket[Bucket: S3Blobs](
+    kind: type[Bucket],
     url: str,
     settings: Settings,
     access_key: str = "",
     secret_key_file: Path | None = None,
-) -> _Bucket:
+) -> Bucket:
     """A bucket, reached with the key that is given, or else as the object store is."""
     if settings.blobs_use_role and (settings.blobs_access_key or settings.blobs_secret_key_file):
         raise Invalid(

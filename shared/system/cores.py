@@ -5,11 +5,6 @@ from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from pathlib import Path
-from typing import TypeVar
-
-_Given = TypeVar("_Given")
-_Made = TypeVar("_Made")
-
 
 _GROUPS, _OWN_GROUPS = Path("/sys/fs/cgroup"), Path("/proc/self/cgroup")
 _BASE_BYTES, _BYTES_PER_CORE = 1280 << 20, 768 << 20  # the site; a reader and the models it asks
@@ -52,9 +47,9 @@ def _read(file: Path) -> str:
         return ""
 
 
-def map_in_order(
-    work: Callable[[_Given], _Made], items: Iterable[_Given], jobs: int
-) -> Generator[_Made]:
+def map_in_order[Given, Made](
+    work: Callable[[Given], Made], items: Iterable[Given], jobs: int
+) -> Generator[Made]:
     """What ``work`` makes of each item, in the items' order, with ``jobs`` at work at a time.
 
     Items are taken in the caller's thread, and only one more than can be begun. Closing the
@@ -64,7 +59,7 @@ def map_in_order(
         yield from map(work, items)
         return
     pool = ThreadPoolExecutor(jobs)
-    begun: deque[Future[_Made]] = deque()
+    begun: deque[Future[Made]] = deque()
     try:
         for item in items:
             begun.append(pool.submit(work, item))

@@ -20,9 +20,7 @@ from bisect import bisect_right
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import Any, TypeVar
-
-_Ranged = TypeVar("_Ranged", bound=tuple[Any, ...])
+from typing import Any
 
 _LOOK_ALIKES = {
     "А": "A", "В": "B", "Е": "E", "К": "K", "М": "M", "Н": "H", "О": "O", "Р": "P", "С": "C",
@@ -173,7 +171,7 @@ class Folded:
             stop += 1
         return stop
 
-    def mapped(self, spans: list[_Ranged]) -> list[_Ranged]:
+    def mapped[Ranged: tuple[Any, ...]](self, spans: list[Ranged]) -> list[Ranged]:
         """Put each span over the same place of the original text, and return the list.
 
         A span is a named tuple that begins with its start and end. The list is changed and not
@@ -184,7 +182,7 @@ class Folded:
         first_moved = self.breaks[1]
         for index, span in enumerate(spans):
             if span[1] >= first_moved:
-                make_span: Callable[..., _Ranged] = type(span)
+                make_span: Callable[..., Ranged] = type(span)
                 spans[index] = make_span(self.start(span[0]), self.end(span[1]), *span[2:])
         return spans
 

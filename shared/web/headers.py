@@ -7,7 +7,7 @@ digest, are.
 
 from collections.abc import Callable
 from http import HTTPStatus
-from typing import Any, TypeVar
+from typing import Any
 
 from flask import Flask, Response, request
 
@@ -51,10 +51,9 @@ _FIXED = {
 }
 TWO_YEARS = 63_072_000
 _INDEXABLE = "__lockgate_indexable__"
-_View = TypeVar("_View", bound=Callable[..., Any])
 
 
-def allow_indexing(view: _View) -> _View:
+def allow_indexing[View: Callable[..., Any]](view: View) -> View:
     """Mark a public view as one that search engines may list, where the installation allows it."""
     setattr(view, _INDEXABLE, True)
     return view

@@ -14,7 +14,6 @@ that it waits for no worker, and runs again with the lock if it had to write and
 
 from collections.abc import Callable
 from contextlib import nullcontext
-from typing import TypeVar
 
 from flask import Flask, current_app, g, request
 from flask.typing import ResponseReturnValue
@@ -23,7 +22,6 @@ from shared.observe.changes import changes, expecting_no_change
 from shared.observe.metrics import METRICS
 from shared.ports.retry import retry_transaction
 
-T = TypeVar("T")
 RACES = 5
 READS_FIRST = "LOCKGATE_READS_FIRST"
 """A key of an application's configuration."""
@@ -41,7 +39,7 @@ class PatientFlask(Flask):
         return while_nothing_stands(super().dispatch_request)
 
 
-def while_nothing_stands(work: Callable[[], T]) -> T:
+def while_nothing_stands[T](work: Callable[[], T]) -> T:
     """What ``work`` answers, begun again after ``database-busy`` while nothing of it stands.
 
     Raises what its last attempt raised.

@@ -2,15 +2,12 @@
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Generic, TypeVar
-
-_Entry = TypeVar("_Entry")
 
 
-class Entries(Generic[_Entry]):
+class Entries[Entry]:
     """Things that a template shares out among its sections. Each must be placed exactly once."""
 
-    def __init__(self, entries: Mapping[str, _Entry], write: Callable[[list[_Entry]], str]) -> None:
+    def __init__(self, entries: Mapping[str, Entry], write: Callable[[list[Entry]], str]) -> None:
         self.unplaced = dict(entries)
         self._write = write
 

@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any, TypeVar
+from typing import Any
 
 from sqlalchemy import ColumnElement, Connection, LargeBinary, func, select, true
 
@@ -20,7 +20,6 @@ from shared.domain.errors import Corrupt, Refused
 from shared.domain.ids import new_id
 from shared.ports.vault import Vault
 
-T = TypeVar("T")
 Row = dict[str, Any]
 DAMAGED, DESTROYED, WITHDRAWN = "damaged", "destroyed", "withdrawn"
 TABLES = [
@@ -80,11 +79,11 @@ class CaseRows:
             one.id for one in self.find(Document) if one.state is DocumentState.WITHDRAWN
         }
 
-    def find(self, kind: type[T]) -> Iterator[T]:
+    def find[T](self, kind: type[T]) -> Iterator[T]:
         """The case's records of a kind, by key."""
         return self.read_table(*_BY_KIND[kind])
 
-    def find_anywhere(self, kind: type[T], key: str = "") -> Iterator[T]:
+    def find_anywhere[T](self, kind: type[T], key: str = "") -> Iterator[T]:
         """The records of a kind whatever their case: all, or that with ``key``."""
         service, table = _BY_KIND[kind]
         return self._select_records(service, table, table.key == key if key else true())

@@ -3,11 +3,10 @@
 from collections.abc import Callable, Hashable
 from dataclasses import dataclass, field
 from datetime import date
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from shared.ports.unit_of_work import UnitOfWork
 
-_T = TypeVar("_T")
 _MAX_ENTRIES = 5_000
 
 
@@ -18,11 +17,11 @@ class Snapshot:
     as_of: tuple[str, date] | None = None
     entries: dict[Hashable, Any] = field(default_factory=dict)
 
-    def load(self, key: Hashable, read: Callable[[], _T]) -> _T:
+    def load[T](self, key: Hashable, read: Callable[[], T]) -> T:
         """The entry, read if it is missing. The key must hold all that the result depends on."""
         if key not in self.entries:
             self.entries[key] = read()
-        return cast(_T, self.entries[key])
+        return cast(T, self.entries[key])
 
 
 class SnapshotCache:

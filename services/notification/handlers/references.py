@@ -1,7 +1,6 @@
 """The notification's reference is typed, so packs and drafts keep it under the case's key."""
 
 from dataclasses import replace
-from typing import TypeVar
 
 from services.notification.domain.packs import as_pack
 from services.notification.domain.records import Draft, Pack
@@ -10,11 +9,10 @@ from shared.domain.typed_text import IN_COVER, SIN_REFERENCE
 from shared.ports.vault import Actor, Vault
 from shared.sealed.sealed_text import open_unless_destroyed, seal_unless_destroyed
 
-_Row = TypeVar("_Row", Pack, Draft)
 _READER = Actor("notification", "read-reference")
 
 
-def seal_reference(row: _Row, vault: Vault) -> _Row:
+def seal_reference[Row: (Pack, Draft)](row: Row, vault: Vault) -> Row:
     """A pack or draft as it is stored; the reference is read from its cover if it is only there."""
     pack = as_pack(row) if isinstance(row, Draft) else row
     typed = pack.sin_reference

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import groupby, pairwise
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from services.redaction.chronology.columns import Column, are_headings, by_heading, is_date
 from services.redaction.chronology.paragraphs import TEXT, find_paragraphs
@@ -18,7 +18,6 @@ from services.redaction.domain.reading.senders_words import SendersWords
 from shared.system.heap import collector_paused
 
 _LOOK_AHEAD = 4
-_Tuple = TypeVar("_Tuple", bound=tuple[object, ...])
 
 
 class _Noted(str):
@@ -165,6 +164,8 @@ def _make_lines(reading: Reading, rows: Iterable[tuple[Block, bool]]) -> list[Li
     ]
 
 
-def tuples_as(kind: type[_Tuple], values: Iterable[Iterable[object]]) -> list[_Tuple]:
+def tuples_as[Tuple: tuple[object, ...]](
+    kind: type[Tuple], values: Iterable[Iterable[object]]
+) -> list[Tuple]:
     """Named tuples from all of their fields, without a call into Python for each."""
     return list(map(partial(tuple.__new__, kind), values))

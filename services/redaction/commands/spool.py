@@ -7,11 +7,10 @@ import tempfile
 import threading
 from collections.abc import Callable
 from pathlib import Path
-from typing import Self, TypeVar, cast
+from typing import Self, cast
 
 from shared.crypto import stream
 
-T = TypeVar("T")
 _PIECE = 1 << 20
 
 
@@ -30,7 +29,7 @@ class Spool:
         """Forget every value."""
         self.file.close()
 
-    def put(self, value: T) -> Callable[[], T]:
+    def put[T](self, value: T) -> Callable[[], T]:
         """Keep a value, and give the function that fetches it. Any thread may call either."""
         data = pickle.dumps(value, pickle.HIGHEST_PROTOCOL)
         with self._lock:

@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import partial
 from importlib import import_module
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from services.redaction.detectors.base import DEFAULT, Detector, detect
 from services.redaction.detectors.ner.scores import Model
@@ -30,7 +30,6 @@ from shared.text import identifiers
 
 SETTING = "LOCKGATE_DETECTORS"
 _C = Category
-_T = TypeVar("_T")
 _QUASI = frozenset({_C.DATE, _C.AGE, _C.PLACE, _C.ORGANISATION, _C.TRAIT, _C.EVENT, _C.FINANCIAL})
 _HARMLESS = "On 4 May 2019 Ms Example of 1 Example Street rang 07700 900123 about 999 000 0018."
 _PIECE = 100_000
@@ -282,7 +281,7 @@ def _gliner(brought: Brought, text: str) -> Iterator[Found]:
         yield Found(one["start"], one["end"], one["label"], one.get("score", _CERTAIN))
 
 
-def _guarded(position: int, ask: Callable[[], Iterable[_T]]) -> list[_T]:
+def _guarded[T](position: int, ask: Callable[[], Iterable[T]]) -> list[T]:
     """What a model answers. Its own error may quote the text, so it is not passed on."""
     try:
         with _ONE_AT_A_TIME:

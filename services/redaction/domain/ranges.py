@@ -2,14 +2,11 @@
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable
-from typing import TypeVar
-
-_At = TypeVar("_At", int, float)
 
 
-def merge_ranges(ranges: Iterable[tuple[_At, _At]]) -> list[tuple[_At, _At]]:
+def merge_ranges[At: (int, float)](ranges: Iterable[tuple[At, At]]) -> list[tuple[At, At]]:
     """Sorted, and those that overlap as one."""
-    made: list[tuple[_At, _At]] = []
+    made: list[tuple[At, At]] = []
     for start, end in sorted(ranges):
         if made and start < made[-1][1]:
             made[-1] = (made[-1][0], max(end, made[-1][1]))

@@ -2,13 +2,10 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TypeVar
 
 from shared.domain.errors import Unavailable
 from shared.observe.log import logger
 from shared.ports.page_facts import FindReturns, ListAccess, ask_nobody
-
-_Answer = TypeVar("_Answer")
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,7 +19,7 @@ class OtherServices:
 NOT_CONNECTED = OtherServices()
 
 
-def load_part(question: Callable[[str], _Answer], case: str) -> _Answer | None:
+def load_part[Answer](question: Callable[[str], Answer], case: str) -> Answer | None:
     """Return the answer, or None if the service gives none. The page then says so in its place."""
     try:
         return question(case)

@@ -4,14 +4,12 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from hashlib import sha256
 from hmac import compare_digest
-from typing import TypeVar
 
 from shared.crypto.framing import object_corrupt
 from shared.crypto.sealed import HEADER_SIZE, Context, SealedReader
 from shared.domain.errors import Corrupt, Invalid, Unavailable
 from shared.ports.blobs import Blobs, unreadable
 
-T = TypeVar("T")
 HELD_WHOLE = 1 << 20
 """A blob up to this size is fetched once: opening and reading it in ranges takes six requests."""
 
@@ -123,7 +121,7 @@ class OpenedObject:
     def _reader_of(self, read: Callable[[int, int], bytes]) -> SealedReader:
         return SealedReader(read, self._sealed_size, self._key, self._context, header=self._header)
 
-    def _guarded(self, reason: str, work: Callable[[], T]) -> T:
+    def _guarded[T](self, reason: str, work: Callable[[], T]) -> T:
         try:
             return work()
         except Corrupt:

@@ -9,13 +9,11 @@ import math
 import threading
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from shared.domain.errors import LockgateError, Unavailable
 from shared.ports.retry import is_lost_race, retry_transaction
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 
-T = TypeVar("T")
 PATIENCE_SECONDS = 30.0
 
 
@@ -26,16 +24,16 @@ class Turns:
         self._units = units
         self._serial = threading.Lock()
 
-    def read(self, work: Callable[[UnitOfWork], T]) -> T:
+    def read[T](self, work: Callable[[UnitOfWork], T]) -> T:
         """What ``work`` answers; nothing is kept."""
         return self._transaction(work, commit=False)
 
-    def write(self, work: Callable[[UnitOfWork], T]) -> T:
+    def write[T](self, work: Callable[[UnitOfWork], T]) -> T:
         """What ``work`` answers, once it is durable; raises Unavailable ``vault-busy``."""
         with self._serial:
             return self._transaction(work, commit=True)
 
-    def _transaction(self, work: Callable[[UnitOfWork], T], *, commit: bool) -> T:
+    def _transaction[T](self, work: Callable[[UnitOfWork], T], *, commit: bool) -> T:
         give_up = time.monotonic() + PATIENCE_SECONDS
 
         def once() -> T:

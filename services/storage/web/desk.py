@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import cache, partial
-from typing import TypeVar
 
 from services.storage.domain.reader_records import IndexState, SearchIndex
 from services.storage.domain.records import CaseFact, RecipientKey, Release, ReleaseItem
@@ -49,7 +48,6 @@ from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import RELEASE_READ, Actor, LogEntry, ObjectContext, Vault
 from shared.reader.released import TYPES
 
-T = TypeVar("T")
 BUNDLE = "bundle.zip"
 _SINGLE_PDF = "bundle.pdf"
 
@@ -398,12 +396,12 @@ class Desk:
         """Mark every release whose time is over."""
         self.write(lambda uow: releases.expire(uow=uow, log=self.log, clock=self.clock))
 
-    def read(self, work: Callable[[UnitOfWork], T]) -> T:
+    def read[T](self, work: Callable[[UnitOfWork], T]) -> T:
         """Run in a unit of work that changes nothing."""
         with self.units() as uow:
             return work(uow)
 
-    def write(self, work: Callable[[UnitOfWork], T]) -> T:
+    def write[T](self, work: Callable[[UnitOfWork], T]) -> T:
         """Run and commit; what lost a race against another writer may be tried again."""
         try:
             with self.units() as uow:

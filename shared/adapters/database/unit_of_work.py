@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from datetime import UTC
 from secrets import token_hex
 from types import TracebackType
-from typing import Any, Self, TypeVar
+from typing import Any, Self
 
 from sqlalchemy import Connection, Engine, text
 
@@ -31,7 +31,6 @@ from shared.ports.clock import Clock
 from shared.ports.messaging import AlreadyHandled
 from shared.ports.records import ChangeToken, Record
 
-T = TypeVar("T")
 _SEEN = text("SELECT CAST(pg_current_snapshot() AS text)")
 
 
@@ -244,7 +243,7 @@ class SqlUnitOfWork:
         with database_errors():
             return str(self._begun().scalar(_SEEN))
 
-    def get(self, kind: type[T], key: str) -> T:
+    def get[T](self, kind: type[T], key: str) -> T:
         """The record with this primary key; raises Invalid ``<table>-missing``."""
         table = self._table(kind)
         with database_errors():
@@ -257,7 +256,7 @@ class SqlUnitOfWork:
         loaded: T = table.load(rows[0])
         return loaded
 
-    def find(
+    def find[T](
         self,
         kind: type[T],
         *,
@@ -285,14 +284,16 @@ class SqlUnitOfWork:
             rows = select_rows(self._begun(), statement, values)
         return [table.load(row) for row in rows]
 
-    def count(self, kind: type[T], **equals: Any) -> int:
+    def count[T](self, kind: type[T], **equals: Any) -> int:
         """How many records match."""
         table = self._table(kind)
         statement, values = statements.tallying(table, (), equals, dialect=self._dialect)
         with database_errors():
             return int(select_rows(self._begun(), statement, values)[0][0])
 
-    def tally(self, kind: type[T], by: Sequence[str], **equals: Any) -> dict[tuple[Any, ...], int]:
+    def tally[T](
+        self, kind: type[T], by: Sequence[str], **equals: Any
+    ) -> dict[tuple[Any, ...], int]:
         """How many records match for each combination of the fields ``by`` that occurs."""
         if _nothing_equals(equals):
             return {}
@@ -300,7 +301,7 @@ class SqlUnitOfWork:
         statement, values = statements.tallying(table, tuple(by), equals, dialect=self._dialect)
         return self._select_groups(table, by, statement, values)
 
-    def concatenate(
+    def concatenate[T](
         self, kind: type[T], field: str, by: Sequence[str], **equals: Any
     ) -> dict[tuple[Any, ...], str]:
         """Return what ``tally`` does, with the records' text ``field`` in place of their number."""
@@ -370,7 +371,7 @@ class SqlUnitOfWork:
         with connection.begin_nested():  # a refused row must not spoil the transaction
             return int(connection.execute(statement, values).rowcount)
 
-    def remove(self, kind: type[T], key: str) -> None:
+    def remove[T](self, kind: type[T], key: str) -> None:
         """Delete by primary key; a missing one is no error."""
         table = self._table(kind)
         key_name, tracked_by = table.record.key, table.record.tracked_by

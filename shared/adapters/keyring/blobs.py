@@ -16,7 +16,6 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import replace
 from hmac import compare_digest
-from typing import TypeVar
 
 from shared.adapters.keyring import record as layout
 from shared.adapters.keyring.record import Entry
@@ -26,7 +25,6 @@ from shared.ports.blobs import purge, unreadable
 from shared.ports.keyring import Reconciled
 
 Step = Callable[[str], None]
-_Read = TypeVar("_Read")
 _TRIES = 3
 
 
@@ -279,8 +277,8 @@ class BlobKeyring:
             held[name] = {place for place in places if place}
         return held
 
-    def _read_names(self, prefix: str, parse: Callable[[str], _Read | None]) -> set[_Read]:
-        found: set[_Read] = set()
+    def _read_names[Read](self, prefix: str, parse: Callable[[str], Read | None]) -> set[Read]:
+        found: set[Read] = set()
         away = 0
         for store in self._stores.values():
             try:

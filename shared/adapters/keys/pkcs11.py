@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import parse_qs, unquote
 
 from shared.adapters.keys.refused_pins import FILE, RefusedPins
@@ -24,7 +24,6 @@ from shared.crypto.framing import encode_context
 from shared.crypto.wrap import make_key_error, unwrap_key, wrap_key, wrapping_key_id
 from shared.domain.errors import Conflict, Corrupt, Invalid, Unavailable
 
-T = TypeVar("T")
 _SCHEME = "pkcs11:"
 _COUNT = 4
 _RANDOM = 12
@@ -204,7 +203,7 @@ class ModuleKeys:
         message = encode_context("lockgate/pkcs11-root/1", _id(root), context)
         return bytes(root.sign(message, mechanism=self._p11.Mechanism.SHA256_HMAC))
 
-    def _do(self, work: Callable[[Any], T]) -> T:
+    def _do[T](self, work: Callable[[Any], T]) -> T:
         """Work in the one session; a broken one is closed, and opened again the next time."""
         with self._lock, self._errors():
             if self._session is None:

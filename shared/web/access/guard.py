@@ -12,7 +12,7 @@ The order, for each request:
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
-from typing import Any, TypeVar, cast
+from typing import Any, cast
 
 from flask import Flask, Response, current_app, g, redirect, render_template, request, session
 from flask_wtf.csrf import CSRFProtect, validate_csrf
@@ -30,7 +30,6 @@ from shared.web.problems import Problem, is_api, respond
 from shared.web.retry import while_nothing_stands
 
 TargetOf = Callable[[Mapping[str, Any]], Target]
-View = TypeVar("View", bound=Callable[..., Any])
 _MARK = "__lockgate_mark__"
 _BOUND = "sign-in"
 # One message for every cause, so that whoever finds a token cannot learn whether it was ever real.
@@ -54,7 +53,7 @@ class Mark:
     file: bool = False
 
 
-def guarded(
+def guarded[View: Callable[..., Any]](
     action: Action,
     target: TargetOf | None = None,
     *,

@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from datetime import UTC, datetime, timedelta
-from typing import Any, TypeVar
+from typing import Any
 
 import pyotp
 import requests
@@ -18,7 +18,6 @@ import requests
 from shared.adapters.http_client import UnusableAuthorities, open_session, unreachable
 from shared.web.access.tokens import access_cookie
 
-T = TypeVar("T")
 _TOKEN = re.compile(r'name="csrf_token" value="([^"]+)"')
 _FRESH = timedelta(minutes=3)
 _TIMEOUT = (5, 300)
@@ -182,7 +181,7 @@ class Player:
             raise NotNow(failure.message) from error
 
 
-def wait_for(what: str, look: Callable[[], T | None], patience: float = 0.0) -> T:
+def wait_for[T](what: str, look: Callable[[], T | None], patience: float = 0.0) -> T:
     """Look until there is something; raises StoryError with ``what`` after ``patience`` seconds.
 
     Without one it is ``PATIENCE``, as it then is.
@@ -200,7 +199,7 @@ def wait_for(what: str, look: Callable[[], T | None], patience: float = 0.0) -> 
         time.sleep(PAUSE)
 
 
-def ensure(what: str, look: Callable[[], T | None], act: Callable[[], object]) -> T:
+def ensure[T](what: str, look: Callable[[], T | None], act: Callable[[], object]) -> T:
     """Make something so and return it: look, act if it is not there, look again.
 
     An act whose answer was lost is not repeated when its effect is there.

@@ -8,7 +8,6 @@ looked up, so cost hardly depends on either size.
 import re
 from collections.abc import Callable, Container, Iterable, Iterator
 from itertools import product
-from typing import Generic, TypeVar
 
 from rapidfuzz import process
 from rapidfuzz.distance import OSA
@@ -22,7 +21,6 @@ from services.redaction.detectors.text.phonetics import LOOKS_LIKE, blurred, blu
 from services.redaction.detectors.word_lists.given_names import GIVEN_NAMES
 
 Owners = dict[int, FormKind]
-Found = TypeVar("Found")
 _LETTERS = frozenset("abcdefghijklmnopqrstuvwxyz0123456789|!$")
 _APART = bytes(code if chr(code) in _LETTERS else 0x20 for code in range(256))
 # a figure or a mark with a letter at its side, and the word it stands in
@@ -41,7 +39,7 @@ _LONG = 7  # letters; two slips in a name as long leave it to be known
 _IF_CUED = 0.0  # a word, unless somebody is called or addressed by it
 
 
-class _Seen(dict[str, Found], Generic[Found]):
+class _Seen[Found](dict[str, Found]):
     """What a word is near to, worked out the first time it is met."""
 
     def __init__(self, near: Callable[[str], Found]) -> None:

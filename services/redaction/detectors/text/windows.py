@@ -4,15 +4,14 @@ import re
 import string
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
-from typing import Any, TypeVar
+from typing import Any
 
 import ahocorasick
 
-_Found = TypeVar("_Found")
 _LET_GO: list[Callable[[], None]] = []
 
 
-def once(found_in: Callable[[str], _Found]) -> Callable[[str], _Found]:
+def once[Found](found_in: Callable[[str], Found]) -> Callable[[str], Found]:
     """Works a thing out once for each text, whichever rules ask, until ``forget``."""
     kept = lru_cache(maxsize=64)(found_in)
     _LET_GO.append(kept.cache_clear)

@@ -4,7 +4,7 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from operator import attrgetter
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from services.redaction.domain.reading.model import Block, BlockKind
 from services.redaction.editions.pdfs.writer import PARAGRAPH, Tags
@@ -17,12 +17,9 @@ class _InText(Protocol):
     def at(self) -> int: ...
 
 
-_Word = TypeVar("_Word", bound=_InText)
-
-
-def tag_layer(
-    blocks: Sequence[Block], layer: Sequence[Sequence[_Word]]
-) -> Iterator[tuple[Tags, Sequence[_Word]]]:
+def tag_layer[Word: _InText](
+    blocks: Sequence[Block], layer: Sequence[Sequence[Word]]
+) -> Iterator[tuple[Tags, Sequence[Word]]]:
     """The words of each block or cell with their tags; a row has its empty cells too.
 
     ``layer`` has the words by block, in order. A block of which nothing is shown has no tag.
@@ -37,7 +34,9 @@ def tag_layer(
             yield PARAGRAPH, rest
 
 
-def _tag_block(block: Block, words: Sequence[_Word]) -> Iterator[tuple[Tags, Sequence[_Word]]]:
+def _tag_block[Word: _InText](
+    block: Block, words: Sequence[Word]
+) -> Iterator[tuple[Tags, Sequence[Word]]]:
     if block.kind is BlockKind.ROW and block.cells:
         starts = [start for start, _ in block.cells[1:]]
         by_cell = groupby(words, lambda word: bisect_right(starts, word.at))

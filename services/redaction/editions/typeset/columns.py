@@ -5,9 +5,7 @@ room, and no column becomes narrower than its longest word (up to a limit, from 
 """
 
 from collections.abc import Iterable, Sequence
-from typing import Any, TypeVar
-
-_Row = TypeVar("_Row")
+from typing import Any
 
 _PER_LETTER = 1.75  # millimetres, of an average letter at the size tables are set in
 _PER_CAPITAL = 2.4
@@ -26,7 +24,7 @@ _SAMPLE = 400  # rows looked at
 PORTRAIT = 0
 
 
-def sample_of(rows: Sequence[_Row]) -> Sequence[_Row]:
+def sample_of[Row](rows: Sequence[Row]) -> Sequence[Row]:
     """The rows that columns are measured by."""
     return rows[:: max(1, len(rows) // _SAMPLE)]
 

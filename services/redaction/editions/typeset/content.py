@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import batched, groupby, pairwise, takewhile, zip_longest
-from typing import Any, TypeVar
+from typing import Any
 
 from services.redaction.domain.reading.formatting import (
     ALL_SIDES,
@@ -39,7 +39,6 @@ from shared.office.text_styles import PLAIN
 from shared.pdf.fonts import SHAPED
 from shared.pdf.glyphs import drawable
 
-_Item = TypeVar("_Item")
 Node = dict[str, Any]
 Cell = list[Any] | str
 
@@ -473,8 +472,8 @@ def _cuts(text: str) -> list[str]:
     return re.findall(rf"(?s).{{1,{half}}}(?:\s|$)|.{{1,{half}}}", text)
 
 
-def _batch(rows: Iterable[tuple[_Item, int]], budget: int) -> Iterator[tuple[list[_Item], int]]:
-    batch: list[_Item] = []
+def _batch[Item](rows: Iterable[tuple[Item, int]], budget: int) -> Iterator[tuple[list[Item], int]]:
+    batch: list[Item] = []
     size = 0
     for row, cost in rows:
         if batch and size + cost > budget:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
 from functools import cached_property, partial
-from typing import Any, TypeVar
+from typing import Any
 
 from services.redaction.cache import Cache
 from services.redaction.domain.papers.publications import Publisher
@@ -28,8 +28,6 @@ from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Actor, Vault
 from shared.reader.pages import Page
 from shared.reader.released import released_pages, released_picture
-
-T = TypeVar("T")
 
 _BYTES_FOR_A_WORD = 250
 _ROOM = 96 * 1024 * 1024
@@ -219,6 +217,6 @@ class DraftCopy:
             pictures=pictures,
         )
 
-    def _keep(self, what: str, make: Callable[[], T]) -> T:
+    def _keep[T](self, what: str, make: Callable[[], T]) -> T:
         kept: T = self._drafter.cache.get((self.fingerprint, what), make)
         return kept

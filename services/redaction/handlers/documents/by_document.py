@@ -12,15 +12,13 @@ every request needs all its facts.
 import sys
 from collections.abc import Callable, Collection, Hashable, Mapping
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, TypeVar, cast
+from typing import Any, NamedTuple, cast
 
 from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.records import Item, Proposal, Review
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
 
-P = TypeVar("P")
-W = TypeVar("W")
 _LIFETIME = 2 * MINUTE
 # Of all cases together. A case of 2,000 pages has about 300 documents, and ten facts about each.
 _MOST_PARTS = 20_000
@@ -95,7 +93,7 @@ _PROPOSALS: Cache[tuple[Proposal, ...]] = Cache(
 )
 
 
-def keep_with_case(case: str, key: Hashable, make: Callable[[], W]) -> W:
+def keep_with_case[W](case: str, key: Hashable, make: Callable[[], W]) -> W:
     """Return the value that is kept with a case's facts under ``key``, or a new one.
 
     Whatever holds on to a fact's parts belongs here, or they would outlast the case's room.
@@ -109,7 +107,7 @@ def _make_room(case: str, key: Hashable) -> None:
     _CASES.weigh_again(case)
 
 
-def derive_from_documents(
+def derive_from_documents[P, W](
     case: str,
     uow: UnitOfWork,
     key: Hashable,
@@ -168,7 +166,7 @@ def find_proposals(item: Item, uow: UnitOfWork) -> tuple[Proposal, ...]:
     )
 
 
-def derive_from_some(
+def derive_from_some[P](
     case: str,
     documents: Collection[str],
     uow: UnitOfWork,

@@ -8,7 +8,6 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import TypeVar
 
 from services.redaction.detectors.base import detect
 from services.redaction.detectors.registered.matcher import REGISTERED
@@ -36,7 +35,6 @@ from shared.ports.vault import Vault
 LABELS = "redaction-labels"
 REMOVED = "Removed"
 """The neutral label. It stands for no one person or place, so it is never renamed in the case."""
-T = TypeVar("T")
 _SPELLINGS_NOTED = EARLIER
 """A stored key without a name. It shows that earlier spellings, if any, are noted beside it."""
 _READINGS_NOTED = EARLIER_READING
@@ -129,7 +127,7 @@ def may_change_copies(before: Mapping[str, str], after: Mapping[str, str]) -> bo
     return has_changed_label or has_new_successor or has_parted_name
 
 
-def reserving(
+def reserving[T](
     case: str, use: Callable[[Labeller], T], *, units: UnitOfWorkFactory, vault: Vault
 ) -> T:
     """What ``use`` makes with the case's labels; those that it needed anew are kept first.

@@ -6,15 +6,13 @@ still checked and logged, and none is possible once the case's key is destroyed.
 
 import hashlib
 from collections.abc import Callable, Hashable
-from typing import Any, TypeVar, TypeVarTuple, cast
+from typing import Any, cast
 from weakref import WeakValueDictionary
 
 from services.redaction.cache import MINUTE, Cache
 from services.redaction.domain.reading.model import Reading
 from services.redaction.domain.reading.serialising import from_bytes
 
-T = TypeVar("T")
-Arguments = TypeVarTuple("Arguments")
 _LIFETIME = 5 * MINUTE
 _BYTES = 96 << 20
 _BYTES_A_CHARACTER = 48  # of a reading's text, with the boxes of its words and the results
@@ -58,7 +56,7 @@ def parse_reading(case: str, data: bytes) -> Reading:
     return _PARSED.get((case, hashlib.sha256(data).digest()), lambda: _Parsed(data)).reading
 
 
-def compute_once(
+def compute_once[*Arguments, T](
     compute: Callable[[Reading, *Arguments], T], reading: Reading, *arguments: *Arguments
 ) -> T:
     """``compute(reading, *arguments)``, or the result of an earlier call with equal arguments.

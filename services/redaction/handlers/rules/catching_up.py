@@ -4,7 +4,6 @@ import threading
 from collections.abc import Callable, Collection
 from datetime import datetime
 from functools import partial
-from typing import TypeVar
 from weakref import WeakValueDictionary
 
 from services.redaction.domain.records import (
@@ -46,7 +45,6 @@ from shared.ports.unit_of_work import UnitOfWorkFactory
 from shared.ports.vault import Vault
 from shared.sealed.sealed_text import ignore_destroyed_key
 
-_T = TypeVar("_T")
 # A request and the worker beside it would both do the same search; it is correct without the lock.
 _searching: WeakValueDictionary[str, threading.Semaphore] = WeakValueDictionary()
 
@@ -174,6 +172,6 @@ def _search_case_for_passages(case: str, units: UnitOfWorkFactory, vault: Vault)
     return list(due)
 
 
-def _retry(work: Callable[[], _T]) -> _T:
+def _retry[T](work: Callable[[], T]) -> T:
     """A worker in another process does the same, and the caller's own change is committed."""
     return retry_transaction(work, races=COMMIT_RACES, pause=0.01, is_race=is_lost_race)

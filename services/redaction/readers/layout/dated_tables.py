@@ -9,7 +9,7 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from services.redaction.readers.base.lines import Box, Line, around
 from shared.text.date_names import SHORT_MONTH
@@ -34,9 +34,6 @@ class _Piece(NamedTuple):
     column: int
     line: Line
     box: Box
-
-
-_Boxed = TypeVar("_Boxed", Line, _Piece)
 
 
 class _Column(NamedTuple):
@@ -271,7 +268,7 @@ def _overlap(one: Box, other: Box) -> bool:
     return one[0] < other[2] and other[0] < one[2]
 
 
-def _downward(parts: Sequence[_Boxed]) -> list[_Boxed]:
+def _downward[Boxed: (Line, _Piece)](parts: Sequence[Boxed]) -> list[Boxed]:
     """From top to bottom, and those at about one height from left to right."""
     level, placed = float("-inf"), []
     for one in sorted(parts, key=lambda it: it.box[3]):

@@ -6,7 +6,7 @@ Documents stand in it by reference and hash, never by their file names or conten
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from services.intake.domain.case_records import CaseRecord, Field, FieldType
 from services.intake.domain.cases import Case
@@ -56,7 +56,6 @@ _THRESHOLD = {
     "partners_views": "The partners' views",
     "reasons": "Reasons",
 }
-T = TypeVar("T")
 Row = tuple[str, str]
 Names = Callable[[Collection[str], UnitOfWork], Mapping[str, str]]
 
@@ -135,7 +134,7 @@ class _Reader:
         self._at, self._people, self._documents = at, people, documents
         self._names: dict[str, str] = {}
 
-    def _find(self, kind: type[T], order_by: str) -> list[T]:
+    def _find[T](self, kind: type[T], order_by: str) -> list[T]:
         return self._at.uow.find(kind, case=self._at.case, order_by=order_by)
 
     def _who(self, person: str) -> str:

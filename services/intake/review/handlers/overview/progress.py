@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from services.intake.domain import panel_answers
 from services.intake.domain.case_records import CaseRecord
@@ -25,7 +25,6 @@ from shared.domain.document_names import FAMILY_LETTER, RAPID_REVIEW
 from shared.ports.unit_of_work import UnitOfWork
 from shared.sealed.sealed_text import ignore_destroyed_key
 
-_T = TypeVar("_T")
 _NOTIFICATION = frozenset({"notification-kind", "child", "incident"})
 _TEAM = frozenset({Role.REDACTION_OFFICER.value, Role.REDACTION_APPROVER.value})
 _NAMED = (Role.SIGNATORY.value, Role.FAMILY.value)
@@ -33,9 +32,9 @@ _READ = ("question", "family-not-told", "safety-action", *panel_answers.KINDS)
 AGENCY, MANAGER = "agency", "manager"
 
 
-def by(field: str, records: Iterable[_T]) -> dict[str, list[_T]]:
+def by[T](field: str, records: Iterable[T]) -> dict[str, list[T]]:
     """Records by the value of one field, in their order."""
-    found = defaultdict[str, list[_T]](list)
+    found = defaultdict[str, list[T]](list)
     for record in records:
         found[getattr(record, field)].append(record)
     return found

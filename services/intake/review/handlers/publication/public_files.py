@@ -7,7 +7,7 @@ import threading
 from collections import OrderedDict
 from collections.abc import Sequence
 from datetime import datetime, timedelta
-from typing import Generic, NamedTuple, TypeVar
+from typing import NamedTuple
 
 from services.intake.handlers.desk import Desk
 from services.intake.review.handlers.publication.public_reviews import PublicEdition, content
@@ -22,23 +22,22 @@ _MOST_BYTES = 64 << 20  # of PDFs, and as much again of web pages
 _BYTES_TO_A_PAGE = 20_000  # of text and structure
 _OPEN_AGAIN, _TRY_AGAIN = timedelta(minutes=1), timedelta(minutes=10)
 _NEW_TITLES_AT_ONCE = 5  # each takes a run of the sandbox
-_Value = TypeVar("_Value")
 
 
-class _Entry(NamedTuple, Generic[_Value]):
-    value: _Value
+class _Entry[Value](NamedTuple):
+    value: Value
     size: int
     until: datetime | None
 
 
-class _Cache(Generic[_Value]):
+class _Cache[Value]:
     """By edition. The least recently used go first, but never the only one."""
 
     def __init__(self) -> None:
-        self._entries: OrderedDict[str, _Entry[_Value]] = OrderedDict()
+        self._entries: OrderedDict[str, _Entry[Value]] = OrderedDict()
         self._lock = threading.Lock()
 
-    def find(self, key: str, now: datetime) -> _Entry[_Value] | None:
+    def find(self, key: str, now: datetime) -> _Entry[Value] | None:
         with self._lock:
             found = self._entries.get(key)
             if found is None or (found.until and now >= found.until):
@@ -46,7 +45,7 @@ class _Cache(Generic[_Value]):
             self._entries.move_to_end(key)
             return found
 
-    def keep(self, key: str, entry: _Entry[_Value]) -> _Entry[_Value]:
+    def keep(self, key: str, entry: _Entry[Value]) -> _Entry[Value]:
         with self._lock:
             entries = self._entries
             entries[key] = entry

@@ -7,7 +7,6 @@ transaction is given up at that point, the case is read ahead, and the change is
 from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import TypeVar
 
 from services.redaction.domain.names.labels import Labeller
 from services.redaction.domain.records import CaseRegister, Review, ReviewState
@@ -29,7 +28,6 @@ from services.redaction.handlers.rules.reconciling import compare_copies
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import Vault
 
-_T = TypeVar("_T")
 _MOST_STOPS = 3
 """How often a change stops to read ahead. It stops again only if another change overtook it."""
 
@@ -107,9 +105,9 @@ class LabelsAhead:
         self.copies = read_until_settled(read_once, units)
 
 
-def run_reading_ahead(
-    transaction: Callable[[LabelsAhead], _T], units: UnitOfWorkFactory, vault: Vault
-) -> _T:
+def run_reading_ahead[T](
+    transaction: Callable[[LabelsAhead], T], units: UnitOfWorkFactory, vault: Vault
+) -> T:
     """Run a transaction that may change labels. It must log nothing before ``put_in_force``."""
     ahead = LabelsAhead(stops_left=_MOST_STOPS)
     while True:
