@@ -55,7 +55,7 @@ def test_the_whole_story_of_the_second_release_opens_with_nothing_lost(tmp_path:
         story = resume_story(settings)
         story._of_case("manager", "POST", "seats/name", json=SEAT)
         guests, note = invite_guests(story), withhold_passage(story)
-        check_pages(story, note, guests)
+        check_pages(story, note, guests, seats_page="seats")
         guests_read = [read_as_guest(story, one) for one in guests]
         published, before = story.public("reviews"), read_everything(story)
     assert {key for key, _ in before} >= {"manager", "panel", *RECIPIENTS}

@@ -80,7 +80,7 @@ def test_the_upgrade_closes_a_copy_that_shows_what_a_confirmed_row_hides(tmp_pat
     """It is listed beforehand and its manager told. An old Keep covers only what was approved."""
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None, exact_dates=False)
+        story = ReviewStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         leaking = whole.upload_note(story, "By noon the brindlewick one was shut.")
@@ -112,7 +112,7 @@ def test_the_upgrade_closes_the_copy_of_a_photograph_that_its_twin_covers(tmp_pa
     """The release did not open a twin that waited for the second reader, so that showed it all."""
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None, exact_dates=False)
+        story = ReviewStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         covered, twin = (

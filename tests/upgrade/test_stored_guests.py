@@ -36,9 +36,7 @@ def test_no_guest_stays_under_the_directorys_key(tmp_path: Path, monkeypatch) ->
     ) as old:
         try:
             wait_until_up(settings, old)
-            story = commissioned(
-                SimpleNamespace(players=lambda: players(settings)), monkeypatch, exact_dates=False
-            )
+            story = commissioned(SimpleNamespace(players=lambda: players(settings)), monkeypatch)
             manager, here = story.players["manager"], f"/api/v1/cases/{story.case}"
             mother = manager.api("POST", f"{here}/guests", json=MOTHER)["guest"]
             page = f"/cases/{story.case}/guests/{mother}"

@@ -130,7 +130,7 @@ def test_labels_keeps_answers_and_indexes_of_the_fifth_release_resolve(tmp_path:
     release, settings = extract_release(RELEASE, tmp_path), fresh_settings(tmp_path / "data")
     assert lockgate(release, settings, "--version").split()[-1] == "0.5.0"
     with run_site(release, settings):
-        story = ReviewStory(players(settings), lambda _line: None, exact_dates=False)
+        story = ReviewStory(players(settings), lambda _line: None)
         for step in (story.open_case, story.invite, story.fill_register, story.ask_agencies):
             step()
         case = Case(story)

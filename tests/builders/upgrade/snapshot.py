@@ -16,6 +16,20 @@ from services.commands.demo.stories.client import Player
 MOUNTS = ("", "/redaction", "/library", "/deliveries")
 _OF_REWORDED_HEADINGS = {"Waits", "Hand", "in", "go", "went", "did"}
 """The whole record prints the forms' titles and questions, which are not the case's data."""
+_OF_RENAMED_DEADLINES = {"Day", "Local", "National", "published", "Partners", "sign", "answers"}
+"""The words that a whole record may have had only in a deadline's title or explanation."""
+_RENAMED = {
+    "Local review published": "Publication of the local review",
+    "National review published": "Publication of the national review",
+    "Partners sign": "Signing by the partners",
+    "The Panel answers": "Answer from the Panel",
+    "Hand in a draft": "Upload a draft",
+    "Hand in the learning to publish alone": "Upload a learning summary",
+    "Hand in the reasons for not publishing the report": (
+        "Upload the reasons for not publishing the report"
+    ),
+    "Papers for meetings": "Documents for meetings",
+}
 
 
 def list_paths(base: str, ids: Mapping[str, list[str]]) -> Iterator[str]:
@@ -119,6 +133,25 @@ _ONLY_CHILD = re.compile(
 )
 
 
+def _differs_on_purpose(before: Any, after: Any, place: str) -> bool:
+    """Return whether today's answer differs only in something that is not the case's data."""
+    if place.endswith(".can_read_again"):
+        return after is True  # a newer reader is offered for a scan
+    if "/whole-record.pdf" in place:
+        return place.rpartition(".")[2] in _OF_RENAMED_DEADLINES
+    return isinstance(before, str) and _reword(before) == after
+
+
+def _reword(answer: str) -> str:
+    """Return today's words for what releases up to 0.7.0 called a deadline or a step."""
+    answer = _RENAMED.get(answer, answer)
+    return re.sub(
+        r"^Day 0 is (.+); the last day is (.+) after it\.$",
+        r"Counted from \1: the last day is \2 after that date.",
+        answer,
+    )
+
+
 def _lost_only_the_childs_name(before: Any, after: Any, place: str) -> bool:
     """Return whether a chronology's notes only ceased to name the one child under review."""
     if not place.endswith(".notes") or not isinstance(before, str):
@@ -140,7 +173,7 @@ def find_losses(before: Any, after: Any, place: str = "") -> Iterator[str]:
             if all(any(find_losses(old, new)) for new in rest):
                 yield f"{place}[{index}] is gone: {old!r:.200}"
                 return
-    elif place.endswith(".can_read_again") and after is True:
-        return  # a newer reader is offered for a scan
+    elif _differs_on_purpose(before, after, place):
+        return
     elif before != after and not _lost_only_the_childs_name(before, after, place):
         yield f"{place} was {before!r:.200}, is {after!r:.200}"

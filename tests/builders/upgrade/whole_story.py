@@ -156,12 +156,14 @@ def read_page(story: ReviewStory, key: str, path: str) -> str:
     return " ".join(unescape(re.sub(r"<[^>]+>", " ", answer.text)).split())
 
 
-def check_pages(story: ReviewStory, note: str, guests: list[dict[str, str]]) -> None:
+def check_pages(
+    story: ReviewStory, note: str, guests: list[dict[str, str]], seats_page: str = "people"
+) -> None:
     """The pages show what was typed, and the public gets both reports."""
     case, (mother, advocate) = f"/cases/{story.case}", guests
     for key, path, typed in (
         ("manager", f"{case}/people", [GUEST["name"], ADVOCATE["name"]]),
-        ("manager", f"{case}/seats", [SEAT["body"]]),
+        ("manager", f"{case}/{seats_page}", [SEAT["body"]]),
         ("manager", f"{case}/guests/{mother['guest']}", GUEST.values()),
         ("manager", f"{case}/guests/{advocate['guest']}", [ADVOCATE["name"], ADVOCATE["reach"]]),
         ("family-one", f"{case}/taking-part", [ADVOCATE["name"]]),
