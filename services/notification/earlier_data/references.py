@@ -14,11 +14,11 @@ def seal_stored_references(units: UnitOfWorkFactory, vault: Vault) -> None:
         with units() as uow:
             for pack in uow.find(Pack, case=case, sealed_reference=None):
                 uow.save(seal_reference(pack, vault))
-            for draft in uow.find(Draft, case=case, sealed_reference=None):
+            for draft in uow.find(Draft, id=case, sealed_reference=None):
                 uow.save(seal_reference(draft, vault))
             uow.commit()
 
     with units() as uow:
         with_packs = uow.tally(Pack, ("case",), sealed_reference=None)
-        with_drafts = uow.tally(Draft, ("case",), sealed_reference=None)
+        with_drafts = uow.tally(Draft, ("id",), sealed_reference=None)
     run_for_each(sorted(case for (case,) in with_packs | with_drafts), seal)
