@@ -30,10 +30,7 @@ def list_timers(
         Tick("intake.name-documents", 60.0, partial(documents.name_the_rest, units, desk.vault)),
     ]
     if people:
-        timers.insert(0, make_guests_timer(people))
+        timers.insert(
+            0, Tick("intake.upgrade-guests", 20.0, partial(guests.upgrade_guests, people))
+        )
     return tuple(timers)
-
-
-def make_guests_timer(people: PeopleDesk) -> Tick:
-    """Return the timer that moves guests to their case's key."""
-    return Tick("intake.upgrade-guests", 20.0, partial(guests.upgrade_guests, people))

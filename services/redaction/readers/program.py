@@ -70,7 +70,7 @@ def main(request: Mapping[str, Any], source: ProgramSource, emit: Emit) -> None:
     """Read or render the file. Raises ProgramRefusal; anything a parser trips over is damage."""
     os.environ["OMP_THREAD_LIMIT"] = "1"
     ask = source.ask if isinstance(source, Asking) else None
-    if request.get("asks") and ask:
+    if request.get("ocr") and ask:
         ocr.ask_with(ask)
     gc.set_threshold(50_000, 20, 50)  # a page of words is no reason to collect garbage
     file_type = identify(source.size, source.read_at, str(request.get("hint", "")))

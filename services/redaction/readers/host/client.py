@@ -120,7 +120,7 @@ def read_document(
     """
     request = {"task": "read", "ocr": ocr, "hint": hint, "jobs": jobs}
     if ocr:
-        request["asks"], source = True, RecognisingSource(source, sandbox, jobs)
+        source = RecognisingSource(source, sandbox, jobs)
     frames = _frames(sandbox, request, source, OCR_LIMITS if ocr else READ_LIMITS)
     reader = _Reader(frames, on_progress, on_attachment)
     try:

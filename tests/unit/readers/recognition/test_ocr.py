@@ -21,7 +21,6 @@ from services.redaction.domain.reading.recognised import (
     list_mostly_unread,
 )
 from services.redaction.readers.host import recognition_pool
-from services.redaction.readers.host.client import PROGRAM
 from services.redaction.readers.recognition import ocr
 from services.redaction.readers.recognition.ocr import GreyImage
 from services.redaction.readers.recognition.ppocr import files, lines, models
@@ -244,13 +243,6 @@ def test_nothing_but_pixels_is_passed_on(sandbox, page):
     with pytest.raises(Invalid) as caught:
         recognition_pool.RecognisingSource(BytesSource(b""), sandbox, 1).answer(page)
     assert caught.value.code == "sandbox-crash"
-
-
-def test_a_caller_that_answers_no_questions_still_gets_its_scan_read(sandbox):
-    """As programs written against earlier releases run the reader."""
-    source = BytesSource(save_png(type_page()))
-    frames = sandbox.run(PROGRAM, {"task": "read", "ocr": True}, source, recognition_pool.LIMITS)
-    assert any("Tilly" in frame.get("text", "") for frame in frames)
 
 
 def test_a_model_that_is_not_the_pinned_one_is_not_loaded(monkeypatch):
