@@ -40,7 +40,10 @@ from services.intake.review.handlers.panel.unsent_packs import PackResumer
 from services.intake.review.handlers.papers.author_lists import on_author_list_sent
 from services.intake.review.handlers.publication.copies_clock import reconcile_copies
 from services.intake.review.handlers.publication.publishing import take_down_withdrawn
-from services.intake.review.handlers.publication.questioned_copies import on_edition_questioned
+from services.intake.review.handlers.publication.questioned_copies import (
+    on_edition_paused,
+    on_edition_questioned,
+)
 from services.intake.review.handlers.team import roles as team_roles
 from services.intake.review.kinds import declared
 from services.intake.staffing import PeopleStaff
@@ -229,6 +232,7 @@ def consumers(units: UnitOfWorkFactory, desk: Desk, checkers: Checkers) -> dict[
         "edition.proved": projections.edition_proved,
         "edition.blocked": projections.edition_blocked,
         "edition.questioned": on_edition_questioned,
+        "edition.paused": on_edition_paused,
         "edition.withdrawn": projections.edition_withdrawn,
         "release.opened": note_release_opened,
         "release.expiry-changed": projections.release_expiry_changed,

@@ -61,6 +61,7 @@ from services.redaction.web.case_table import api as table_api
 from services.redaction.web.chronology import api as chronology_api
 from services.redaction.web.chronology import page as chronology
 from services.redaction.web.copies import file_titles
+from services.redaction.web.copy_stops import stop_copies_at_once
 from services.redaction.web.desk import Desk
 from services.redaction.web.marks import api as workbench_api
 from services.redaction.web.names import labels_api
@@ -73,6 +74,7 @@ from shared.crypto.framing import Json
 from shared.crypto.receipts import sign_receipt
 from shared.domain.access.access_tokens import Verify
 from shared.ports.clock import Clock
+from shared.ports.messaging import Units
 from shared.ports.queue_names import QueueNames, find_no_names
 from shared.ports.releases import Releases, nothing_released
 from shared.ports.retry import commit_with_retry
@@ -107,7 +109,7 @@ RECORDS = (
 
 def build(
     *,
-    units: UnitOfWorkFactory,
+    units: Units,
     vault: Vault,
     sandbox: Sandbox,
     clock: Clock,
@@ -171,6 +173,7 @@ def build(
     )
     waiting.hold_requests(application, units)
     close_wrong_files(application, units)
+    stop_copies_at_once(application, units, vault)
     application.config[READS_FIRST] = True  # reading a case writes much, and for long
     return Service(
         name=NAME,

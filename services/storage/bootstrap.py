@@ -19,9 +19,10 @@ from services.storage.handlers.reader.label_key import on_roles_changed
 from services.storage.handlers.reader.questions import on_question_told
 from services.storage.handlers.releases import advocate_limits
 from services.storage.handlers.releases.conversions import on_conversion_told
-from services.storage.handlers.releases.copy_searches import (
+from services.storage.handlers.releases.copy_waits import (
     on_copies_searched,
     on_copies_unsearched,
+    on_edition_paused,
 )
 from services.storage.handlers.releases.family_holds import (
     on_family_hold_changed,
@@ -218,6 +219,7 @@ def consumers(log: Log, clock: Clock, vault: StorageVault | None = None) -> dict
         "edition.withdrawn": facts.on_edition_withdrawn,
         "pack.readable": on_pack_readable,
         "copies.searched": on_copies_searched,
+        "edition.paused": on_edition_paused,
         "family-hold.changed": on_family_hold_changed,
         "health-hold.changed": on_health_hold_changed,
     }

@@ -571,6 +571,16 @@ _event("copies.searched", "redaction", ("storage.facts",), version=_count(), edi
 _event("conversion.failed", "redaction", ("storage.facts", "intake.facts"))
 # The case has been converted after all, so its copies wait no longer.
 _event("conversion.finished", "redaction", ("storage.facts",))
+# Nobody may read or send this copy for now, or it may be read again. The latest event holds.
+_event(
+    "edition.paused",
+    "redaction",
+    ("storage.facts", "intake.facts"),
+    edition=_id(),
+    document=_id(),
+    audience=_audience(),
+    paused=_flag(),
+)
 # An officer asks these authors of a paper to change the words in a sealed list.
 _event(
     "author-list.sent", "redaction", ("intake.facts",), document=_id(), object=_id(), people=_ids()

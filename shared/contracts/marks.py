@@ -10,6 +10,8 @@ LIKE_WITHHELD = "like-withheld"
 """Words that may retell a withheld passage."""
 PROFESSIONAL = "professional"
 """Hidden words that may be a professional's name, body or number: a second reader can pass them."""
+HIDDEN_SINCE = "hidden-since"
+"""Words that were hidden after the partners were asked to sign: a second reader can pass them."""
 MAX_MARKS = 500
 _CONTEXT = 200
 
@@ -41,7 +43,7 @@ class Mark:
     @property
     def needs_second_reader(self) -> bool:
         """Whether the case hides the words, so that no manager can pass them alone."""
-        return self.category == PROFESSIONAL
+        return self.category in {PROFESSIONAL, HIDDEN_SINCE}
 
     @property
     def passable_by_manager(self) -> bool:

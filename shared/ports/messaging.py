@@ -4,7 +4,7 @@ Services never see these. A unit of work that can receive events is what the run
 message; the outbox is what the relay empties.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol, runtime_checkable
 
@@ -77,6 +77,13 @@ class Units(Protocol):
     @property
     def outbox(self) -> Outbox:
         """The outbox that these units fill."""
+        ...
+
+    def watch_commits(self, watcher: Callable[[Sequence[Event]], None]) -> None:
+        """Have ``watcher`` called with the events of each unit, once that is committed.
+
+        It must not raise: whoever committed would take their change to be lost.
+        """
         ...
 
     def __call__(self) -> ReceivingUnitOfWork:

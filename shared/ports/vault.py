@@ -8,6 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from shared.contracts.copy_stops import CopyStop
 from shared.ports.source import Source
 
 
@@ -73,6 +74,8 @@ WRONG_CHILD = "wrong-child"
 """The reason of a withdrawal after which no person opens the document's source or reading."""
 COPY_WITHDRAWN = "copy-withdrawn"
 """The code with which opening a withdrawn or replaced edition, or its certificate, is Refused."""
+COPY_WAITS = "This document is paused while we make some checks. Please try again later."
+"""What a reader is told of a paused copy. Its cause could alert somebody, so it is never given."""
 COPY_UNSEARCHED = "copy-unsearched"
 """The code of the Conflict for sending a copy before it is searched for a new register."""
 RELEASE_READ = "release-read"
@@ -99,6 +102,10 @@ class Vault(Protocol):
 
     def create_case(self, case: str) -> None:
         """Make the case's key; a second call does nothing."""
+        ...
+
+    def stop_copies(self, stops: Sequence[CopyStop]) -> None:
+        """Refuse these copies from now on, without waiting for the events that say so."""
         ...
 
     def seal(

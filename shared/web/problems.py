@@ -52,6 +52,7 @@ _TITLES: Mapping[int, str] = {
 }
 _CODES: Mapping[str, str] = {
     "case-key-destroyed": "The records of this case were destroyed",
+    "copy-unsearched": "Please come back later",
     "paused": "Please come back later",
     "reviewer-token-invalid": "This reviewer's token was not accepted",
     "sources-destroyed": "The source documents of this case were destroyed",

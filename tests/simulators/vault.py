@@ -21,6 +21,7 @@ from cryptography.exceptions import InvalidTag
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
+from shared.contracts.copy_stops import CopyStop
 from shared.crypto.framing import canonical_json
 from shared.crypto.merkle import inclusion_proof, leaf_hash, stored_nodes, tree_root
 from shared.crypto.notes import Checkpoint, NoteSigner, sign_checkpoint
@@ -58,6 +59,7 @@ class VaultSimulator:
     )
     keys: dict[str, bytes] = field(default_factory=dict)
     destroyed: set[str] = field(default_factory=set)
+    stops: list[CopyStop] = field(default_factory=list)
     objects: dict[str, Stored] = field(default_factory=dict)
     entries: list[Logged] = field(default_factory=list)
     openings: list[tuple[str, Actor]] = field(default_factory=list)
@@ -102,6 +104,10 @@ class VaultSimulator:
         fails = self._called()
         self.reserved[case] = max(highest, self.reserved.get(case, 0))
         _fail_if(fails)
+
+    def stop_copies(self, stops: Sequence[CopyStop]) -> None:
+        """Note them. Which copies may leave is the real vault's business."""
+        self.stops += stops
 
     def destroy_case(self, case: str) -> None:
         """Erase a case's key for good (not part of the port)."""

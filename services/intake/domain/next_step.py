@@ -19,6 +19,7 @@ from services.intake.domain.decision.decisions import DecisionState
 from services.intake.domain.documents.accepted import WorkStage
 from services.intake.domain.panel_answers import ANSWERS, LOCAL, Exchange
 from shared.domain.calendar import in_words
+from shared.domain.copies.audience import AudienceKind
 
 
 class Place(StrEnum):
@@ -38,6 +39,20 @@ class Named(Protocol):
     def called(self) -> str:
         """What people call it."""
         ...
+
+
+@dataclass(frozen=True, slots=True)
+class OpenQuestion:
+    """A question about a copy that is published, is to be sent, or answered a request."""
+
+    document: str
+    reference: str
+    audience: str
+
+    @property
+    def holds_pack(self) -> bool:
+        """Whether the Panel's pack waits for the answer."""
+        return self.audience == AudienceKind.PANEL
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,6 +82,9 @@ class CaseNow:
     parked: int = 0
     over: str = ""
     unapproved: int = 0
+    questioned: tuple[OpenQuestion, ...] = ()
+    words_block_pack: bool = False
+    """Whether a signed pack has not left, and its own text now shows something that is hidden."""
     messages: int = 0
     unanswered: int = 0
     panel: Exchange = field(default_factory=Exchange)
@@ -431,9 +449,13 @@ def _afterwards(now: CaseNow) -> Iterator[Task]:
     sent = now.done(ClockCode.C5) and not review.needless
     unheard = sent and "acknowledged" in now.lacks
     held = f"The signed pack cannot be sent: get {_count(now.unapproved, 'document')} approved"
+    paused = ", ".join(question.reference for question in now.questioned if question.holds_pack)
     yield _first(
         "pack",
         Place.DECISION,
+        # These also hold for a corrected pack, although the first one stopped the clock.
+        (now.words_block_pack, Status.URGENT, "The signed pack waits: see the highlighted words"),
+        (paused, Status.URGENT, f"The pack waits for a second reader's answer about {paused}"),
         (
             complete and now.parked and not sent,
             Status.URGENT,

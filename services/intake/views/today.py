@@ -45,6 +45,7 @@ from services.intake.views.review_tasks import list_steps
 from services.intake.views.slips import list_slips
 from shared.domain.access.policy import Action, Role, Target
 from shared.domain.calendar import local_date
+from shared.domain.copies.audience import name_audiences
 from shared.sealed.sealed_text import ignore_destroyed_key
 from shared.web.access.guard import may, subject
 
@@ -196,10 +197,31 @@ def _list_case_duties(row: BoardRow, now: CaseNow, at: Recording, roles: set[Rol
     if asked and now.over:
         for role in sorted(roles & {Role.REDACTION_OFFICER, Role.REDACTION_APPROVER}):
             found += _BY_ROLE[role](now, at)
+    found = [*_list_open_questions(now, at, roles), *found]
     if not now.over:
         found += [one for role, find in _BY_ROLE.items() if role in roles for one in find(now, at)]
         found += _list_review_steps(now, at)
     return [one for one in found if one.status is not Status.WAITING] or found
+
+
+def _list_open_questions(now: CaseNow, at: Recording, roles: set[Role]) -> Iterator[Duty]:
+    """Yield them for all who can act, also after the case is over: a report stays online."""
+    redacts = not roles.isdisjoint({Role.REDACTION_OFFICER, Role.REDACTION_APPROVER})
+    for question in now.questioned:
+        if question.holds_pack:
+            if not redacts:
+                continue  # The manager has it as the pack's own task.
+            words = f"The Panel's pack waits: {question.reference} shows words that are now hidden"
+        elif redacts or Role.MANAGER in roles:
+            whom = name_audiences([question.audience])
+            words = f"There is a new question about the copy of {question.reference} for {whom}"
+        else:
+            continue
+        address = f"/redaction/cases/{at.case}/board"
+        if redacts:
+            query = urlencode({"audience": question.audience})
+            address = f"/redaction/documents/{question.document}/release?{query}"
+        yield Duty(words, address, Status.URGENT)
 
 
 def _list_for_manager(row: BoardRow, now: CaseNow) -> Iterator[Duty]:

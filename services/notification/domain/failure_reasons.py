@@ -35,8 +35,8 @@ _REASONS = {
     "receipt-mismatch": "The Panel's receipt is about something else. Ask the secretariat.",
     "receipt-malformed": "The Panel's receipt is incomplete. Ask the Panel's secretariat.",
     "pack-annexes-changed": "An annex changed. The pack is being put together again.",
-    "decision-blocked": "Its text identifies a person. Change the text; the partners must then "
-    "sign a new decision.",
+    "decision-blocked": "Its text may identify a person. The decision's page shows the words, and "
+    "whether a second reader can pass them or the partners must sign a new decision.",
     "register-differs": "The notification and the register disagree. Correct one of them.",
     "annex-gone": (
         "An agency corrected or withdrew one of its documents. The partners must sign a new "

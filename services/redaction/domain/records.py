@@ -325,6 +325,8 @@ class CheckedText:
     content_hash: str
     register_version: int
     revision: int = 0
+    is_blocked: bool | None = None
+    """Whether something has been found in it since. It is then checked only when somebody asks."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,8 +17,12 @@ from services.redaction.earlier_data import (
     outdated_copies,
     passages,
     registers,
+    relatives_copies,
     unasked_copies,
+    wrong_files,
 )
+from services.redaction.handlers.approving.questions.clearance import list_questioned
+from services.redaction.handlers.rules.reconciling import ask_worker
 from shared.domain.errors import Conflict, LockgateError, Unavailable
 from shared.ports.clock import Clock
 from shared.ports.retry import COMMIT_RACES, is_lost_race, retry_transaction
@@ -120,6 +124,10 @@ def _finish(case: str, uow: UnitOfWork, vault: Vault) -> None:
     unasked_copies.announce_unasked_copies(case, uow)
     # In this transaction, so that a linked case's change is either copied here or copies itself.
     registers.copy_changed_registers(case, uow, vault)
+    wrong_files.unpack_wrong_files(case, uow)
+    relatives_copies.pause_relatives_copies(case, uow, vault)
+    # A question that was open under the earlier release may pause a professional's copy today.
+    ask_worker(case, list_questioned(case, uow), uow)
     record = uow.get(CaseRegister, case)
     if record.conversion_failure:
         uow.emit("conversion.finished", case=case, aggregate=f"{case}.conversion", body={})

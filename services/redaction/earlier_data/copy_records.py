@@ -92,6 +92,12 @@ def _describe_older_copy(
     copy = document.describe(item, {audience: for_requester})[audience]
 
     still_open = set(earlier.open_questions) if earlier else set()
+    # Each release may find more repeats of what was taken back, and nobody chose to show those.
+    still_open |= {
+        question.id
+        for question in copy.questions
+        if question.is_taken_back and not question.is_answered
+    }
     if case and copy.has_text:
         with pass_over(item):
             if shows_unexplained_value(edition, uow, case.vault, SEARCHER, case.register):
@@ -108,7 +114,10 @@ def _describe_older_copy(
     )
     if earlier:
         record = replace(
-            record, open_questions=earlier.open_questions, failed_check=earlier.failed_check
+            record,
+            open_questions=earlier.open_questions,
+            failed_check=earlier.failed_check,
+            pause=earlier.pause,
         )
     if before or still_open or record.failed_check:
         return record

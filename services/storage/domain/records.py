@@ -9,6 +9,7 @@ from datetime import date, datetime
 from enum import StrEnum
 
 from services.storage.domain.corrections import Correction
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.wrong_child import FileAccess
 from shared.ports.records import Record
 
@@ -263,21 +264,41 @@ class EditionFact:
 
 
 @dataclass(frozen=True, slots=True)
-class CopySearch:
-    """The versions of the register that a copy needs to be, and has been, searched for.
+class CopyWait:
+    """What keeps the edition ``id`` waiting. A copy that nothing has ever stopped has no row.
 
-    ``id`` is the edition's. A copy that was proved after the register's last change has no row.
+    ``needed`` and ``done`` are the versions of the register that it is to be, and has been,
+    searched for. ``paused`` and ``resumed`` are the numbers of redaction's latest such events.
     """
 
     id: str
     case: str
-    needed: int
-    done: int
+    needed: int = 0
+    done: int = 0
+    paused: int | None = None
+    resumed: int | None = None
+    is_closed: bool | None = None
+    """Whether it is withdrawn. The event that says so may still be on its way."""
 
     @property
-    def is_awaited(self) -> bool:
+    def is_unsearched(self) -> bool:
         """Whether the copy may still show a name that is new on the register."""
         return self.done < self.needed
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether redaction has a doubt about it."""
+        return (self.resumed or 0) < (self.paused or 0)
+
+    def stops_reading(self, audience: str) -> bool:
+        """Return whether its reader must wait. During a search, a professional reads on."""
+        is_relative = audience.startswith(AudienceKind.FAMILY)
+        return self.is_paused or (self.is_unsearched and is_relative)
+
+    @property
+    def stops_sending(self) -> bool:
+        """Whether it may not be sent, published, or given to somebody who lacks it."""
+        return self.is_paused or self.is_unsearched or bool(self.is_closed)
 
 
 @dataclass(frozen=True, slots=True)
@@ -447,7 +468,7 @@ RECORDS: tuple[Record, ...] = (
     Record(DocumentFact, "document_fact"),
     Record(TwinFact, "twin_fact", indexed=(("document",),)),
     Record(EditionFact, "edition_fact", indexed=(("case", "audience"), ("document",))),
-    Record(CopySearch, "copy_search"),
+    Record(CopyWait, "copy_search"),
     Record(ConversionFact, "conversion_fact"),
     Record(
         Release,

@@ -189,6 +189,7 @@ ROUTES: dict[str, tuple[str, ...]] = {
     "edition.approved": ("redaction.work",),
     "edition.blocked": ("intake.facts", "notification.work"),
     "edition.proved": ("storage.work", "notification.facts", "intake.facts"),
+    "edition.paused": ("storage.facts", "intake.facts"),
     "edition.questioned": ("intake.facts",),
     "edition.withdrawn": ("storage.facts", "notification.facts", "intake.facts"),
     "file.access-changed": ("storage.facts", "intake.facts"),

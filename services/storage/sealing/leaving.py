@@ -4,29 +4,36 @@ The reader, downloads, bundles, the Panel's pack, notices, publication and answe
 get a copy's bytes from the vault, which asks here at each opening.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping
 
 from services.storage.domain.key_sets import SOURCE_KINDS
 from services.storage.domain.records import (
-    ConversionFact,
-    CopySearch,
+    CopyWait,
     DocumentFact,
     EditionFact,
     EditionState,
     StoredObject,
     TwinFact,
 )
+from services.storage.sealing.copy_waits import find_waits, has_conversion_failed
 from shared.domain.errors import Conflict, Refused
 from shared.domain.purposes import PUBLIC_READ, REDACTED_COPY, WITH_NAMES
 from shared.domain.wrong_child import FileAccess
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import COPY_UNSEARCHED, COPY_WITHDRAWN, RELEASE_READ, WRONG_CHILD, Actor
+from shared.ports.vault import (
+    COPY_UNSEARCHED,
+    COPY_WAITS,
+    COPY_WITHDRAWN,
+    RELEASE_READ,
+    WRONG_CHILD,
+    Actor,
+)
 
 _COPIES = frozenset({"edition", "certificate"})
 _NOT_LEAVING = frozenset({"build-edition", "merge-chronology", "index", "export"})
 """The purposes for which no recipient gets the bytes. An export is the partnership's own record."""
-_READING_ON = frozenset({RELEASE_READ, REDACTED_COPY, WITH_NAMES})
-"""The purposes for which people read, in Lockgate, what they could read before a search began."""
+_READING = frozenset({RELEASE_READ, REDACTED_COPY, WITH_NAMES})
+"""The purposes for which people read a copy in Lockgate."""
 _SERVICES_THAT_SEND_NOTHING = frozenset({"redaction", "storage"})
 
 
@@ -37,9 +44,8 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
     The source of a wrong child's file or of its twin is Refused ``document-withdrawn`` to every
     person. Redaction itself still compares it with other files.
 
-    Conflict ``copy-unsearched`` for sending or publishing a copy whose document is yet to be
-    searched for a new register. The same for any copy of a case that could not be converted,
-    unless it is published.
+    Conflict ``copy-unsearched`` for a copy that is paused, whatever the cause. Nothing pauses a
+    report that is published already.
     """
     if stored.kind in SOURCE_KINDS and actor.id != "redaction":
         document = stored.document.partition(".")[0]
@@ -57,37 +63,35 @@ def find_refusal(stored: StoredObject, actor: Actor, uow: UnitOfWork) -> Refused
         or (one.state is EditionState.WITHDRAWN and _belongs_to(stored, one))
         for one in editions
     )
-    if gone:
+    # The object's own id names its edition even while the proof of that is on its way here.
+    own = {stored.id.partition(".")[0]}
+    own.update(edition.id for edition in editions if _belongs_to(stored, edition))
+    # A document's files are paused together, since one can hold another as a picture.
+    beside = [
+        edition.id
+        for edition in editions
+        if edition.audience == stored.audience and edition.state is not EditionState.WITHDRAWN
+    ]
+    waits = find_waits(sorted({*own, *beside}), uow)
+    if gone or any(waits[edition].is_closed for edition in own & waits.keys()):
         return Refused(COPY_WITHDRAWN, "This copy has been withdrawn.", document=stored.document)
-    return _find_wait(stored, editions, actor, uow)
+    if _must_wait(stored, waits, actor, uow):
+        return Conflict(COPY_UNSEARCHED, COPY_WAITS, document=stored.document)
+    return None
 
 
-def _find_wait(
-    stored: StoredObject, editions: Sequence[EditionFact], actor: Actor, uow: UnitOfWork
-) -> Conflict | None:
+def _must_wait(
+    stored: StoredObject, waits: Mapping[str, CopyWait], actor: Actor, uow: UnitOfWork
+) -> bool:
     # Only the manager takes a published report down.
     if actor.purpose == PUBLIC_READ or actor.id in _SERVICES_THAT_SEND_NOTHING:
-        return None
-    must_wait = has_conversion_failed(stored.case, uow)
-    if not must_wait and actor.purpose not in _READING_ON:
-        # The object's own id names its edition even while the proof of that is on its way here.
-        own = [edition.id for edition in editions if _belongs_to(stored, edition)]
-        must_wait = bool(find_unsearched([stored.id.partition(".")[0], *own], uow))
-    if not must_wait:
-        return None
-    # The Panel and the agencies read this too, so it does not say what has changed.
-    said = "Lockgate is checking this document for names again. Try again in a few minutes."
-    return Conflict(COPY_UNSEARCHED, said, document=stored.document)
-
-
-def has_conversion_failed(case: str, uow: UnitOfWork) -> bool:
-    """Return whether a case's copies wait because it could not be converted after an upgrade."""
-    return uow.count(ConversionFact, id=case, has_failed=True) > 0
-
-
-def find_unsearched(editions: Sequence[str], uow: UnitOfWork) -> set[str]:
-    """Return those of these editions whose document is yet to be searched for a new register."""
-    return {search.id for search in uow.find(CopySearch, id=editions) if search.is_awaited}
+        return False
+    if has_conversion_failed(stored.case, uow):
+        return True
+    live = [wait for wait in waits.values() if not wait.is_closed]
+    if actor.purpose in _READING:
+        return any(wait.stops_reading(stored.audience) for wait in live)
+    return any(wait.stops_sending for wait in live)
 
 
 def _is_closed_twin(stored: StoredObject, uow: UnitOfWork) -> bool:

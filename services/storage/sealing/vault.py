@@ -17,12 +17,14 @@ from collections.abc import Callable, Iterable, Sequence
 from services.storage.domain.key_sets import case_of, is_sources
 from services.storage.domain.records import CaseKey, ObjectState, StoredObject
 from services.storage.sealing import case_keys, leaving, objects
+from services.storage.sealing.copy_waits import note_stops
 from services.storage.sealing.custody import Custody, Step, no_scrub, no_step
 from services.storage.sealing.prefetch import ahead
 from services.storage.sealing.rewrapping import rewrapped
 from services.storage.sealing.streams import Measured, OpenedObject
 from services.storage.transparency.group_commit import Together
 from services.storage.transparency.log import Log
+from shared.contracts.copy_stops import CopyStop
 from shared.crypto import sealed as crypto
 from shared.crypto.framing import object_corrupt
 from shared.domain.errors import Conflict, Corrupt, LockgateError, Refused
@@ -58,6 +60,10 @@ class StorageVault(Custody):
         super().__init__(uow, keys, keyring, log, clock, step, scrub)
         self.blobs = blobs
         self._together = Together(log, self.turns.write)
+
+    def stop_copies(self, stops: Sequence[CopyStop]) -> None:
+        """Refuse these copies from now on, without waiting for the events that say so."""
+        self.turns.write(lambda uow: note_stops(stops, uow))
 
     def seal(
         self,

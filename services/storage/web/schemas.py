@@ -43,6 +43,9 @@ class ReleaseSchema(Schema):
     expires_at = fields.AwareDateTime(attribute="release.expires_at")
     recall_reason = fields.String(attribute="release.recall_reason")
     items = fields.List(fields.Nested(ItemSchema))
+    paused_documents = fields.Integer(
+        metadata={"description": "How many documents are paused, and so are not among the items"}
+    )
 
 
 class RecallSchema(Schema):

@@ -14,6 +14,7 @@ from flask import Blueprint, Response, request
 from services.storage.handlers.audit.viewings import Viewings
 from services.storage.sealing.streams import Measured
 from services.storage.sealing.vault import StorageVault
+from shared.contracts.copy_stops import CopyStop, StopKind
 from shared.contracts.inner_wire import RELEASED, VIEWINGS
 from shared.contracts.vault_wire import (
     BIGGEST_FRAME,
@@ -39,6 +40,7 @@ def blueprint(
 ) -> Blueprint:
     """Every route of the vault, and the questions who opened a document and what is released."""
     api = Blueprint("vault_api", __name__, url_prefix=PREFIX)
+    _case_routes(api, vault)
     _object_routes(api, vault)
     _reading_routes(api, vault)
     _value_routes(api, vault)
@@ -61,7 +63,7 @@ def blueprint(
     return api
 
 
-def _object_routes(api: Blueprint, vault: StorageVault) -> None:
+def _case_routes(api: Blueprint, vault: StorageVault) -> None:
     @api.post("/cases/<case>")
     @guarded(Action.SERVICE_CALL)
     @answering
@@ -77,6 +79,18 @@ def _object_routes(api: Blueprint, vault: StorageVault) -> None:
         vault.reserve_references(_text(sent, "case"), _number(sent, "highest"))
         return json_answer({})
 
+    @api.post("/copy-stops")
+    @guarded(Action.SERVICE_CALL)
+    @answering
+    def stop_copies() -> Response:
+        stops = _sent().get("stops")
+        if not isinstance(stops, list):
+            raise _unreadable()
+        vault.stop_copies([_stop(_object(stop)) for stop in stops])
+        return json_answer({})
+
+
+def _object_routes(api: Blueprint, vault: StorageVault) -> None:
     @api.post("/objects/<object_id>/seal")
     @guarded(Action.SERVICE_CALL, max_body=MOST_BYTES, streamed=True)
     @answering
@@ -224,6 +238,14 @@ def _object(sent: Any) -> Mapping[str, Any]:
     if not isinstance(sent, dict):
         raise _unreadable()
     return sent
+
+
+def _stop(given: Mapping[str, Any]) -> CopyStop:
+    kind = _text(given, "kind")
+    if kind not in StopKind:
+        raise _unreadable()
+    edition, number = _text(given, "edition"), _number(given, "number")
+    return CopyStop(_text(given, "case"), edition, StopKind(kind), number)
 
 
 def _context(given: Mapping[str, Any]) -> ObjectContext:

@@ -101,6 +101,7 @@ KINDS = {
     "passage-lift-refused": "Second reader kept a passage withheld",
     "passages-chosen": "Officer chose the passages that a relative may read",
     "passages-sent-back": "Second reader sent a relative's passages back",
+    "unasked-copy-reopened": "Manager let a relative read a copy that nobody could check again",
     "unasked-copy-closed": "Manager closed a copy with a passage that nobody was asked about",
     "passage-lifted": "Second reader agreed to stop withholding a passage",
     "recipient-chosen": "Documents chosen for a recipient",

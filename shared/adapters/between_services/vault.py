@@ -12,6 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from shared.adapters.between_services.client import ServiceClient
+from shared.contracts.copy_stops import CopyStop
 from shared.contracts.vault_wire import PREFIX, frames, from_text, to_text
 from shared.domain.errors import Invalid, LockgateError, Unavailable
 from shared.ports.source import Source
@@ -19,6 +20,8 @@ from shared.ports.vault import Actor, Facts, LogEntry, LogReceipt, ObjectContext
 
 _VALUES = 100
 """So many values are opened in one question: small ones, which a page shows."""
+
+_STOPS_AT_ONCE = 200
 
 
 class HttpVault:
@@ -39,6 +42,11 @@ class HttpVault:
     def reserve_references(self, case: str, highest: int) -> None:
         """Keep in the keyring that the case's documents may have numbers up to ``highest``."""
         self._json("POST", "/references", json={"case": case, "highest": highest})
+
+    def stop_copies(self, stops: Sequence[CopyStop]) -> None:
+        """Refuse these copies from now on."""
+        for batch in batched(stops, _STOPS_AT_ONCE, strict=False):
+            self._json("POST", "/copy-stops", json={"stops": [stop._asdict() for stop in batch]})
 
     def seal(
         self,

@@ -46,6 +46,7 @@ class _Plan:
     clock: Clock
     trace: Callable[[], str]
     open_units: threading.local = field(default_factory=threading.local)
+    watchers: list[Callable[[Sequence[Event]], None]] = field(default_factory=list)
 
 
 class SqlUnits:
@@ -57,6 +58,10 @@ class SqlUnits:
     def __call__(self) -> SqlUnitOfWork:
         """A fresh unit of work; nothing is connected until it is used."""
         return SqlUnitOfWork(self._plan)
+
+    def watch_commits(self, watcher: Callable[[Sequence[Event]], None]) -> None:
+        """Have ``watcher`` called with the events of each unit, once that is committed."""
+        self._plan.watchers.append(watcher)
 
     @property
     def outbox(self) -> SqlOutbox:
@@ -98,7 +103,7 @@ class SqlUnitOfWork:
         self._cause: Event | None = None
         self._queue = ""
         self._owes_inbox_row = False
-        self._emitted = False
+        self._emitted: list[Event] = []
         self._changes = False
         self._stale_tokens: dict[str, str] = {}  # by id, the case
 
@@ -123,6 +128,7 @@ class SqlUnitOfWork:
             self._begun()
         if self._connection is None:
             return
+        emitted = self._emitted
         try:
             self._renew_tokens()
             with database_errors():
@@ -132,9 +138,10 @@ class SqlUnitOfWork:
         self._owes_inbox_row = False  # not before: a unit that is begun again writes it again
         if self._changes:
             note_change(self._plan.service)
-        if self._emitted:
-            self._emitted = False
+        if emitted:
             self._plan.outbox.announce()
+            for watcher in self._plan.watchers:
+                watcher(emitted)
 
     def _begun(self) -> Connection:
         if self._connection is None:
@@ -165,6 +172,7 @@ class SqlUnitOfWork:
     def _close(self) -> None:
         connection, self._connection = self._connection, None
         self._stale_tokens.clear()
+        self._emitted = []
         if connection is None:
             return
         self._plan.open_units.one = None
@@ -227,7 +235,7 @@ class SqlUnitOfWork:
                 traceparent=self._plan.trace() or (self._cause.traceparent if self._cause else ""),
             )
             self._plan.outbox.put(connection, signed(event, self._plan.sign), now)
-        self._emitted = True
+        self._emitted.append(event)
         return event.id
 
     def _next_sequence(self, connection: Connection, aggregate: str) -> int:

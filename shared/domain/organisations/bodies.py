@@ -37,9 +37,8 @@ NOTICE_REASONS = {
     "edition-gone": "One of its documents was corrected or withdrawn before it was sent.",
     "edition-not-yet": "One of its documents is still being checked.",
     "copy-unsearched": (
-        "One of its documents has not been searched since the register changed or Lockgate was "
-        "upgraded. "
-        "It goes by itself after that. Redaction and sharing shows how far the search has got."
+        "One of its documents is paused, for a search or for a second reader's answer. It goes by "
+        "itself after that. Redaction and sharing shows what the document waits for."
     ),
 }
 """Why a notice has not gone, by code."""

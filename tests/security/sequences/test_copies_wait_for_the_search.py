@@ -69,11 +69,12 @@ def test_a_copy_is_sent_only_once_its_document_is_searched(case):
         _open(case, telling)
 
 
-def test_a_copy_waits_even_if_the_news_of_its_withdrawal_is_late(case):
-    """The end of a search frees only the copies that it left open."""
+def test_a_copy_waits_even_if_the_news_of_its_withdrawal_is_late(case, monkeypatch):
+    """The end of a search frees only the copies that it left open. The vault hears nothing else."""
     telling = _share(case, "b", NICKNAMED, "panel")
     _add_person_while_worker_is_busy(case)
     case.exchange.lost = "edition.withdrawn"
+    monkeypatch.setattr(case.exchange.vault, "stop_copies", lambda _stops: None)
     _let_worker_search(case)
     case.exchange.lost = ""
     with pytest.raises(Conflict, match="copy-unsearched"):

@@ -260,6 +260,18 @@ class EditionNote:
 
 
 @dataclass(frozen=True, slots=True)
+class PauseNote:
+    """Whether the edition ``id`` is paused, by redaction's event with the number ``sequence``."""
+
+    id: str
+    case: str
+    document: str
+    audience: str
+    is_paused: bool
+    sequence: int
+
+
+@dataclass(frozen=True, slots=True)
 class EditionFile:
     """Where a proved edition rests; ``id`` is its note's, which says whether it may go out."""
 

@@ -45,10 +45,10 @@ EMAILS = {
     ),
     "delivery-awaits-search": Words(
         "A pack or notice is waiting to be sent",
-        "The case's register has changed, or Lockgate has been upgraded, so Lockgate must search "
-        "a document again before it sends it. The pack or notice will then go by itself. If it is "
-        "due soon, open Redaction and sharing on the case. If the search is not moving, tell "
-        "whoever runs Lockgate.",
+        "One of its documents is paused. Lockgate is searching it again, or a second reader must "
+        "answer a question about it. The pack or notice will then go by itself. Open Redaction "
+        "and sharing on the case to see which. If a search is not moving, tell whoever runs "
+        "Lockgate.",
         "/deliveries/",
     ),
     "notice-stuck": Words(

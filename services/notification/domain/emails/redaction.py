@@ -31,8 +31,8 @@ EMAILS = {
     "copies-unasked": Words(
         "Check the copies that relatives have",
         "On one of your cases, an earlier version of Lockgate shared passages with relatives "
-        "without asking anybody to check them. The relatives can still read their copies. Open the "
-        "case, then Documents, to read them and decide whether to close them.",
+        "without asking anybody to check them. Those copies are paused until people have "
+        "chosen their passages. Open the case, then Documents, to see them.",
         "/cases",
     ),
     "copy-questioned": Words(

@@ -147,6 +147,8 @@ class ApprovedCopy:
     failed_check: str = ""
     """The ``ClosingReason`` that one of a worker's slow checks found."""
     revision: int = 0
+    pause: str | None = None
+    """The ``Pause`` that keeps it from its reader."""
 
 
 APPROVED_COPY = Record(

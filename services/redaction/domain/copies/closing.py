@@ -46,6 +46,8 @@ class Question(NamedTuple):
     """Whether it is about words that were left out for a relative in another place."""
     is_taken_back: bool = False
     """Whether those words had been approved for this very relative."""
+    is_hidden_elsewhere: bool = False
+    """Whether a person has hidden the same words as a name, or withheld them from this reader."""
 
 
 class Registers(NamedTuple):

@@ -108,6 +108,8 @@ class Risk:
     """For a passage of a record, the words and pictures that an answer shows to the relative."""
     scopes: tuple[str, ...] = ()
     """The settings that such a passage has. Its answer holds wherever it has one of them again."""
+    is_quotation: bool = False
+    """For a likeness of a secret, whether it repeats some of the secret word for word."""
 
 
 @dataclass(frozen=True, slots=True)

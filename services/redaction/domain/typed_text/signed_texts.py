@@ -1,5 +1,6 @@
 """What must not stand in a text that goes to the Panel word for word."""
 
+import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
@@ -84,6 +85,11 @@ def _finding(field: str, text: str, span: Span) -> Finding:
 def make_finding(mark: Mark, text: str, label: str = "") -> Finding:
     """A mark with the setting by which a second reader passes it."""
     return Finding(mark, canonical({"words": mark.in_context(text), "as": [mark.category, label]}))
+
+
+def get_passed_words(setting: bytes) -> tuple[str, ...]:
+    """Return the words of a setting with their context, whatever they were taken for."""
+    return tuple(json.loads(setting)["words"])
 
 
 def without(texts: Iterable[tuple[str, str]], marks: Iterable[Mark]) -> str:

@@ -10,7 +10,7 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
-from itertools import chain
+from itertools import batched, chain
 from typing import NamedTuple
 
 from services.redaction.detectors.structured.identifiers.same_numbers import IDENTIFIERS
@@ -89,9 +89,9 @@ class _Phrase(NamedTuple):
 
 
 class _LateName(NamedTuple):
-    """A question about a name, with the key of the name's first word."""
+    """A question about a name, with the keys of the name's words."""
 
-    key: int
+    keys: tuple[int, ...]
     question: Risk
 
 
@@ -265,7 +265,7 @@ def list_late_names(
     taken_out_in = _find_where_taken_out(review.case, uow)
 
     questions = []
-    for key, question in late_names:
+    for (key, *_later_words), question in late_names:
         if key in taken_out_in:
             title = titles.get(taken_out_in[key], "the whole case")
             source = f"Redacted in {title}"
@@ -274,6 +274,55 @@ def list_late_names(
             source = f"Found as a name in {title}"
         questions.append(replace(question, source=source))
     return questions
+
+
+def find_hidden_late_names(
+    case: str, documents: Collection[str], uow: UnitOfWork
+) -> dict[str, set[str]]:
+    """Return, by document, the ids of the late names' questions that are no longer a guess.
+
+    A person has redacted that name, or a word of it, somewhere in the case.
+    """
+    waiting = uow.tally(FileFindings, ("document",), document=sorted(documents), waiting=True)
+    if not waiting:
+        return {}
+    reviews = uow.find(Review, id=[document for (document,) in waiting])
+    hidden_keys = derive_from_documents(
+        case, uow, "hidden-by-people", partial(_load_hidden_keys, uow), _join_keys
+    )
+    found = defaultdict(set)
+    for document, late_names in _find_late_names(reviews, uow).items():
+        for late in late_names:
+            if not hidden_keys.isdisjoint(late.keys):
+                found[document].add(late.question.id)
+    return found
+
+
+def _load_hidden_keys(uow: UnitOfWork, documents: Sequence[str]) -> dict[str, list[int]]:
+    """Return, by document, the keys of the names that a person has redacted in it."""
+    in_use = [key for (key,) in uow.tally(Review, ("id",), id=documents, state=UNDER_REVIEW)]
+    columns = ("document", "item", "start", "fingerprint", "decided_by")
+    marks = uow.tally(
+        Proposal, columns, document=in_use, state=ProposalState.ACCEPTED, category=SOUGHT
+    )
+    keys = defaultdict(list)
+    starts = set()
+    for document, item, start, fingerprint, decided_by in marks:
+        if decided_by:  # Without that, it is a sure guess that nobody was asked about.
+            keys[document].append(shorten_fingerprint(fingerprint))
+            starts.add((item, start))
+    # A name of several words is sought word by word, so each word has a key of its own.
+    for document, item, names in uow.tally(
+        FileFindings, ("document", "id", "names"), document=sorted(keys)
+    ):
+        for key, start in batched(unpack_numbers(names), 2, strict=True):
+            if (item, start) in starts:
+                keys[document].append(key)
+    return keys
+
+
+def _join_keys(by_document: Mapping[str, list[int]]) -> frozenset[int]:
+    return frozenset(chain.from_iterable(by_document.values()))
 
 
 def is_readable(risk: Risk, withheld: Sequence[tuple[int, int]]) -> bool:
@@ -381,7 +430,7 @@ def _ask_about_mentions(findings: FileFindings, marks: Sequence[_Mark]) -> list[
     for phrase in phrases:
         places_by_name[phrase.keys].append((phrase.start, phrase.end))
     return [
-        _LateName(keys[0], make_risk(findings.id, RiskKind.NAME_FOUND_LATER, places))
+        _LateName(keys, make_risk(findings.id, RiskKind.NAME_FOUND_LATER, places))
         for keys, places in places_by_name.items()
     ]
 

@@ -32,6 +32,7 @@ from services.redaction.domain.withholding.withheld import (
 )
 from services.redaction.engine.case_table.taken_words import Taken, find_in_text, is_certain
 from services.redaction.engine.withholding.passage_hashes import list_runs_to_verify
+from services.redaction.engine.withholding.quotations import is_quotation
 from services.redaction.engine.withholding.secret_matching import (
     FoldedText,
     find_words,
@@ -174,7 +175,10 @@ class FileSecrets:
         if secret.reason == LEFT_OUT:
             places = [place for place in places if place.certain]  # 0.5.0 stored retellings too
         shown = [one for one in places if self._is_shown(one.start, one.end, withheld)]
-        yield from (make_risk(item, _KINDS[one.match], [one[:2]]) for one in shown)
+        for start, end, match in shown:
+            risk = make_risk(item, _KINDS[match], [(start, end)])
+            quotes = match is Match.SIMILAR and is_quotation(self.text[start:end], wording)
+            yield replace(risk, is_quotation=quotes)
         copies = [one[:2] for one in places if one.certain and one not in shown]
         if copies and secret.document != self.item.document and secret.reason != LEFT_OUT:
             yield make_risk(item, RiskKind.WITHHELD_ELSEWHERE, copies)

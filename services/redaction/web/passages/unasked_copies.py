@@ -12,6 +12,7 @@ from services.redaction.handlers.approving.passages.unasked_copies import (
     close_unasked_copies,
     list_unasked_copies,
     list_without_source,
+    reopen_unasked_copy,
 )
 from services.redaction.handlers.building import reader
 from services.redaction.web.desk import Desk
@@ -62,6 +63,19 @@ def add(pages: Blueprint, desk: Desk) -> None:
         # Only those that she was shown: some cannot be made again.
         listed = request.form.get("listed", "").split()
         without_source = list_without_source(case, desk.units, desk.vault)
+        if reopened := request.form.get("reopen"):
+            with desk.units() as uow:
+                reopen_unasked_copy(
+                    case,
+                    reopened,
+                    without_source,
+                    person=identity().actor,
+                    uow=uow,
+                    vault=desk.vault,
+                )
+                uow.commit()
+            flash("The relative can read that copy again.", "success")
+            return redirect(url_for("redaction.unasked_copies_page", case=case), 303)
         with desk.units() as uow:
             count = close_unasked_copies(
                 case, listed, without_source, person=identity().actor, uow=uow, vault=desk.vault

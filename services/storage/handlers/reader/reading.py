@@ -18,7 +18,7 @@ from services.storage.domain.records import (
 )
 from services.storage.domain.releases import RELATIVE_CLOSED, audience_of, is_readable
 from services.storage.handlers.releases import advocate_limits, download_rules
-from services.storage.sealing.leaving import has_conversion_failed
+from services.storage.sealing.copy_waits import find_waits, has_conversion_failed
 from shared.domain.access import derived_access
 from shared.domain.access.derived_access import Access
 from shared.domain.access.policy import Subject
@@ -31,10 +31,10 @@ from shared.domain.document_names import (
     describe_document,
     sender_of,
 )
-from shared.domain.errors import Refused
+from shared.domain.errors import Conflict, Refused
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork
-from shared.ports.vault import ObjectContext
+from shared.ports.vault import COPY_UNSEARCHED, COPY_WAITS, ObjectContext
 from shared.records.restore_holds import PAUSED, is_person_held
 from shared.sealed.edition_titles import ATTACHED
 from shared.web.titles import DocumentTitle, titles_of
@@ -64,6 +64,8 @@ class ReleaseView:
     paused: bool = False
     """Whether it is closed for now: by a hold after a restore, or as it ``awaits_conversion``."""
     awaits_conversion: bool = False
+    paused_items: tuple[ReleaseItem, ...] = ()
+    """Its files that are paused. They are not among ``items``, so that nothing reads them."""
     open_order: Callable[[], Mapping[str, str]] = field(default=dict, compare=False)
     """Gives, by edition, what sorts it by date; as ``open_titles``."""
     load_pages: Callable[[], Mapping[str, OriginalPages]] = field(default=dict, compare=False)
@@ -103,11 +105,19 @@ class ReleaseView:
         return sorted(self.items, key=place)
 
     def item(self, item_id: str) -> ReleaseItem:
-        """One of its files; raises Refused ``not-found`` (hidden)."""
+        """One of its files; raises Refused ``not-found`` (hidden), Conflict ``copy-unsearched``."""
         for item in self.items:
             if item.id == item_id:
                 return item
+        # A link to a document names no file of it.
+        if any(item_id in {item.id, item.document} for item in self.paused_items):
+            raise Conflict(COPY_UNSEARCHED, COPY_WAITS)
         raise Refused("not-found", "There is nothing here that you may see.", hidden=True)
+
+    @property
+    def paused_documents(self) -> int:
+        """How many of its documents are paused."""
+        return len({item.document for item in self.paused_items})
 
     def is_letter(self, item: ReleaseItem) -> bool:
         """Whether a file was written to its recipient."""
@@ -258,6 +268,7 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         release, downloads = replace(release, expires_at=left.until), left.downloads
         if not left.open and not recalled:
             release = replace(release, state=ReleaseState.RECALLED, recall_reason=RELATIVE_CLOSED)
+    items, paused_items = _set_aside_stopped(items, release.audience, uow)
     is_open = is_readable(release, now) and not is_held
     awaits_conversion = is_open and has_conversion_failed(release.case, uow)
     case = uow.find(CaseFact, id=release.case)
@@ -272,7 +283,24 @@ def _view(release: Release, uow: UnitOfWork, now: datetime, only: Only = None) -
         for_advocate=source is not None,
         paused=is_held or awaits_conversion,
         awaits_conversion=awaits_conversion,
+        paused_items=tuple(paused_items),
     )
+
+
+def _set_aside_stopped(
+    items: list[ReleaseItem], audience: str, uow: UnitOfWork
+) -> tuple[list[ReleaseItem], list[ReleaseItem]]:
+    """Return the files that can be read, and those that are paused. A closed one is in neither.
+
+    A document's files are paused together, so that "file 2" never comes to mean another file.
+    """
+    waits = find_waits([item.edition for item in items], uow)
+    closed = {edition for edition, wait in waits.items() if wait.is_closed}
+    stopped = {edition for edition, wait in waits.items() if wait.stops_reading(audience)}
+    live = [item for item in items if item.edition not in closed]
+    paused_documents = {item.document for item in live if item.edition in stopped}
+    readable = [item for item in live if item.document not in paused_documents]
+    return readable, [item for item in live if item.document in paused_documents]
 
 
 def _put_files_in_order(items: list[ReleaseItem], uow: UnitOfWork) -> tuple[ReleaseItem, ...]:

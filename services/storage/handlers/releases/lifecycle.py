@@ -37,7 +37,7 @@ from services.storage.handlers import search_index
 from services.storage.handlers.releases import advocate_limits
 from services.storage.handlers.releases.health_holds import leave_out_health_records
 from services.storage.sealing import case_keys
-from services.storage.sealing.leaving import find_unsearched
+from services.storage.sealing.copy_waits import find_waits
 from services.storage.transparency.log import Log
 from services.storage.transparency.release_entries import log_release, recall_one
 from shared.domain.copies.audience import AudienceKind
@@ -99,17 +99,18 @@ def _unless_held(
     now: datetime,
     document: str = "",
 ) -> list[EditionFact]:
-    """What no hold or search keeps from a recipient.
+    """What no hold or pause keeps from a recipient.
 
-    During a search, and under a hold on the family, they keep what they have and get no more.
+    A copy that waits joins no release. Under a hold on the family, relatives get no more.
     """
-    unsearched = find_unsearched([edition.id for edition in wanted], uow)
-    if not unsearched and not is_family(audience):
+    waits = find_waits([edition.id for edition in wanted], uow)
+    waiting = {edition for edition, wait in waits.items() if wait.stops_sending}
+    if not waiting and not is_family(audience):
         return wanted
     every = _find_items(release, document, uow) if release else []
     items = [one for one in every if one.state is ItemState.ACTIVE]
     had = {item.edition for item in items}
-    wanted = [edition for edition in wanted if edition.id in had or edition.id not in unsearched]
+    wanted = [edition for edition in wanted if edition.id in had or edition.id not in waiting]
     if not is_family(audience):
         return wanted
     wanted = leave_out_health_records(case, audience, wanted, items, uow, now)

@@ -218,6 +218,18 @@ def test_a_question_takes_no_published_report_down_and_its_manager_is_told(at):
     assert at.mailed("taken-down") == []
 
 
+def test_a_question_about_a_published_report_stands_on_today_until_it_is_answered(at):
+    """An email is easily missed, and the report stays online meanwhile."""
+    document, edition = at.published()
+    about = {"edition": edition, "document": document, "audience": "PUBLIC"}
+
+    at.tell("edition.questioned", open=True, **about)
+    assert "new question about the copy of" in at.manager.get("/today").text
+
+    at.tell("edition.questioned", open=False, **about)
+    assert "new question about the copy of" not in at.manager.get("/today").text
+
+
 def test_a_report_with_an_open_question_is_published_once_that_is_answered(at):
     """The copies that were sent ahead still count."""
     document, edition = at.copied()

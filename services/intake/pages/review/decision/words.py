@@ -6,7 +6,14 @@ from markupsafe import Markup, escape
 
 from services.intake.domain.decision.decisions import DecisionState
 from services.intake.review.handlers.decision.annexes import PanelStage
-from shared.contracts.marks import LIKE_WITHHELD, PROFESSIONAL, REGISTERED, WITHHELD, Mark
+from shared.contracts.marks import (
+    HIDDEN_SINCE,
+    LIKE_WITHHELD,
+    PROFESSIONAL,
+    REGISTERED,
+    WITHHELD,
+    Mark,
+)
 
 STATES = {
     DecisionState.DRAFT: ("Draft", "govuk-tag--grey"),
@@ -27,6 +34,7 @@ _LOOKS_LIKE = {
     WITHHELD: "is withheld in this case: leave it out",
     LIKE_WITHHELD: "may retell something that is withheld in this case",
     PROFESSIONAL: "is redacted in this case, and may be a professional's: write their role",
+    HIDDEN_SINCE: "has been redacted or withheld in this case since this text was checked",
     "person": "looks like a name",
     "staff": "looks like a professional's name: write their role",
     "date": "is an exact date: write the month and year",

@@ -51,7 +51,7 @@ from services.intake.domain.documents.accepted import (
     adjust_stage,
 )
 from services.intake.domain.messages import UNANSWERED, MessageState
-from services.intake.domain.next_step import CaseNow, Step, next_step
+from services.intake.domain.next_step import CaseNow, OpenQuestion, Step, next_step
 from services.intake.domain.panel_answers import Exchange
 from services.intake.domain.requests.asking import AgencyRequest, RequestState
 from services.intake.handlers.deadlines import implied_facts, reckoned, return_clock
@@ -59,8 +59,13 @@ from services.intake.handlers.desk import Desk
 from services.intake.handlers.snapshot_cache import SnapshotCache
 from services.intake.review.handlers.decision.annexes import waiting_for_people
 from services.intake.review.handlers.overview.progress import Progress, by
+from services.intake.review.handlers.publication.questioned_copies import (
+    QuestionedCopy,
+    list_questioned_copies,
+)
 from services.intake.review.handlers.seats import open_body, seats_by_case
 from shared.domain.calendar import Calendar
+from shared.domain.copies.audience import AudienceKind
 from shared.domain.wrong_child import FileAccess, WrongFile
 from shared.ports.mail import ACCOUNT_FAULTS
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -257,6 +262,8 @@ class _Gathered:
     seats: Mapping[str, Sequence[CaseSeat]]
     progress: Progress
     unapproved: Mapping[str, int]
+    questioned: Mapping[str, list[QuestionedCopy]]
+    annexes: Mapping[str, Sequence[str]]
     held_files: Mapping[tuple[Any, ...], int]
 
     def in_stage(self, case: str, *stages: WorkStage) -> int:
@@ -293,6 +300,8 @@ def _gather(ids: Sequence[str], uow: UnitOfWork, desk: Desk) -> _Gathered:
         },
         progress=Progress.of(ids, set(aside), uow).discount_handed_children(uow, desk),
         unapproved=_unapproved(decisions, versions, facts, uow),
+        questioned=by("case", list_questioned_copies(ids, uow)),
+        annexes={version.decision: version.annexes for version in versions},
         held_files=uow.tally(WrongFile, ("case",), case=ids, access=FileAccess.HELD),
     )
 
@@ -313,6 +322,36 @@ def _unapproved(
     annexes = {one.decision: one.annexes for one in versions if one.decision in signed}
     waiting = waiting_for_people([one for ids in annexes.values() for one in ids], uow)
     return {decision: len(waiting.intersection(ids)) for decision, ids in annexes.items()}
+
+
+def _list_questioned(
+    case: str, decision: Decision | None, gathered: _Gathered
+) -> tuple[OpenQuestion, ...]:
+    """Return the questions that cannot wait. The Panel's copy counts only if it holds up a pack."""
+    unsent_annexes: Sequence[str] = ()
+    if decision and not _has_left(decision, gathered.facts.get(case, [])):
+        unsent_annexes = gathered.annexes.get(decision.id, ())
+    return tuple(
+        OpenQuestion(copy.document, copy.reference, copy.audience)
+        for copy in gathered.questioned.get(case, ())
+        if copy.audience != AudienceKind.PANEL or copy.document in unsent_annexes
+    )
+
+
+def _is_blocked_by_words(decision: Decision | None, gathered: _Gathered) -> bool:
+    if decision is None or decision.state is not DecisionState.COMPLETE:
+        return False
+    return decision.must_change and not _has_left(decision, gathered.facts.get(decision.case, []))
+
+
+def _has_left(decision: Decision, facts: Iterable[ClockFact]) -> bool:
+    """Return whether this decision's pack has gone. That of an earlier decision does not count."""
+    if decision.completed_at is None:
+        return False
+    return bool(decision.receipt) or any(
+        fact.kind in WITH_THE_PANEL and fact.recorded_at >= decision.completed_at
+        for fact in drop_taken_back(facts)
+    )
 
 
 def _stages(
@@ -398,6 +437,8 @@ def _row(case: Case, gathered: _Gathered, desk: Desk) -> BoardRow:
         messages=gathered.progress.messages(case.id, *MessageState),
         unanswered=gathered.progress.messages(case.id, *UNANSWERED),
         unapproved=gathered.unapproved.get(decision.id, 0) if decision else 0,
+        questioned=() if gone else _list_questioned(case.id, decision, gathered),
+        words_block_pack=_is_blocked_by_words(decision, gathered),
     )
     return BoardRow(
         case=case,

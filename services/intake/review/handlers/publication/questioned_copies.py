@@ -1,21 +1,29 @@
-"""A question about a copy that has left or is to leave, which stays open while it is unanswered.
+"""A question about a copy that has left or is to leave, which is not closed while it is unanswered.
 
 Closing the copy would take a published report down, have a pack sent again, or take away the answer
-to a subject access request, for what may be nothing. So the manager is told at once, and an
-unpublished report waits for the answer.
+to a subject access request, for what may be nothing. So the manager is told at once. An
+unpublished report waits for the answer, and so does a pack whose document redaction has paused.
 """
 
+from collections.abc import Collection
 from dataclasses import replace
+from typing import NamedTuple
 
 from services.intake.domain.decision.decisions import DecisionVersion
 from services.intake.domain.dispatch import Dispatch
-from services.intake.domain.documents.accepted import EditionNote, EditionState
+from services.intake.domain.documents.accepted import (
+    DocumentName,
+    EditionNote,
+    EditionState,
+    PauseNote,
+)
 from services.intake.notices import send_notice
 from shared.contracts.envelope import Event
 from shared.domain.access.policy import Role
 from shared.domain.copies.audience import AudienceKind
 from shared.domain.errors import Unavailable
 from shared.ports.unit_of_work import UnitOfWork
+from shared.records.newest import keep_newest
 
 _QUESTIONED = "questioned"
 """The ``reason`` in the note of a proved edition, while a question about it is open."""
@@ -54,4 +62,48 @@ def explain_open_question(edition: str, uow: UnitOfWork) -> str:
     return (
         "There is a new question about what this version shows. Ask the second reader to answer "
         "it, or to send the document back."
+    )
+
+
+def on_edition_paused(event: Event, uow: UnitOfWork) -> None:
+    """``edition.paused``."""
+    body = event.body
+    heard = PauseNote(
+        id=body["edition"],
+        case=event.case,
+        document=body["document"],
+        audience=body["audience"],
+        is_paused=body["paused"],
+        sequence=event.sequence,
+    )
+    keep_newest(heard, uow)
+
+
+class QuestionedCopy(NamedTuple):
+    """A document of which somebody's copy waits for an answer. ``reference`` is such as H-03."""
+
+    case: str
+    document: str
+    reference: str
+    audience: str
+
+
+def list_questioned_copies(cases: Collection[str], uow: UnitOfWork) -> list[QuestionedCopy]:
+    """Return those that cannot wait, with a fixed number of queries.
+
+    They are the Panel's paused copies, and the copies in question for the public or a requester.
+    """
+    notes = uow.find(EditionNote, case=tuple(cases), reason=_QUESTIONED, state=EditionState.PROVED)
+    if not notes:
+        return []
+    paused = uow.tally(PauseNote, ("id",), id=[note.id for note in notes], is_paused=True)
+    names = uow.find(DocumentName, id=[note.document for note in notes])
+    references = {name.id: name.reference for name in names}
+    return sorted(
+        {
+            QuestionedCopy(note.case, note.document, references[note.document], note.audience)
+            for note in notes
+            if note.audience != AudienceKind.PANEL or (note.id,) in paused
+            if note.document in references
+        }
     )

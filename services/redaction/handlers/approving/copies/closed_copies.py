@@ -1,8 +1,10 @@
 """Tells officers and second readers why a document's copies were closed, or are in question."""
 
 from collections import defaultdict
+from collections.abc import Sequence
 
 from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.copies.pausing import Pause
 from services.redaction.domain.records import Edition, EditionState, Review
 from services.redaction.handlers.documents.wrong_child import list_twin_items
 from shared.domain.copies.audience import name_audiences
@@ -11,6 +13,13 @@ from shared.domain.wrong_child import TWIN_REASONS_IN_WORDS
 from shared.ports.unit_of_work import UnitOfWork
 
 _BECAUSE = IN_WORDS | TWIN_REASONS_IN_WORDS
+_PAUSED_BECAUSE: dict[str, str] = {
+    Pause.QUESTION: "the copy shows words that somebody has hidden elsewhere. It opens again when "
+    "a second reader says why they may stay, under Read it and approve. If they must go, redact "
+    "them.",
+    Pause.UNASKED: "the copy shows a passage that nobody was asked about. Choose its passages.",
+    Pause.UPGRADE: "Lockgate has been upgraded, and is searching the document again.",
+}
 
 
 def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
@@ -34,12 +43,27 @@ def explain_closed_copies(review: Review, uow: UnitOfWork) -> list[str]:
         for reason, audiences in sorted(audiences_by_reason.items())
     ]
 
-    records = uow.tally(ApprovedCopy, ("id", "open_questions"), document=review.id)
-    questioned = {edition for edition, open_questions in records if open_questions}
-    in_question = sorted({edition.audience for edition in editions if edition.id in questioned})
-    if in_question:
+    return sentences + _explain_doubts(editions, uow)
+
+
+def _explain_doubts(editions: Sequence[Edition], uow: UnitOfWork) -> list[str]:
+    """Return a sentence for each reason for which copies are paused, or are only in question."""
+    audience_of = {edition.id: edition.audience for edition in editions}
+    records = uow.tally(ApprovedCopy, ("id", "pause", "open_questions"), id=sorted(audience_of))
+    paused, in_question = defaultdict(set), set()
+    for edition, pause, open_questions in records:
+        if pause:
+            paused[pause].add(audience_of[edition])
+        elif open_questions:
+            in_question.add(audience_of[edition])
+    sentences = [
+        f"Paused for {name_audiences(sorted(audiences))}: {_PAUSED_BECAUSE[pause]}"
+        for pause, audiences in sorted(paused.items())
+    ]
+    # A reader's files of one document are paused together.
+    if still_open := in_question.difference(*paused.values()):
         sentences.append(
-            f"New question for {name_audiences(in_question)}. They can still open their copies "
-            "until it is answered. A second reader finds it under Read it and approve."
+            f"New question for {name_audiences(sorted(still_open))}. They can still open their "
+            "copies until it is answered. A second reader finds it under Read it and approve."
         )
     return sentences

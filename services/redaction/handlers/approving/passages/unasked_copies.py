@@ -1,6 +1,7 @@
 """Relatives' copies that an earlier release made with a passage that nobody was asked about.
 
-They stay open after the upgrade. The manager is told of them once, and may close them.
+They are paused until an officer and a second reader have chosen their passages. The manager is told
+of them once, and may close them. Where the source is destroyed, she may open one again instead.
 """
 
 from collections import defaultdict
@@ -25,6 +26,7 @@ from services.redaction.handlers.rules.reconciling import compare_copies
 from services.redaction.handlers.rules.second_reading.document_questions import list_older_answers
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import ClosingReason
+from shared.domain.errors import Conflict
 from shared.domain.ids import new_id
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
 from shared.ports.vault import LogEntry, Vault
@@ -40,7 +42,7 @@ class UnaskedCopy:
 
 
 def list_unasked_copies(case: str, uow: UnitOfWork) -> list[UnaskedCopy]:
-    """Return those of a case that are open now."""
+    """Return those of a case that are not closed."""
     selections = uow.find(Selection, case=case, has_unasked=True, order_by="id")
     if not selections:
         return []
@@ -102,6 +104,34 @@ def close_unasked_copies(
             tell_intake(work, uow)
     tell_officers([work for work in changed if work.to_choose], uow)
     return len(copies)
+
+
+def reopen_unasked_copy(
+    case: str,
+    selection_id: str,
+    without_source: Collection[str],
+    *,
+    person: str,
+    uow: UnitOfWork,
+    vault: Vault,
+) -> None:
+    """Let a relative read a listed copy as it is. Raises Conflict if its source is kept."""
+    copies = [copy for copy in list_unasked_copies(case, uow) if copy.selection.id == selection_id]
+    if not copies or copies[0].selection.document not in without_source:
+        raise Conflict(
+            "passages-unchosen",
+            "This copy is closed, or its original is still kept. A redaction officer and a second "
+            "reader must choose its passages.",
+        )
+    selection = copies[0].selection
+    uow.save(replace(selection, has_unasked=False))
+    facts: dict[str, str | int] = {
+        "actor": person,
+        "document": selection.document,
+        "audience": selection.audience,
+    }
+    vault.log(LogEntry(new_id("change"), "unasked-copy-reopened", case, facts))
+    compare_copies(case, [selection.document], uow, vault)
 
 
 def _forget_unasked(selection: Selection, uow: UnitOfWork, vault: Vault) -> Selection:

@@ -423,7 +423,7 @@ def answer_risks(
                 # A first answer carries only to those passages that nobody has answered elsewhere.
                 changed.append((answer, question.new.intersection(keys)))
     keep_answers(changed, uow)
-    if questioned := _list_questioned(review.case, uow):
+    if questioned := list_questioned(review.case, uow):
         # An answer about a sentence that was taken back holds in other documents too.
         compare_copies(review.case, questioned, uow, vault)
     return len(changed)
@@ -435,7 +435,7 @@ def _is_doubt_in_chosen(question: AskedRisk, clearance: Clearance) -> bool:
     return question.risk.kind in DOUBTS and chosen_for.issuperset(question.audiences)
 
 
-def _list_questioned(case: str, uow: UnitOfWork) -> set[str]:
+def list_questioned(case: str, uow: UnitOfWork) -> set[str]:
     """Return the documents for which a question arose about a copy that is out already."""
     copies = uow.tally(ApprovedCopy, ("document", "open_questions"), case=case)
     return {document for document, open_questions in copies if open_questions}

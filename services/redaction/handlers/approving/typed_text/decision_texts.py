@@ -9,7 +9,7 @@ register or the secrets change.
 
 import hashlib
 import json
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -17,12 +17,22 @@ from typing import Any
 from services.redaction.domain.records import CaseRegister, CheckedText
 from services.redaction.domain.spans import Detect
 from services.redaction.domain.typed_text.passed_words import PassedWords
-from services.redaction.domain.typed_text.signed_texts import written
-from services.redaction.handlers.approving.typed_text.text_checker import Prove, open_checker
+from services.redaction.domain.typed_text.signed_texts import (
+    Finding,
+    get_passed_words,
+    make_finding,
+    written,
+)
+from services.redaction.handlers.approving.typed_text.text_checker import (
+    Prove,
+    TextChecker,
+    Texts,
+    open_checker,
+)
 from services.redaction.handlers.rules.withholding.case_secrets import get_version
 from services.redaction.handlers.rules.withholding.secret_origins import announce_secrets
 from shared.contracts.envelope import Event, canonical
-from shared.contracts.marks import MAX_MARKS, Mark
+from shared.contracts.marks import HIDDEN_SINCE, MAX_MARKS, REGISTERED, WITHHELD, Mark
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Corrupt
 from shared.domain.ids import new_id
@@ -54,6 +64,7 @@ def on_decision_prepared(
     with units() as early:
         secrets = get_version(event.case, early)
         earlier = early.find(PassedWords, case=event.case)
+        was_cleared = bool(early.count(CheckedText, id=body["decision"], version=body["version"]))
     checker = _open_checker(
         event.case, _READER, _CHECKER, units=units, vault=vault, detect=detect, prove=prove
     )
@@ -66,8 +77,8 @@ def on_decision_prepared(
         register_version=checker.record.version,
     )
     texts = _texts(text, vault)
-    found = checker.find_words(texts)
     passed = _opened(earlier, vault)
+    found = _find_words(checker, texts, passed, was_cleared=was_cleared)
     asked = body.get("marks", ())
     fresh = {one.setting for one in found if one.mark.passable and str(one.mark) in asked} - passed
     sealed = [vault.seal_value(text.case, _PASSED, one) for one in fresh]
@@ -103,6 +114,7 @@ def check_again(
         stale = [
             text
             for text in early.find(CheckedText, case=event.case)
+            if not text.is_blocked
             if text.register_version < record.version or event.type == "secrets.changed"
         ]
         earlier = early.find(PassedWords, case=event.case)
@@ -115,7 +127,8 @@ def check_again(
     marks = {}
     for text in stale:
         texts = _texts(text, vault)
-        marks[text.id] = checker.list_marks(texts, checker.find_words(texts), passed)
+        found = _find_words(checker, texts, passed, was_cleared=True)
+        marks[text.id] = checker.list_marks(texts, found, passed)
     with units() as uow:
         for text in stale:
             checked = replace(text, register_version=record.version)
@@ -123,6 +136,39 @@ def check_again(
             if marks[text.id]:
                 _answer(checked, marks[text.id], uow, vault)
         uow.commit()
+
+
+def _find_words(
+    checker: TextChecker, texts: Texts, passed: Collection[bytes], *, was_cleared: bool
+) -> list[Finding]:
+    """Return what is marked in a text. Once it was cleared, partners may have signed it.
+
+    Then only the register can call for new words and new signatures. What a second reader passed
+    stays passed unless it has become a secret, and she can pass whatever else was hidden since.
+    """
+    found = checker.find_words(texts)
+    if not was_cleared or not found:
+        return found
+    passed_words = {get_passed_words(setting) for setting in passed}
+    non_secrets = checker.list_non_secrets(texts)
+    text_of = dict(texts)
+    remaining = []
+    for finding in found:
+        mark = finding.mark
+        is_allowed = (
+            finding.setting not in passed  # ``list_marks`` must know of those that are.
+            and mark.category != REGISTERED
+            and get_passed_words(finding.setting) in passed_words
+            and (mark.field, mark.start, mark.end) in non_secrets
+        )
+        if is_allowed:
+            continue
+        if mark.category == WITHHELD:
+            passable = replace(mark, category=HIDDEN_SINCE)
+            remaining.append(make_finding(passable, text_of[mark.field]))
+        else:
+            remaining.append(finding)
+    return remaining
 
 
 def _answer(text: CheckedText, marks: Sequence[Mark], uow: UnitOfWork, vault: Vault) -> None:
@@ -139,14 +185,15 @@ def _answer(text: CheckedText, marks: Sequence[Mark], uow: UnitOfWork, vault: Va
 
 
 def _keep(text: CheckedText, *, cleared: bool, uow: UnitOfWork) -> None:
-    """Remember a text while it is cleared; an older version gives way, a newer one stays."""
+    """Remember a text once it is cleared; an older version gives way, a newer one stays."""
     known = uow.find(CheckedText, id=text.id)
     if known and known[0].version > text.version:
         return
-    if not cleared:
+    was_cleared = bool(known) and known[0].version == text.version
+    if not cleared and not was_cleared:
         uow.remove(CheckedText, text.id)
     elif known:
-        uow.save(replace(text, revision=known[0].revision))
+        uow.save(replace(text, revision=known[0].revision, is_blocked=not cleared))
     else:
         uow.add(text)
 

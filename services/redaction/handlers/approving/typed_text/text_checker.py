@@ -26,7 +26,14 @@ from services.redaction.handlers.documents.register.stored_register import (
 from services.redaction.handlers.rules.case_rules import CaseRules
 from services.redaction.proof.report import Report
 from services.redaction.proof.withholding.withheld import Withheld
-from shared.contracts.marks import LIKE_WITHHELD, MAX_MARKS, REGISTERED, WITHHELD, Mark
+from shared.contracts.marks import (
+    HIDDEN_SINCE,
+    LIKE_WITHHELD,
+    MAX_MARKS,
+    REGISTERED,
+    WITHHELD,
+    Mark,
+)
 from shared.domain.copies.audience import Audience, AudienceKind
 from shared.domain.errors import Unavailable
 from shared.ports.unit_of_work import UnitOfWorkFactory
@@ -34,6 +41,7 @@ from shared.ports.vault import Actor, Vault
 
 Texts = Sequence[tuple[str, str]]
 """Each is the name of a field and its text."""
+_OF_SECRETS = frozenset({WITHHELD, LIKE_WITHHELD, HIDDEN_SINCE})
 _UNPLACED = Mark("text", 0, 0, REGISTERED)
 
 
@@ -72,7 +80,7 @@ class TextChecker:
     def find_words(self, texts: Texts) -> list[Finding]:
         """What the audience's copy of a document would lose, and what resembles a secret."""
         found = []
-        rules = CaseRules(self.record.id, self.units, self.vault, next(iter(self.registers), None))
+        rules = self._open_rules()
         for field, text in texts:
             detected = [self.detect(text, one) for one in self.registers]
             hidden = rules.find_marks(field, text, self.audience, detected[0] if detected else ())
@@ -81,6 +89,21 @@ class TextChecker:
                 own = findings(field, text, detected[index], register, self.audience)
                 found += [one for one in own if not (index and one.mark.passable)]
         return list({one.mark: one for one in found}.values())
+
+    def list_non_secrets(self, texts: Texts) -> set[tuple[str, int, int]]:
+        """Return the places of words that an officer redacted somewhere, and that are no secret."""
+        rules = self._open_rules()
+        by_one_officer: set[tuple[str, int, int]] = set()
+        secret: set[tuple[str, int, int]] = set()
+        for field, text in texts:
+            for taken, span, _certain in rules.find_words(text, self.audience):
+                (secret if taken.binds_since else by_one_officer).add((field, span.start, span.end))
+            for _secret, place in rules.find_passages(text, self.audience):
+                secret.add((field, place.start, place.end))
+        return by_one_officer - secret
+
+    def _open_rules(self) -> CaseRules:
+        return CaseRules(self.record.id, self.units, self.vault, next(iter(self.registers), None))
 
     def list_marks(
         self, texts: Texts, found: Sequence[Finding], passed: Collection[bytes] | None = None
@@ -91,7 +114,7 @@ class TextChecker:
         (None), the verifier also reads the words that the writer could pass.
         """
         marks = [one.mark for one in found if one.setting not in (passed or ())]
-        named = [one for one in found if one.mark.category not in {WITHHELD, LIKE_WITHHELD}]
+        named = [one for one in found if one.mark.category not in _OF_SECRETS]
         if passed is None:
             more = min(
                 1, self._count_values(texts, [one for one in named if not one.mark.passable])

@@ -14,6 +14,7 @@ from services.redaction.domain.copies.closing import (
     list_new_questions,
     shows_less_than_allowed,
 )
+from services.redaction.domain.copies.pausing import Pause, is_paused_by_question
 from services.redaction.domain.recipients.relative_names import reads_name_only
 from services.redaction.domain.records import (
     CaseRegister,
@@ -309,6 +310,8 @@ class _Loader:
                     is_given_answer=self._is_given_answer(edition, record),
                 )
                 renewed = self._renew(record, review, copy, today, stamp)
+                if renewed:
+                    renewed = replace(renewed, pause=self._find_pause(record, review, copy, today))
                 yield DueCopy(edition, copy, renewed, bool(record.open_questions), record)
 
     def _awaits_rereading(self, review: Review) -> bool:
@@ -346,6 +349,18 @@ class _Loader:
             self._earlier_registers[version] = open_stored(earlier, case.vault, SEARCHER).register
         return Registers(apply_to_file(self._earlier_registers[version], item, self._uow), now)
 
+    def _find_pause(
+        self, record: ApprovedCopy, review: Review, copy: LiveCopy, today: CopyToday
+    ) -> str | None:
+        if today.has_unasked:
+            return Pause.UNASKED
+        if not today.has_text:
+            # Nothing can be asked or searched, so only a question that was open already holds.
+            return Pause.QUESTION if record.pause == Pause.QUESTION else None
+        if self._awaits_rereading(review) and record.pause:
+            return record.pause
+        return Pause.QUESTION if is_paused_by_question(copy) else None
+
     def _renew(
         self, record: ApprovedCopy, review: Review, copy: LiveCopy, today: CopyToday, stamp: str
     ) -> ApprovedCopy | None:
@@ -375,11 +390,25 @@ def leave_open(due: DueCopy, uow: UnitOfWork) -> None:
     if record is None or not uow.count(ApprovedCopy, id=record.id):
         return  # It went with a picture in it, or the vault was not there.
     uow.save(record)
+    was_paused = bool(due.stored and due.stored.pause)
+    if bool(record.pause) != was_paused:
+        announce_pause(due.edition, uow, is_paused=not was_paused)
     has_open_questions = bool(record.open_questions)
     if due.edition.state is EditionState.PROVED and has_open_questions != due.had_open_questions:
         announce_questioned(due.edition, uow, is_open=has_open_questions)
     if due.copy.is_register_new and shows_less_than_allowed(due.copy):
         _note_shows_less(due, uow)
+
+
+def announce_pause(edition: Edition, uow: UnitOfWork, *, is_paused: bool) -> None:
+    """Tell storage and intake that a copy is paused, or is so no longer. It may be unbuilt yet."""
+    body = {
+        "edition": edition.id,
+        "document": edition.document,
+        "audience": edition.audience,
+        "paused": is_paused,
+    }
+    uow.emit("edition.paused", case=edition.case, aggregate=edition.document, body=body)
 
 
 def announce_questioned(edition: Edition, uow: UnitOfWork, *, is_open: bool) -> None:

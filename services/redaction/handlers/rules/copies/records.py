@@ -77,7 +77,9 @@ def record_approved_copies(
                 read_with=review.register_version,
             )
             uow.remove(ApprovedCopy, edition.id)
-            uow.add(record if unseen else replace(record, document_stamp=stamp))
+            # Without a stamp it is compared at once, which may close or pause it.
+            is_in_doubt = bool(unseen) or copy.has_unasked
+            uow.add(record if is_in_doubt else replace(record, document_stamp=stamp))
 
     if case.labeller.assigned != labels_before:
         # The copies must be built with the labels that were recorded.

@@ -22,6 +22,7 @@ from services.redaction.domain.records import (
 )
 from services.redaction.domain.withholding.secret_records import SecretHit
 from services.redaction.domain.withholding.withheld import Passage
+from services.redaction.handlers.rules.found_names import find_hidden_late_names
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
 from shared.ports.records import ChangeToken
 from shared.ports.unit_of_work import UnitOfWork
@@ -65,6 +66,10 @@ def stamp_documents(case: str, documents: Collection[str], uow: UnitOfWork) -> d
     for document, fact in _list_selection_facts(case, ids, uow):
         facts[document].append(fact)
 
+    # A guess that a word is a name pauses a copy once somebody redacts it in another document.
+    for document, questions in find_hidden_late_names(case, ids, uow).items():
+        facts[document].append(sorted(questions))
+
     secrets = {secret.id: secret for secret in list_withheld(case, uow)}
     for document, *wording in uow.tally(Rewording, ("document", "id", "revision"), document=ids):
         # A typed wording is held to all the words and passages that the case hides.
@@ -87,9 +92,11 @@ def _list_selection_facts(
     for audience, lines in uow.tally(LeftOutSentences, ("audience", "taken_back"), case=case):
         taken_back[audience] += lines or ()
 
-    columns = ("document", "id", "audience", "officers", "revision")
+    columns = ("document", "id", "audience", "officers", "revision", "has_unasked")
     selections = uow.tally(Selection, columns, document=ids)
-    for document, selection, audience, officers, revision in selections:
+    for document, selection, audience, officers, revision, has_unasked in selections:
+        if has_unasked:
+            yield document, (selection, "unasked")
         if officers:  # A selection without them shapes no copy.
             yield document, (selection, revision)
         # A record that was approved for a relative has a selection, whoever chose the passages.

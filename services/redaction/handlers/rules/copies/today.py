@@ -74,7 +74,7 @@ from services.redaction.handlers.documents.selections import (
 from services.redaction.handlers.documents.transactions import join_transaction
 from services.redaction.handlers.documents.withheld_passages import passages_of
 from services.redaction.handlers.rules.case_rules import load_kept_marks
-from services.redaction.handlers.rules.found_names import list_late_names
+from services.redaction.handlers.rules.found_names import find_hidden_late_names, list_late_names
 from services.redaction.handlers.rules.papers.typed_wordings import list_readable_wordings
 from services.redaction.handlers.rules.passages.questions import find_hints
 from services.redaction.handlers.rules.second_reading.document_questions import DocumentQuestions
@@ -105,6 +105,8 @@ class CopyToday(NamedTuple):
     has_text: bool
     unchosen: Sequence[tuple[int, int]]
     """What it lacks because an officer did not choose it."""
+    has_unasked: bool
+    """Whether it shows a passage that nobody was ever asked about."""
 
 
 class DocumentToday:
@@ -187,8 +189,14 @@ class DocumentToday:
                 held_back=held_back,
                 questions=sorted({key for question in asked for key in question.keys.values()}),
             )
+            selection = self.omissions.find_selection(audience, for_request=for_request)
             copies[audience] = CopyToday(
-                contents, asked, undecided, has_text=reading is not None, unchosen=unchosen
+                contents,
+                asked,
+                undecided,
+                has_text=reading is not None,
+                unchosen=unchosen,
+                has_unasked=bool(selection and selection.has_unasked),
             )
         return copies
 
@@ -437,6 +445,11 @@ class DocumentToday:
         )
         return {(risk, audience) for risk, audience in answers}
 
+    @cached_property
+    def _hidden_late_names(self) -> set[str]:
+        review = self._review
+        return find_hidden_late_names(review.case, [review.id], self._uow).get(review.id, set())
+
     def _describe_risk(
         self, risk: Risk, audience: Audience, unsure: set[tuple[int, int]]
     ) -> Question:
@@ -447,6 +460,11 @@ class DocumentToday:
             # It may have been answered in another of her copies.
             answers = self._uow.count(PassageAnswer, case=self._review.case, passage=shared_key)
             is_answered = bool(answers)
+        is_repeat = bool(shared_key) or risk.about == (LEFT_OUT,)
+        is_secret = (risk.kind is RiskKind.SECRET_SHOWN and not is_repeat) or risk.is_quotation
+        is_hidden_name = (
+            risk.kind is RiskKind.NAME_FOUND_LATER and risk.id in self._hidden_late_names
+        )
         return Question(
             id=risk.id,
             keys={place: _derive_key(risk.kind, place, risk.about) for place in risk.places},
@@ -454,8 +472,9 @@ class DocumentToday:
             matches_register=risk.kind in {RiskKind.REGISTERED_KEPT, RiskKind.MUST_CHANGE},
             # Keeping "Friday", which only might be Ann Friday, makes the match no more certain.
             is_unsure=unsure.issuperset(risk.places),
-            is_repeat=bool(shared_key) or risk.about == (LEFT_OUT,),
+            is_repeat=is_repeat,
             is_taken_back=bool(shared_key),
+            is_hidden_elsewhere=is_secret or is_hidden_name,
         )
 
 

@@ -511,7 +511,7 @@ def test_a_name_registered_after_a_text_was_cleared_blocks_it(room: Room):
     assert room.sent("decision.blocked") == [{"decision": "dec-1", "version": 1, "places": 1}]
     assert len(room.sent("decision.cleared")) == 2, "a text that stays clear is not announced again"
     with room.units() as uow:
-        [kept] = uow.find(CheckedText)
+        [kept] = [text for text in uow.find(CheckedText) if not text.is_blocked]
     assert (kept.id, kept.register_version) == ("dec-2", 2)
 
 

@@ -1,0 +1,58 @@
+"""Pauses the copies that an earlier release made for relatives, until today's has searched them.
+
+Each release finds names and numbers that the one before missed, and a relative would know them.
+"""
+
+from dataclasses import replace
+
+from services.redaction.domain.copies.approved import ApprovedCopy
+from services.redaction.domain.copies.pausing import Pause
+from services.redaction.domain.records import CaseRegister, Edition, Item, Review
+from services.redaction.handlers.approving.passages.unasked_copies import list_unasked_copies
+from services.redaction.handlers.documents.case_files import is_source
+from services.redaction.handlers.documents.copies.withdrawals import LIVE
+from services.redaction.handlers.documents.register.stored_register import open_salt
+from services.redaction.handlers.rules.case_table.taken_words import find_index_key
+from services.redaction.handlers.rules.copies.live import announce_pause
+from shared.domain.copies.audience import AudienceKind
+from shared.ports.unit_of_work import UnitOfWork
+from shared.ports.vault import Vault
+from shared.sealed.sealed_text import ignore_destroyed_key
+
+
+def pause_relatives_copies(case: str, uow: UnitOfWork, vault: Vault) -> None:
+    """Pause them, and have a worker search their documents as it would for a new register."""
+    live = uow.find(Edition, case=case, state=LIVE)
+    editions = [edition for edition in live if edition.audience.startswith(AudienceKind.FAMILY)]
+    if not editions:
+        return
+    with ignore_destroyed_key():
+        open_salt(case, uow, vault)  # Nobody can read the copies of a destroyed case.
+        version = uow.get(CaseRegister, case).version
+        searchable = _list_searchable(case, editions, uow, vault) if version else set()
+        unasked = {
+            edition.id for copy in list_unasked_copies(case, uow) for edition in copy.editions
+        }
+        for edition in editions:
+            if edition.id in unasked:
+                _pause(edition, Pause.UNASKED, uow)
+            elif edition.document in searchable:
+                _pause(edition, Pause.UPGRADE, uow)
+        # A document is due to be searched while it is noted for an older register than the case's.
+        for review in uow.find(Review, id=sorted(searchable), register_version=version):
+            uow.save(replace(review, register_version=version - 1))
+        uow.emit("register.changed", case=case, aggregate=case, body={"version": version})
+
+
+def _list_searchable(case: str, editions: list[Edition], uow: UnitOfWork, vault: Vault) -> set[str]:
+    """Return the documents that can be read again. For the rest, the copy is searched."""
+    items = uow.find(Item, id=[edition.item for edition in editions])
+    has_sources = bool(find_index_key(case, uow, vault))
+    return {item.document for item in items if has_sources or not is_source(item)}
+
+
+def _pause(edition: Edition, pause: Pause, uow: UnitOfWork) -> None:
+    record = uow.get(ApprovedCopy, edition.id)
+    if not record.pause:
+        uow.save(replace(record, pause=pause, document_stamp=""))
+        announce_pause(edition, uow, is_paused=True)

@@ -1,0 +1,69 @@
+"""A pack that waits for a second reader's answer is urgent for everybody who can end the wait."""
+
+import pytest
+
+from services.intake.domain.decision.decisions import DecisionState
+from shared.domain.access.policy import Role
+from tests.builders.intake.decisions import Deciding
+from tests.builders.intake.room import ICB, LA, POLICE
+from tests.plain_words import said
+
+pytestmark = pytest.mark.slow
+
+WAITS = "pack waits"
+
+
+@pytest.fixture
+def at(site, make_database) -> Deciding:
+    """A case whose decision, with its rapid review, is signed by all. The pack has not left."""
+    made = Deciding(site, make_database)
+    review = made.own_document()
+    made.about = {"edition": made.approve(review), "document": review, "audience": "PANEL"}
+    made.send()
+    for person in (LA, ICB, POLICE):
+        made.sign(person)
+    assert made.decision.state is DecisionState.COMPLETE
+    return made
+
+
+def read_today(browser):
+    """Return the words of somebody's first page."""
+    return said(browser.get("/today").text)
+
+
+def test_a_paused_annex_is_on_today_until_the_answer_and_a_guess_is_not(at):
+    """The officer and the second reader are led to the question, which has the words."""
+    at.site.add_person("per-officer")
+    officer = at.with_role("per-officer", Role.REDACTION_OFFICER)
+    everybody = (at.manager, officer, at.approver)
+    at.tell("edition.questioned", open=True, **at.about)
+    assert not any(WAITS in read_today(browser) for browser in everybody)
+
+    at.tell("edition.paused", paused=True, **at.about)
+
+    reference = at.site.events("document.named")[-1].body["reference"]
+    for browser in everybody:
+        assert WAITS in read_today(browser)
+        assert reference in read_today(browser)
+    question = f"/redaction/documents/{at.about['document']}/release?audience=PANEL"
+    assert question in at.approver.get("/today").text
+    case_page = said(at.manager.get(f"/cases/{at.case}").text)
+    assert WAITS in case_page
+    assert "Waiting for the Panel" not in case_page
+
+    at.tell("edition.paused", paused=False, **at.about)
+    at.tell("edition.questioned", open=False, **at.about)
+    assert not any(WAITS in read_today(browser) for browser in everybody)
+    assert at.decision.state is DecisionState.COMPLETE
+
+
+def test_a_pack_that_has_left_is_not_said_to_wait(at):
+    """Its deadline stays met."""
+    at.site.clock.move(minutes=1)
+    sent_at = at.site.clock.now().isoformat()
+    at.tell("panel.pack-sent", decision=at.decision.id, pack="pack-1", sent_at=sent_at)
+    at.tell("edition.questioned", open=True, **at.about)
+    at.tell("edition.paused", paused=True, **at.about)
+
+    assert WAITS not in read_today(at.manager) + read_today(at.approver)
+    assert WAITS not in said(at.manager.get(f"/cases/{at.case}").text)
