@@ -251,6 +251,46 @@ def test_the_card_asks_who_is_meant_and_before_copies_are_withdrawn(site, opened
     assert [one.state for one in site.editions("doc-0")] == ["withdrawn"] * 2
 
 
+def test_a_document_is_not_sent_on_while_a_redaction_waits_for_an_answer(site, opened):
+    """Nor after a reload. Undo and Cancel give the redaction up, and agreeing saves it."""
+    site.accept("doc-0", b"The lodger keeps pigeons.")
+    site.through("doc-0", "REVIEWER")
+    officer = opened(b"There are pigeons in the loft.")
+    page = officer.page
+    page.on("dialog", lambda leaving: leaving.accept())
+    question = page.locator(".workbench-alert", has_text="Not hidden yet")
+
+    def redact_everywhere():
+        find(page, "pigeons")
+        keys(page, "e")
+        question.wait_for()
+
+    decide_all(page)
+    redact_everywhere()
+    keys(page, "u")
+    question.wait_for(state="detached")
+    redact_everywhere()
+    question.get_by_role("button", name="Cancel this change").click()
+    assert page.inner_text("#workbench-saved") == "Saved"
+
+    redact_everywhere()
+    page.reload()
+    question.wait_for()
+    settle(page)
+    page.locator("#workbench-send").click()
+    page.locator("#workbench-said", has_text="ent").wait_for()
+    assert "Not sent" in page.inner_text("#workbench-said")
+    assert site.review("doc-1").state is ReviewState.PROPOSED
+    assert "Everything is decided" not in page.inner_text("#workbench-card")
+    assert page.inner_text("#workbench-saved") == "Not saved yet"
+    officer.look("a redaction that is not saved")
+
+    question.get_by_role("button", name="Withdraw them and hide it").click()
+    saved(page)
+    send_on(page)
+    assert [edition.state for edition in site.editions("doc-0")] == ["withdrawn"]
+
+
 def test_the_senders_formatting_is_shown(opened):
     """Colour, a highlight and a line through words, under the page's content security policy."""
     body = (

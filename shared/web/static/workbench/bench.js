@@ -17,6 +17,7 @@ export class Bench {
   view = null;
   current = null;
   warnings = 0; // how many there have been
+  held = new Map(); // the messages about changes that Lockgate did not save; the document is not sent on while one stands
   #sent = false;
   #stale = false;
   #from = [];
@@ -48,7 +49,8 @@ export class Bench {
     this.changes = changes;
     changes.addEventListener("change", () => this.#update());
     changes.addEventListener("conflict", ({ detail }) => this.#conflict(detail));
-    changes.addEventListener("refused", ({ detail }) => this.warn(`${counted(detail.length, "change was", "changes were")} not saved. ${detail[0]}`));
+    changes.addEventListener("refused", ({ detail }) => this.#tellRefused(detail));
+    changes.addEventListener("dropped", ({ detail }) => this.#release(detail));
     changes.addEventListener("notes", ({ detail }) => {
       this.say(""); // "Undone." was said before Lockgate answered
       this.warn(detail.join(" "));
@@ -65,6 +67,7 @@ export class Bench {
     this.#listenTo(changes);
     [this.current, this.#sent] = [null, false];
     this.#asked.clear();
+    this.held.clear();
     this.search.reset();
     this.differences.reset();
     this.selecting.setCovering(this.selecting.covering);
@@ -91,9 +94,9 @@ export class Bench {
     for (const line of this.root.querySelectorAll("[data-kept]")) {
       write(line, decisions ? `${counted(decisions, "decision is", "decisions are")} ${kept}, and will be saved.` : "Nothing is lost.");
     }
-    write(part("saved"), !unsaved ? "Saved" : trouble ? "Not saved yet" : "Saving…");
+    write(part("saved"), this.held.size || (unsaved && trouble) ? "Not saved yet" : unsaved ? "Saving…" : "Saved");
     // A confirmation of what is shown already changes nothing.
-    const from = [saved, this.#sent, ...overlay];
+    const from = [saved, this.#sent, this.held.size, ...overlay];
     if (!saved || (from.length === this.#from.length && from.every((one, at) => one === this.#from[at]))) return;
     this.#from = from;
     this.view = viewOf(saved, overlay, this.root.dataset.early);
@@ -136,7 +139,7 @@ export class Bench {
     showCard(this);
     this.#drawList();
     this.places.draw(view);
-    const decided = view.loading ? "Loading" : open.length ? `${open.length} to ${open.every(({ type }) => type === "fault") ? "look at" : "decide"}` : "All decided";
+    const decided = view.loading ? "Loading" : open.length ? `${open.length} to ${open.every(({ type }) => type === "fault") ? "look at" : "decide"}` : this.held.size ? "Not all saved" : "All decided";
     write(part("progress"), `${decided} · ${pages.length - unseen.length} of ${counted(pages.length, "page")} seen`);
     Object.assign(part("bar"), { max: view.things.size + pages.length, value: view.things.size + pages.length - open.length - unseen.length });
     part("send").classList.toggle("govuk-button--secondary", Boolean(this.guide.left));
@@ -240,17 +243,57 @@ export class Bench {
     return message;
   }
 
-  #confirmWithdrawal({ change, error: { message, facts } }) {
+  // `answers` are the message's buttons, each as [words, what to do]. Every one of them must release it.
+  #hold(about, text, answers) {
+    const drawButton = ([words, run]) => {
+      const onclick = () => {
+        if (this.paging.busy) return;
+        part("pages").focus();
+        run();
+      };
+      return el("button", { type: "button", onclick }, words);
+    };
+    const message = el("p", { class: "workbench-alert", "data-passing": true }, `${text} `, answers.map(drawButton));
+    part("alerts").append(message);
+    this.held.set(about, message);
+    this.#update();
+  }
+
+  #release(about) {
+    this.held.get(about)?.remove();
+    this.held.delete(about);
+    this.#update();
+  }
+
+  /** Brings her to the first message about a change that is not saved. */
+  goToHeld() {
+    const [message] = this.held.values();
+    message.tabIndex = -1;
+    message.focus(); // not its button, which the next Enter would press unread
+  }
+
+  #tellRefused(reasons) {
+    const text = `${counted(reasons.length, "change was", "changes were")} not saved. ${reasons[0]}`;
+    this.#hold(reasons, text, [["Close", () => this.#release(reasons)]]);
+  }
+
+  #confirmWithdrawal({ entry, error: { message, facts } }) {
+    const { change } = entry;
     const isLabel = change.op === "label";
-    const onclick = ({ target }) => {
-      target.parentElement.remove();
-      part("pages").focus();
+    const agree = () => {
       this.perform(isLabel ? `The label is now ${change.label}.` : "Saved. The copies are withdrawn.", { ...change, shown_copies: facts.shown_copies });
+      this.changes.drop(entry);
+    };
+    const cancel = () => {
+      this.changes.drop(entry);
+      this.say("Nothing was changed.");
     };
     this.say(isLabel ? "The label is not changed yet." : "This is not hidden yet.");
-    const button = el("button", { type: "button", onclick }, isLabel ? "Withdraw and change the label" : "Withdraw them and hide it");
-    this.warn(`${isLabel ? "Not changed yet." : "Not hidden yet."} ${message}`, button);
-    if (!isLabel) button.focus(); // whoever goes on by keys must not miss it
+    this.#hold(entry, `${isLabel ? "Not changed yet." : "Not hidden yet."} ${message}`, [
+      [isLabel ? "Withdraw and change the label" : "Withdraw them and hide it", agree],
+      ["Cancel this change", cancel],
+    ]);
+    if (!isLabel) this.held.get(entry).querySelector("button").focus(); // whoever goes on by keys must not miss it
   }
 
   #conflict(ids) {
@@ -277,6 +320,7 @@ export class Bench {
   // The focus stays where it is: no key that goes on may come to send.
   finished() {
     this.choose(null);
+    if (this.held.size) return this.goToHeld();
     this.say(this.view.may_decide ? "Nothing is left to check. Press O to send it to the second reader." : "");
   }
 

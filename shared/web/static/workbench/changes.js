@@ -13,11 +13,13 @@ const IDLE = 15; // times as long as the last whole answer took, before colleagu
 export const newKey = () => Array.from(crypto.getRandomValues(new Uint8Array(16)), (byte) => byte.toString(16).padStart(2, "0")).join("");
 
 const LOOKS = ["seen", "visit"]; // the changes that are no decisions
+const wouldWithdraw = ({ error }) => Boolean(error?.code?.endsWith("-withdraws"));
 const looksOf = (entry) => entry.looks ?? entry.change;
 const opposite = (change) => (change.op === "undone" ? change.change : { op: "undone", change });
 
 /** Events: "change" (`saved`, `overlay` or `trouble` is new), "conflict" (detail: mark ids), "refused" (detail: why),
- * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {change, error}),
+ * "reach" (detail: where in the case a new secret was found), "withdraws" (detail: {entry, error}),
+ * "dropped" (detail: the entry of such a change, which waits no longer),
  * "notes" (detail: what an Undo left, and who must act), "not-undone" (an Undo was refused),
  * "decided" (Lockgate has answered a decision). */
 export class Changes extends EventTarget {
@@ -27,6 +29,7 @@ export class Changes extends EventTarget {
   done = [];
   undone = [];
   #queue = []; // {change, at, tried, cancelled, looks: what an undo stands for}; once answered, also {undo}
+  #asked = new Set(); // entries that wait for her to agree to the closing of copies; they stay stored, so a reload asks again
   #applied = []; // confirmed, and not yet in `saved`
   #prefix;
   #base;
@@ -54,7 +57,7 @@ export class Changes extends EventTarget {
 
   /** How many decisions are not saved. */
   get decisions() {
-    return this.#queue.filter((entry) => !LOOKS.includes(entry.change.op)).length;
+    return this.#queue.filter((entry) => !LOOKS.includes(entry.change.op)).length + this.#asked.size;
   }
 
   get unsaved() {
@@ -73,6 +76,13 @@ export class Changes extends EventTarget {
   record(change) {
     this.#add(change);
     this.#changed();
+  }
+
+  /** Forgets a change that she was asked about. */
+  drop(entry) {
+    this.#asked.delete(entry);
+    this.#remove(entry);
+    this.#tell("dropped", entry);
   }
 
   undo() {
@@ -143,9 +153,8 @@ export class Changes extends EventTarget {
     const isUndo = (at) => batch[at].change.op === "undo";
     const conflicts = results.flatMap((result, at) => (isUndo(at) ? [] : result.conflicts));
     const notes = results.flatMap((result) => result.notes ?? []);
-    const asks = ({ error }) => error?.code?.endsWith("-withdraws");
-    results.forEach((result, at) => asks(result) && this.#tell("withdraws", { change: batch[at].change, error: result.error }));
-    const refusals = results.filter((result, at) => result.error && !asks(result) && !LOOKS.includes(batch[at].change.op));
+    batch.forEach((entry, at) => this.#asked.has(entry) && this.#tell("withdraws", { entry, error: results[at].error }));
+    const refusals = results.filter((result, at) => result.error && !wouldWithdraw(result) && !LOOKS.includes(batch[at].change.op));
     if (batch.some((entry) => !LOOKS.includes(entry.change.op))) this.#tell("decided");
     for (const { reach } of results) if (reach) this.#tell("reach", reach);
     if (notes.length) this.#tell("notes", [...new Set(notes.map((note) => note.message))]);
@@ -172,6 +181,10 @@ export class Changes extends EventTarget {
       entry.undo.forEach((change, count) => this.#add(change, opposite(looksOf(entry)), first + count));
     }
     this.#remove(entry);
+    if (wouldWithdraw(result) && !entry.cancelled) {
+      this.#asked.add(entry);
+      this.#keep(entry);
+    }
   }
 
   // A step holds entries, and in place of one that was taken back while it waited, {again: that entry}.
@@ -181,6 +194,10 @@ export class Changes extends EventTarget {
     to.push(
       [...step].reverse().flatMap((entry) => {
         if (entry.again) return this.#add(entry.again.change, entry.again.looks);
+        if (this.#asked.has(entry)) {
+          this.drop(entry);
+          return { again: entry };
+        }
         if (entry.undo) return entry.undo.map((change) => this.#add(change, opposite(looksOf(entry))));
         entry.cancelled = true;
         if (entry.tried) this.#keep(entry);

@@ -16,7 +16,8 @@ export class Guide {
   get left() {
     const { open, unseen } = this.bench.view;
     const faults = open.filter((thing) => thing.type === "fault").length;
-    const parts = [faults && `${counted(faults, "place")} to look at`, open.length > faults && `${open.length - faults} to decide`, unseen.length && `${counted(unseen.length, "page")} to see`];
+    const { size: held } = this.bench.held;
+    const parts = [held && `${counted(held, "message")} about a change that is not saved`, faults && `${counted(faults, "place")} to look at`, open.length > faults && `${open.length - faults} to decide`, unseen.length && `${counted(unseen.length, "page")} to see`];
     return new Intl.ListFormat("en-GB").format(parts.filter(Boolean));
   }
 

@@ -60,7 +60,8 @@ export class Paging {
     }
     const { left } = guide;
     if (left) {
-      await guide.next();
+      if (bench.held.size) bench.goToHeld();
+      else await guide.next();
       return refuse(`You still have ${left}.`);
     }
     await differences.load();

@@ -26,9 +26,10 @@ function show(holder, looks, children) {
   holder.shows = shows;
 }
 
-function resting({ view, guide, paging }) {
+function resting({ view, guide, paging, held }) {
   if (view.loading) return { title: "Loading the suggestions", facts: ["This is a long document. You can start to read."], actions: [] };
   if (!view.may_decide) return { title: "Nothing can be changed now", facts: ["This document is no longer open for decisions."], actions: [] };
+  if (held.size) return { title: "A change is not saved", facts: ["Answer the message above the document. You cannot send it on until you have."], actions: [] };
   if (!guide.left) return { title: "Ready to send", facts: ["Everything is decided, and every page was seen. When you send it, the next document to redact opens."], actions: [["o", "Send it on", () => paging.send()]] };
   return { title: "Read the page, then go on", facts: ["Select any words that were missed. Click a mark to see who reads it, or to change it."], actions: [] };
 }
