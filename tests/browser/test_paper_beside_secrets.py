@@ -53,6 +53,17 @@ def _list_read(story):
     return {document["id"] for document in listed if document["state"] == "proposed"}
 
 
+def _type_too_much(officer):
+    """New words that are too long come back whole, with what to do."""
+    too_long = "Somebody who lived nearby and had often been worried about the children " * 2
+    officer.page.keyboard.insert_text(too_long)
+    with officer.page.expect_navigation():
+        officer.page.keyboard.press("Enter")
+    assert officer.page.input_value("#wording-selected") == too_long
+    officer.reads("120 characters or fewer")
+    officer.look("new words that are too long")
+
+
 def test_the_secret_stays_in_view_while_a_sentence_is_reworded(lockgate, browser):
     """She selects by keyboard, and then one of two equal places as a mouse would."""
     story, faults = Story(lockgate.players(), lambda _: None), []
@@ -93,7 +104,8 @@ def test_the_secret_stays_in_view_while_a_sentence_is_reworded(lockgate, browser
     assert sentence.evaluate(IS_ON_SCREEN)
     assert secret.evaluate(IS_ON_SCREEN)
 
-    page.keyboard.type("Somebody")
+    _type_too_much(officer)
+    page.fill("#wording-selected", "Somebody")
     with page.expect_navigation():
         page.keyboard.press("Enter")
     assert address in page.url

@@ -35,6 +35,25 @@ def make_workbook(rows: int = 2) -> bytes:
     return out.getvalue()
 
 
+def test_a_note_that_is_too_long_is_not_cut_and_its_question_stays(served):
+    """Lockgate would refuse it, and with it the answers that were sent together."""
+    submitted_paper(served.site, "doc-1", "\n\n".join(TELLING).encode())
+    approver = served.visit(APPROVER, PAGE)
+    page, note = approver.page, "He was there and heard it himself. " * 15
+    approval_steps.tick(page, [FATHER])
+    card = approval_steps.go_to_question(page)
+
+    card.get_by_label("Note (optional)").focus()
+    page.keyboard.insert_text(note)
+    assert card.get_by_label("Note (optional)").input_value() == note
+    card.locator("[data-key='1']").click()
+
+    expect(card.get_by_role("alert")).to_contain_text("500 characters or fewer")
+    expect(card.get_by_label("Note (optional)")).to_have_value(note)
+    approver.look("a note that is too long")
+    assert served.faults == []
+
+
 def test_a_question_leads_to_what_the_sender_hid_in_another_file(served):
     """The page is large and at the top, shows the real copy, and sends no change."""
     site = served.site

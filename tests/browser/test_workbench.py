@@ -291,6 +291,17 @@ def test_a_document_is_not_sent_on_while_a_redaction_waits_for_an_answer(site, o
     assert [edition.state for edition in site.editions("doc-0")] == ["withdrawn"]
 
 
+def test_a_search_that_is_too_long_is_refused_and_not_cut(opened):
+    """Its beginning is in the document."""
+    words = "The lodger keeps pigeons in the loft. " * 6
+    page = opened(words.encode()).page
+    keys(page, "/")
+    page.keyboard.insert_text(words)
+    keys(page, "Enter")
+    assert page.input_value("#workbench-words") == words
+    page.locator("#workbench-found", has_text="200 characters or fewer").wait_for()
+
+
 def test_the_senders_formatting_is_shown(opened):
     """Colour, a highlight and a line through words, under the page's content security policy."""
     body = (

@@ -733,6 +733,16 @@ def test_a_long_board_has_pages_and_a_way_to_find_a_case(site, manager, monkeypa
     assert "No case has this reference" in missed.text
 
 
+def test_a_search_of_the_board_that_is_too_long_is_refused_and_not_cut(site, manager):
+    """Its beginning would find the case."""
+    site.open_case()
+    words = "CSPR " * 60 + "unheard"
+    page = manager.send("/cases/find", {"words": words}, of="/cases")
+    assert page.status_code == 422
+    assert "300 characters or fewer" in page.text
+    assert words in page.text
+
+
 def test_a_case_whose_manager_has_left_is_taken_on_by_another(site, manager, case):
     """Else nobody could ever add a person to it, and its reminders would reach nobody."""
     site.add_person("per-next")

@@ -3,6 +3,8 @@
 import { person } from "../workbench/api.js";
 import { counted, el, part, refill, shortened } from "../workbench/dom.js";
 
+const LONGEST_NOTE = 500; // characters, as in clearance.MAX_NOTE
+
 const byId = (id) => document.getElementById(id);
 
 export const makeCheckbox = (id, words, attributes) =>
@@ -136,11 +138,12 @@ export class Questions {
     const rest = this.#listRest(question);
     const all = rest.length > 1 && makeCheckbox("for-all", `Give all ${rest.length} unanswered questions of this kind the same answer`, { "aria-keyshortcuts": "A" });
     this.#keys = { ...Object.fromEntries(buttons.map((button) => [button.dataset.key.toLowerCase(), button])), ...(all && { a: all.firstChild }) };
-    const note = el("input", { class: "govuk-input", id: "answer-note", maxlength: 500, value: question.open ? "" : question.given[0]?.note });
+    const note = el("input", { class: "govuk-input", id: "answer-note", "aria-describedby": "answer-note-error", value: question.open ? "" : question.given[0]?.note });
     const link = (words, key, onclick) => el("button", { type: "button", class: "workbench-link", "data-key": key, "aria-keyshortcuts": key, onclick }, words);
     return [
       all && el("div", { class: "govuk-checkboxes--small" }, all),
       el("div", { class: "approval-card__answers", role: "group", "aria-label": question.type === "repeat" ? "Is it the same?" : "Why recipients may read it" }, buttons),
+      el("p", { class: "govuk-error-message govuk-!-margin-0", id: "answer-note-error", role: "alert", hidden: true }),
       el("div", { class: "approval-card__foot" }, el("label", { for: "answer-note" }, "Note (optional)"), note, link("Send back about this", "Q", this.#page.sendBack), link("Close", "Escape", this.#page.close)),
     ].filter(Boolean);
   }
@@ -161,6 +164,13 @@ export class Questions {
   #answer(question, reason) {
     if (this.#page.isBusy()) return;
     const note = byId("answer-note").value.trim();
+    const { length } = [...note];
+    if (length > LONGEST_NOTE) {
+      // Lockgate would refuse it only after the card has gone, and the other waiting answers with it.
+      Object.assign(byId("answer-note-error"), { hidden: false, textContent: `Shorten the note to ${LONGEST_NOTE} characters or fewer. It has ${length}` });
+      byId("answer-note").classList.add("govuk-input--error");
+      return byId("answer-note").focus();
+    }
     const answered = byId("for-all")?.checked ? this.#listRest(question) : [question];
     const ids = new Set(answered.map((one) => one.id));
     for (const one of this.all) {

@@ -3,6 +3,7 @@
 import { call, Refused, SignedOut, Unreachable } from "./api.js";
 import { newKey } from "./changes.js";
 import { counted, el, part, write } from "./dom.js";
+import { checkSearch } from "./search.js";
 
 export class Places {
   #places = [];
@@ -45,8 +46,9 @@ export class Places {
   }
 
   #search(words) {
-    if (words) return this.#open(`“${words}” in this case`, "/case-search", { words });
-    write(part("found"), "Enter the words to find");
+    const fault = words ? checkSearch(words) : "Enter the words to find";
+    if (!fault) return this.#open(`“${words}” in this case`, "/case-search", { words });
+    write(part("found"), fault);
     part("words").focus();
   }
 

@@ -5,6 +5,11 @@ import { part, write } from "./dom.js";
 
 const LONGEST = 100; // characters of a mark that is chosen in place of a hit in it: a longer one would lead away
 
+const LONGEST_SEARCH = 200; // characters, as in SearchSchema
+
+/** What is wrong with the words of a search, or nothing. */
+export const checkSearch = (words) => ([...words].length > LONGEST_SEARCH ? `Shorten the search to ${LONGEST_SEARCH} characters or fewer` : "");
+
 export class Search {
   hits = [];
   #words = "";
@@ -28,6 +33,8 @@ export class Search {
   }
 
   async #find(words) {
+    const fault = checkSearch(words);
+    if (fault) return write(part("found"), fault);
     if (words && words === this.#words) return this.step(1);
     let hits = [];
     let said = words && "Not found";

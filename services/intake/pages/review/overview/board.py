@@ -22,7 +22,7 @@ from shared.web.pages.paging import page_number, pagination
 _FROM_SENT = "The rapid review counts from the day the notification was sent"
 _FROM_AWARE = "The rapid review counts from the day the local authority became aware"
 _NO_CASE = "No case has this reference; check it against your letter, for example CSPR-2026-0001"
-_REFERENCE = 100
+_TOO_LONG = f"Shorten the search to {MAX_LINE} characters or fewer"
 _KEY = "idempotency_key"
 GUIDANCE = (
     (Guidance.WT2026.value, "Working Together 2026", _FROM_SENT),
@@ -85,14 +85,17 @@ def add(pages: Blueprint, front: Front) -> None:
 def _add_search(pages: Blueprint, front: Front, first: board.FirstPage) -> None:
     @pages.post("/cases/find")
     @guarded(Action.BOARD_SEE)
-    def search_cases() -> str:
+    def search_cases() -> str | tuple[str, int]:
         """A POST, because the words may be a name, and addresses are kept in histories and logs."""
-        return _board(front, first, Form(), request.form.get("words", "")[:MAX_LINE].strip())
+        words = request.form.get("words", "").strip()
+        if len(words) > MAX_LINE:
+            return _board(front, first, Form({}, {"words": words}, {"words": _TOO_LONG})), 422
+        return _board(front, first, Form(), words)
 
     @pages.get("/cases/find")
     @guarded(Action.BOARD_SEE)
     def find_case() -> Any:
-        typed = request.args.get("reference", "")[:_REFERENCE]
+        typed = request.args.get("reference", "")
         with front.units() as uow:
             found = board.case_called(typed, uow=uow)
         if found is None:

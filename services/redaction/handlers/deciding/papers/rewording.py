@@ -57,10 +57,14 @@ class WordingChecker:
         words = " ".join(typed.split())
         if not any(map(str.isalnum, words)):
             raise Invalid("wording", "Enter the words to use instead")
-        if len(words) > LONGEST_WORDING or not words.isprintable() or {"[", "]"} & set(words):
+        if len(words) > LONGEST_WORDING:
             raise Invalid(
-                "wording", f"Use up to {LONGEST_WORDING} characters, and no square brackets"
+                "wording",
+                f"Shorten the new words to {LONGEST_WORDING} characters or fewer. They have "
+                f"{len(words):,}",
             )
+        if not words.isprintable() or {"[", "]"} & set(words):
+            raise Invalid("wording", "Use no square brackets or invisible characters")
         with self.units() as uow:
             readers = list_possible_readers(self.review, uow)
         for reader in readers:
