@@ -7,7 +7,7 @@ is composed from the words themselves.
 import math
 from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise
-from statistics import median
+from statistics import median, median_low
 
 from services.redaction.domain.reading.model import BlockKind
 from services.redaction.readers.base.assemble import Assembly
@@ -17,6 +17,7 @@ from services.redaction.readers.layout.cut_words import Column, CutWords, column
 from services.redaction.readers.layout.hyphens import Hyphens
 from services.redaction.readers.layout.page_tables import Row, Table, Tables
 from services.redaction.readers.layout.prose_columns import split_prose_columns
+from shared.text.sentences import ends_sentence
 
 Placed = tuple[int, int, float, float, float, float, int]
 
@@ -24,6 +25,7 @@ _HEADING_SIZE = 1.15
 _TITLE_SIZE = 1.6
 _HEADING_WORDS = 14
 _PITCH = 1.45
+_BLANK_LINE = 1.9  # of the size of type: the least pitch that has room for an empty line
 _NEIGHBOURS = 4
 _SPACE, _FIELD_GAP, _INDENT = 0.5, 2.0, 4.0  # of the size of type
 
@@ -182,6 +184,7 @@ def _paragraphs(lines: Sequence[Line]) -> list[list[Line] | Table]:
     forward = [pitch for pitch in pitches if pitch > 0]
     usual = median(forward) if forward else 0.0
     furthest = max([box[2] for box in boxes])
+    above_blank = _find_blank_lines(lines, pitches, furthest)
     groups: list[list[Line]] = [[lines[0]]]
     for at, (before, line) in enumerate(pairwise(lines)):
         left, _, right, _ = boxes[at]
@@ -192,10 +195,32 @@ def _paragraphs(lines: Sequence[Line]) -> list[list[Line] | Table]:
             near = [box for box in around if box[0] < right and box[2] > left]  # the same column
             span = min((left, *(b[0] for b in near))), max((right, *(b[2] for b in near)))
         apart = _is_of_form(before) or _is_of_form(line) or _ends_with_a_cell(before)
-        if apart or _starts_anew(before, line, pitches[at], usual, span):
+        if apart or at in above_blank or _starts_anew(before, line, pitches[at], usual, span):
             groups.append([])
         groups[-1].append(line)
     return list(groups)
+
+
+def _find_blank_lines(lines: Sequence[Line], pitches: Sequence[float], edge: float) -> set[int]:
+    """Return the indexes of the lines that have a blank line under them.
+
+    Where paragraphs are short, most gaps are blank lines, so the usual pitch does not show them.
+    The spacing inside a paragraph is measured where a sentence runs on from a full line.
+    """
+    wrapped, wide = [], []
+    for at, (before, line) in enumerate(pairwise(lines)):
+        if pitches[at] <= 0:
+            continue
+        goes_on = line.words[0].text[:1].islower()
+        ending = " ".join(word.text for word in before.words[-2:])
+        is_finished = ends_sentence(ending, line.words[0].text)
+        if not is_finished and (goes_on or not _had_room(before, line, edge)):
+            wrapped.append(pitches[at])
+        if not goes_on and pitches[at] > _BLANK_LINE * before.size:
+            wide.append(at)
+    # In a double-spaced paragraph, sentences run on over the wide gaps too.
+    spacing = median_low(wrapped) if wrapped else 0.0
+    return {at for at in wide if pitches[at] > _PITCH * spacing}
 
 
 def _starts_anew(

@@ -2,9 +2,11 @@
 
 import io
 
+import pypdfium2
 import pytest
 from reportlab.pdfgen import canvas
 
+from services.redaction.domain.passages.record_passages import split_passages
 from services.redaction.domain.reading.model import BlockKind, EditionKind, PageSource
 from services.redaction.readers.host.client import render_pages
 from shared.domain.errors import Invalid
@@ -37,6 +39,43 @@ def test_pdf_paragraphs_flow_and_headings_stand_out(read):
     """Lines of one paragraph are joined; a large line is a heading."""
     reading = read(files.pdf_text([LINES])).reading
     assert texts(reading, BlockKind.PARAGRAPH) == [" ".join(LINES)]
+
+
+CALL = "A neighbour rang to say that she had heard shouting through the wall at night."
+INTERVIEW = "The father was interviewed at the station and said that he had been out at work."
+WRAPPED = [
+    "The officer who went to the house on the next day found the children dressed and",
+    "fed, and saw nothing in any of the rooms that gave her any cause for concern",
+]
+
+
+@pytest.mark.parametrize(
+    "paragraphs",
+    [[[CALL], [INTERVIEW]], [[CALL], WRAPPED, [INTERVIEW], [CALL]]],
+    ids=["single-lines", "one-without-a-full-stop"],
+)
+def test_a_blank_line_ends_a_paragraph_whose_last_line_is_full(read, paragraphs):
+    """Most gaps between these lines are blank lines, so they look like the usual spacing."""
+    lines = [line for paragraph in paragraphs for line in (*paragraph, "")]
+    reading = read(files.pdf_text([lines])).reading
+    passages = [reading.text[slice(*p.text_ranges[0])] for p in split_passages(reading)]
+    assert passages == [" ".join(paragraph) for paragraph in paragraphs]
+
+
+def test_a_blank_line_ends_a_paragraph_of_a_scan(read):
+    """A line that follows at the usual distance stays in its paragraph."""
+    lines = [INTERVIEW, "", INTERVIEW, INTERVIEW, "", INTERVIEW]
+    drawn = pypdfium2.PdfDocument(files.pdf_text([lines]))[0].render(scale=2.5).to_pil()
+    drawn.crop((0, 0, drawn.width, 600)).save(scan := io.BytesIO(), "PNG")
+    paragraphs = texts(read(scan.getvalue(), ocr=True).reading, BlockKind.PARAGRAPH)
+    assert [paragraph.count(".") for paragraph in paragraphs] == [1, 2, 1]
+
+
+def test_a_double_spaced_paragraph_stays_whole(read):
+    """Also where a sentence ends with its line."""
+    lines = [CALL, *WRAPPED]
+    reading = read(files.pdf_text([[part for line in lines for part in (line, "")]])).reading
+    assert texts(reading, BlockKind.PARAGRAPH) == [" ".join(lines)]
 
 
 def test_pdf_table_rows_keep_their_cells(read):
