@@ -15,6 +15,7 @@ from services.redaction.handlers.rules.passages.left_out import load_left_out
 from shared.contracts.marks import LIKE_WITHHELD
 from shared.domain.copies.audience import Audience
 from shared.domain.copies.closing_reasons import TOLD_TO_READERS
+from tests.builders.files import pdf_text
 from tests.security.sequences.notes import case, exchange
 from tests.security.sequences.screens import Checking, Choosing, PaperCheck, give
 
@@ -129,6 +130,25 @@ def test_a_passage_is_taken_back_although_its_own_copy_has_closed_already(case, 
     assert "termination" in case.read("letter")
     _leave_out(case, name, "termination")
     assert case.read("letter") == ""
+
+
+def test_a_second_reader_who_takes_back_the_only_passage_can_finish(case):
+    """The record then waits for nobody, and an officer can still choose from it again."""
+    _send_on(case, "note", NOTE)
+    give(case, "note", HERS)
+    case.approve("note", "reviewer")
+    reader = Checking(case, "note").leave_out("termination")
+
+    assert "Share none of this record with Father" in reader.text
+    assert reader.press("confirm").status == 303
+
+    board = case.exchange.visit("redaction", case.make_id("approver"), f"/cases/{case.id}/board")
+    assert "Shared with 1 of" in board.text
+    assert "Needs approval again" not in board.text
+    assert case.read("note") == ""
+    give(case, "note", RENT)
+    assert "depot" in case.read("note")
+    assert "termination" not in case.read("note")
 
 
 def test_the_second_reader_is_brought_to_a_quotation_in_the_same_record(case):

@@ -119,7 +119,7 @@ def _decide(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     if action not in {"leave-out", "leave-out-parts"}:
         record_pages.require_no_ticks()
     if action == "confirm":
-        return _confirm(desk, record)
+        return _share_none(desk, record) if _is_empty(record) else _confirm(desk, record)
     left_out: list[Choice] = []
     with desk.units() as uow:
         changes = choosing.Changes(record, identity().actor, uow)
@@ -156,6 +156,18 @@ def _list_ticked(position: Position) -> list[tuple[int, int]]:
     return [(start, end) for start, end in parts if str(start) in ticked]
 
 
+def _is_empty(record: RelativesRecord) -> bool:
+    """Return whether there is no copy to approve. A requester gets one even if it shows nothing."""
+    return not record.for_request and not choosing.has_anything_shown(record)
+
+
+def _share_none(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
+    with desk.units() as uow:
+        checking.share_none(choosing.Changes(record, identity().actor, uow))
+        uow.commit()
+    return lead_on(desk, record.review.id, f"will not be shared with {record.audience.label}.")
+
+
 def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
     """Confirm the page that was shown. After the last one, approve the copy."""
     document, relative = record.review.id, record.audience
@@ -180,11 +192,6 @@ def _confirm(desk: Desk, record: RelativesRecord) -> ResponseReturnValue:
 
     if unconfirmed:
         return redirect(_link(record, unconfirmed[0].id), 303)
-    if not record.for_request and not choosing.has_anything_shown(record):
-        raise Conflict(
-            "nothing-chosen",
-            "Every passage is now left out. Undo your last change, or send the document back",
-        )
     if looked.clashes or len(settled) < len(still_open):
         flash("Every page is confirmed. Answer the remaining questions, then approve.", "success")
         address = url_for("redaction.release_page", document=document, audience=str(relative))
@@ -230,6 +237,7 @@ def _render(desk: Desk, record: RelativesRecord, problem: str = "") -> str:
         version=record_pages.hash_choices(record),
         problem=problem,
         is_ready=is_ready,
+        is_empty=_is_empty(record),
         is_own_work=is_own_work,
         can_undo=record.selection.choices_before is not None
         and record.selection.changed_by == person,

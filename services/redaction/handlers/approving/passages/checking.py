@@ -16,6 +16,7 @@ from services.redaction.domain.ranges import Covered
 from services.redaction.domain.records import ReviewState
 from services.redaction.domain.second_reading.residual import Risk
 from services.redaction.handlers.approving.approvals import MAX_NOTE, NOTE
+from services.redaction.handlers.approving.board.allocation import choose_recipients
 from services.redaction.handlers.approving.board.waiting_work import (
     announce_newly_waiting,
 )
@@ -311,6 +312,22 @@ def send_back(changes: Changes, note: str) -> None:
     store_selection(sent_back, uow)
     announce_newly_waiting(case, before, uow)
     changes.log("passages-sent-back")
+
+
+def share_none(changes: Changes) -> None:
+    """Take a relative off a record of which nothing is left for her, so that it waits no more."""
+    record, uow = changes.record, changes.uow
+    # An Undo could now only show a passage to somebody who is not to get the record.
+    store_selection(replace(record.selection, choices_before=None), uow)
+    choose_recipients(
+        record.review.case,
+        [record.review.id],
+        [str(record.audience)],
+        give=False,
+        person=changes.person,
+        uow=uow,
+        vault=record.vault,
+    )
 
 
 def open_note(record: RelativesRecord) -> str:
