@@ -9,6 +9,7 @@ from reportlab.pdfgen.canvas import Canvas
 from services.redaction.domain.records import Edition
 from tests.browser import passage_steps
 from tests.builders.browser.redaction import served
+from tests.builders.files import pdf_text
 from tests.builders.redaction.site import APPROVER, OFFICER, submitted
 
 pytestmark = [pytest.mark.server, pytest.mark.slow]
@@ -54,6 +55,31 @@ def test_she_leaves_out_a_sentence_with_keys_and_undoes_it(served):
     expect(copy).to_contain_text("The visit was put off. [Withheld]")
     _press(page, "u")
     expect(copy).to_contain_text("A colleague was ill.")
+    assert served.faults == []
+
+
+def test_a_sentence_that_was_taken_back_elsewhere_is_marked_under_its_reason(served):
+    """Then she leaves out the record's only passage, and can finish with that record."""
+    site, sentence = served.site, "The tenancy was ended after a long dispute about the rent."
+    for document, data in (("doc-1", sentence.encode()), ("doc-2", pdf_text([[sentence]]))):
+        path = submitted(site, document, data)
+        passage_steps.show_all(served.visit(OFFICER, f"{path}/passages?{FOR_HIM}").page)
+        site.approve(document, "FAMILY:Father B")
+        site.work()
+    reader = served.visit(APPROVER, f"/documents/doc-1/passages/check?{FOR_HIM}")
+    page = reader.page
+    _press(page, "nx")
+    expect(page.get_by_role("button", name="Share none of this record")).to_be_visible()
+    reader.look("nothing is left for a relative")
+    site.work()
+
+    page.goto(f"/redaction/documents/doc-2/passages/check?{FOR_HIM}")
+
+    reason = page.locator(".checking-remark", has_text="Taken back")
+    expect(reason).to_be_in_viewport()
+    assert reason.bounding_box()["y"] < page.locator(".checking-pictures").bounding_box()["y"]
+    expect(page.locator(".record-asked-box")).to_have_count(1)
+    reader.look("a sentence that was taken back")
     assert served.faults == []
 
 

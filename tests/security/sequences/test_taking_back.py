@@ -151,6 +151,20 @@ def test_a_second_reader_who_takes_back_the_only_passage_can_finish(case):
     assert "termination" not in case.read("note")
 
 
+def test_a_printed_page_gives_the_reason_first_and_marks_the_sentence(case):
+    """Only the line that repeats what was taken back is marked."""
+    _give(case, "note", MEETING, HERS)
+    _send_on(case, "letter", pdf_text([[SCHOOL, HERS]]), kind="pdf")
+    give(case, "letter", "termination")
+    _leave_out(case, "note", "termination")
+
+    page = Checking(case, "letter").page
+
+    [reason] = page.xpath("//*[@class='checking-pictures']/preceding::*[@class='checking-remark']")
+    assert "Taken back from Father in H-01" in reason.text_content()
+    assert len(page.xpath("//*[@class='record-asked-box']")) == 1
+
+
 def test_the_second_reader_is_brought_to_a_quotation_in_the_same_record(case):
     """She had confirmed its page before. Leaving it out there too needs no reason."""
     word = docx.Document()

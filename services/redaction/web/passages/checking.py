@@ -9,6 +9,7 @@ from typing import Any
 from flask import Blueprint, flash, redirect, render_template, request, url_for
 from flask.typing import ResponseReturnValue
 
+from services.redaction.domain.passages.outlines import Outline
 from services.redaction.domain.passages.selections import Choice
 from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import Page
@@ -71,6 +72,8 @@ class _Row:
     is_printed: bool
     """Whether she sees it on the picture of a printed page, and not as typeset words."""
     reason: str
+    asked_boxes: Sequence[Outline]
+    """Where a printed page has the words that were taken back or withheld elsewhere."""
 
     @property
     def has_remarks(self) -> bool:
@@ -376,10 +379,13 @@ def _list_rows(
         is_in_copy = position.state in checking.IN_COPY
         shown = Covered(position.file.list_shown(position.number))
         notes = []
+        asked: list[tuple[int, int]] = []
         if is_in_copy and (shown_again := _tell_shown_again(check, position)):
             notes.append(shown_again)
         for risk in (*check.list_risks(position), *remarks):
             places = [place for place in risk.places if shown.touches(*place)]
+            if risk.kind is RiskKind.SECRET_SHOWN:
+                asked += [piece for place in places for piece in shown.list_within(*place)]
             # A child whom an informant's passage names is on every line. Once a page is enough.
             if places and not (risk.kind is RiskKind.INFORMANT and risk.id in said):
                 said.add(risk.id)
@@ -398,6 +404,7 @@ def _list_rows(
             is_in_copy=is_in_copy,
             is_printed=any(outline.page in printed for outline in source.outlines),
             reason=_name_reasons(record, position) if record.for_request else "",
+            asked_boxes=record_pages.list_boxes(position, asked),
         )
 
 

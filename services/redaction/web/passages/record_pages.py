@@ -185,9 +185,9 @@ def describe_passage(
         outlines=list(list_outlines(reading, passage)),
         part_name=reading.text[slice(*before.text_ranges[0])] if before and is_named else "",
         names=list(dict.fromkeys(written_names)),
-        name_boxes=_list_boxes(position, names),
-        secret_boxes=_list_boxes(position, _list_within(file.withheld, position)),
-        cut_boxes=_list_boxes(position, _list_cuts(position)),
+        name_boxes=list_boxes(position, names),
+        secret_boxes=list_boxes(position, _list_within(file.withheld, position)),
+        cut_boxes=list_boxes(position, _list_cuts(position)),
         secret_links=link_secrets(record, position),
     )
 
@@ -245,7 +245,8 @@ def _list_cuts(position: Position) -> list[Range]:
     return list_pieces(file.reading.text, file.list_readable(position.number), shown)
 
 
-def _list_boxes(position: Position, places: Sequence[Range]) -> list[Outline]:
+def list_boxes(position: Position, places: Sequence[Range]) -> list[Outline]:
+    """Return the boxes around some ranges of a passage's file, on its printed pages."""
     return [box for place in places for box in list_word_boxes(position.file.reading, *place)]
 
 
