@@ -7,6 +7,7 @@ import pytest
 import requests
 
 from services.commands.demo.stories.client import wait_for
+from services.commands.demo.stories.judgement import redact_the_rest
 from services.commands.demo.stories.story import Story
 from shared.domain.calendar import local_date
 from tests.builders import word_report
@@ -43,7 +44,7 @@ def publish_report(story: Story) -> tuple[bytes, str]:
     dates = [one for one in seen["proposals"] if one["category"] == "date"]
     kept = [min(dates, key=lambda one: one["start"])["id"]]
     officer.api("POST", f"{place}/decisions", json={"proposals": kept, "state": "rejected"})
-    officer.api("POST", f"{place}/decisions/rest")
+    redact_the_rest(officer, place)
     if spots := [one["id"] for one in seen["spots"]]:
         officer.api("POST", f"{place}/spots", json={"spots": spots, "state": "left"})
     unread = [  # the logo has no words

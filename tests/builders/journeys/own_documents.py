@@ -11,6 +11,7 @@ import pypdf
 from pdfminer.high_level import extract_text
 
 from services.commands.demo.stories.client import Player, wait_for
+from services.commands.demo.stories.judgement import redact_the_rest
 from services.commands.demo.stories.story import Story
 from services.intake.domain.family_letters import TELEPHONE, Letterhead, suggested
 from tests.builders.intake.room import CONTENT
@@ -41,7 +42,7 @@ def proposed(story: Story, listed_on: str, count: int = 1) -> tuple[str, Any]:
 
 def submit(story: Story, place: str) -> None:
     """The officer takes out whatever is still open."""
-    story.players["redaction-officer"].api("POST", f"{place}/decisions/rest")
+    redact_the_rest(story.players["redaction-officer"], place)
     story.players["redaction-officer"].api("POST", f"{place}/submission")
 
 

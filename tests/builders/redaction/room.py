@@ -348,7 +348,14 @@ class Room:
 
     def decide_all(self, document: str, person: str = OFFICER) -> int:
         """Accept what is open; the same words are then taken out in the whole case."""
-        return self.act(Desk.accept_rest, document, person=person)
+        changed = self.act(Desk.accept_rest, document, person=person)
+        if self.review(document).agency != "partnership":
+            return changed
+        coming = [mark.id for mark in self.proposals(document) if mark.state is ProposalState.OPEN]
+        if coming:
+            decision = coming, ProposalState.ACCEPTED, None
+            self.act(Desk.decide_marks, document, *decision, person=person)
+        return changed + len(coming)
 
     def decide_here(self, document: str, state: ProposalState = ProposalState.ACCEPTED) -> None:
         """Give every mark of a document one state, in these places only."""

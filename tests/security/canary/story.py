@@ -319,6 +319,10 @@ class Story:
         """Two people in a hurry accept what is proposed and let stand all that they may."""
         place = f"/redaction/api/v1/documents/{document}"
         case.officer.call("POST", f"{place}/decisions/rest")
+        marks = case.officer.call("GET", place)["proposals"]
+        if coming := [mark["id"] for mark in marks if mark["state"] == "open"]:
+            decision = {"proposals": coming, "state": "accepted"}
+            case.officer.call("POST", f"{place}/decisions", json=decision)
         case.officer.call("POST", f"{place}/submission")
         query = urlencode({"audience": audiences}, doseq=True)
         asked = [

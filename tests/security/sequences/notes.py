@@ -161,6 +161,10 @@ class Notes(Case):
     def submit(self, name):
         """Take out what is left to decide, and send a document on."""
         self.ask_about(name, "officer", "POST", "/decisions/rest")
+        marks = self.ask_about(name, "officer", "GET")["proposals"]
+        if coming := [mark["id"] for mark in marks if mark["state"] == "open"]:
+            decision = {"proposals": coming, "state": "accepted"}
+            self.ask_about(name, "officer", "POST", "/decisions", json=decision)
         self.ask_about(name, "officer", "POST", "/submission")
         self.settle()
 

@@ -149,6 +149,17 @@ def test_a_coming_day_is_never_in_the_one_action(known):
     assert "on a day in March 2029. Reply by 30 June. He came on a day in May 2024." in copy
 
 
+def test_a_program_that_redacts_the_rest_must_answer_a_coming_day_too(known):
+    """A deadline keeps its day, and no guess shows the day of a move."""
+    known.upload(NAME, "She moves on 13 March 2029. Reply by 30 June. He came on 2 May 2024.")
+
+    known.ask_about(NAME, "officer", "POST", "/decisions/rest")
+
+    marks = known.ask_about(NAME, "officer", "GET")["proposals"]
+    dates = sorted((mark["start"], mark["state"]) for mark in marks if mark["category"] == "date")
+    assert [state for _, state in dates] == ["open", "open", "accepted"]
+
+
 def test_the_day_of_a_death_cannot_be_passed_by_any_route(known):
     """And a pass from before the register had the day closes the copy."""
     _publish(known, "She died on 3 November 2024.", {"3 November 2024": "pass"})

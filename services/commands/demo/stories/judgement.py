@@ -18,6 +18,14 @@ def say_who_is_meant(officer: Player, place: str) -> None:
             officer.api("POST", f"{place}/changes", json={"changes": changes, "workbench": False})
 
 
+def redact_the_rest(officer: Player, place: str) -> None:
+    """Accept all that is open. A paper's coming days each need an answer, and are reworded too."""
+    officer.api("POST", f"{place}/decisions/rest")
+    marks = officer.api("GET", place)["proposals"]
+    if coming := [mark["id"] for mark in marks if mark["state"] == "open"]:
+        officer.api("POST", f"{place}/decisions", json={"proposals": coming, "state": "accepted"})
+
+
 def decide_page(approver: Player, document: str, relative: str) -> bool:
     """Confirm the next page that an officer chose for a relative. Return whether none is left.
 

@@ -17,7 +17,7 @@ from typing import Any
 
 from services.commands.demo.stories import cast, files, papers
 from services.commands.demo.stories.client import Player, StoryError, ensure, wait_for
-from services.commands.demo.stories.judgement import decide_page, say_who_is_meant
+from services.commands.demo.stories.judgement import decide_page, redact_the_rest, say_who_is_meant
 from services.commands.demo.stories.passages import THEIRS, choose_passages
 from services.commands.demo.stories.people import AGENCIES, PLAYERS
 from shared.web.pages.layout import format_count
@@ -395,7 +395,7 @@ class Story:
                 if state() == "proposed":
                     self._type_title(officer, document)
                     say_who_is_meant(officer, place)
-                    officer.api("POST", f"{place}/decisions/rest")
+                    redact_the_rest(officer, place)
                     self._cover_spots(officer, place)
                     self._withhold_unread(officer, place)
                     self._confirm_handwriting(officer, place)

@@ -7,6 +7,7 @@ Its author has anonymised it already, so her words are the copy. A mark that nee
 import re
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
+from datetime import date
 from enum import StrEnum
 from functools import cached_property
 from itertools import pairwise
@@ -21,6 +22,7 @@ from services.redaction.domain.names.labels import normal
 from services.redaction.domain.papers.days import (
     gives_day,
     gives_month_of_birth,
+    may_be_coming,
     may_be_key_day,
     name_key_day,
 )
@@ -112,6 +114,15 @@ class PaperFile:
         if mark.category in NAMED and self._is_registered_without_spaces(words):
             return Need(LineKind.MUST_CHANGE, "It may be a name on the register, spelt as one word")
         return self._judge_name(mark, words)
+
+    def may_be_deadline(self, mark: Proposal, handed_in: date) -> bool:
+        """Return whether a mark is a day that may be still to come, and that people may keep.
+
+        Only a person can tell a deadline from the day of a move, so nothing decides it in bulk.
+        """
+        need = self.find_need(mark) if mark.category in DATES else None
+        words = self.text[mark.start : mark.end]
+        return need is not None and need.may_pass and may_be_coming(words, handed_in)
 
     def _judge_name(self, mark: Proposal, words: str) -> Need | None:
         """Return the need of a name, an address or a number that is not itself hidden."""

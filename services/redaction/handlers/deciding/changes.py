@@ -44,6 +44,7 @@ from services.redaction.domain.records import (
 from services.redaction.domain.register.entries import Register
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category
 from services.redaction.domain.withholding.withheld import TO_THE_END, Passage
+from services.redaction.engine.papers.lines import DATES
 from services.redaction.handlers.deciding.finishing import finish_change
 from services.redaction.handlers.deciding.marks import columns, page_views, proposals
 from services.redaction.handlers.deciding.marks.term_decisions import Deciding, find_deciders
@@ -54,8 +55,10 @@ from services.redaction.handlers.deciding.undo.undoing import Undoing, note_stil
 from services.redaction.handlers.deciding.undo_log import Image, UndoLog
 from services.redaction.handlers.deciding.withholding import passages as withholding
 from services.redaction.handlers.documents import labels
+from services.redaction.handlers.documents.papers.own_papers import is_paper_file
+from services.redaction.handlers.documents.recipients.record_dates import apply_to_file
 from services.redaction.handlers.documents.register.stored_register import SALT
-from services.redaction.handlers.documents.reviews import current_items
+from services.redaction.handlers.documents.reviews import current_items, current_proposals
 from services.redaction.handlers.documents.spots import check_id
 from services.redaction.handlers.reading.detection import ambiguous_names
 from services.redaction.handlers.reading.open_files import OpenFile
@@ -63,8 +66,10 @@ from services.redaction.handlers.rules.case_table.case_terms import CaseTerms, l
 from services.redaction.handlers.rules.case_table.taken_words import add_chosen_words
 from services.redaction.handlers.rules.catching_up import catch_up_passages
 from services.redaction.handlers.rules.copies.closing import Closings
+from services.redaction.handlers.rules.papers.marks import load_paper_file
 from services.redaction.handlers.rules.withholding.case_secrets import name_words
 from services.redaction.handlers.rules.withholding.secret_origins import list_withheld
+from shared.domain.calendar import local_date
 from shared.domain.errors import Conflict, Invalid
 from shared.ports.clock import Clock
 from shared.ports.unit_of_work import UnitOfWork, UnitOfWorkFactory
@@ -611,8 +616,28 @@ def _decide_label(work: _Work, change: Change) -> int:
 
 
 def _accept_rest(work: _Work, _change: Change) -> int:
-    by = work.by
-    return proposals.accept_rest(work.review.id, person=by.person, uow=work.uow, clock=by.clock)
+    by, uow = work.by, work.uow
+    review = proposals.open_review(work.review.id, uow)
+    rest = [mark for mark in current_proposals(review, uow) if mark.state is ProposalState.OPEN]
+    deadlines = _find_deadlines(work, rest)
+    rest = [mark for mark in rest if mark.id not in deadlines]
+    return proposals.set_state(rest, ProposalState.ACCEPTED, by.person, uow, by.clock)
+
+
+def _find_deadlines(work: _Work, marks: Sequence[Proposal]) -> set[str]:
+    """Return the ids of those marks of a paper that may be deadlines."""
+    review, uow = work.review, work.uow
+    with_dates = {mark.item for mark in marks if mark.category in DATES}
+    deadlines = set()
+    for item in work.items() if with_dates else ():
+        if item.id not in with_dates or not is_paper_file(item, uow):
+            continue
+        text = work.by.open(item).reading.text
+        register = apply_to_file(work.open_register(), item, uow)
+        file = load_paper_file(review, item, text, register, uow, work.by.vault)
+        handed_in = local_date(review.received_at)
+        deadlines |= {mark.id for mark in file.marks if file.may_be_deadline(mark, handed_in)}
+    return deadlines
 
 
 def _add_words(work: _Work, change: Change) -> int:

@@ -110,7 +110,7 @@ def add(api: Any, desk: Desk) -> None:
     @guarded(Action.REDACTION_DECIDE, desk.find_target)
     @api.response(200, ChangedSchema)
     def accept_rest(document: str) -> dict[str, int]:
-        """Accept every proposal that is still open; an ambiguous name as nobody in particular."""
+        """Accept every open proposal but a paper's coming days; an ambiguous name as nobody's."""
         return {"changed": desk.accept_rest(document)}
 
     @api.post("/documents/<document>/words")

@@ -15,7 +15,6 @@ from services.redaction.domain.marks.groups import NAMED
 from services.redaction.domain.marks.term_records import FOR_CASE
 from services.redaction.domain.names.uncertain_labels import is_uncertain
 from services.redaction.domain.papers.date_marks import is_unasked_date
-from services.redaction.domain.papers.days import may_be_coming
 from services.redaction.domain.papers.selected_words import is_selection
 from services.redaction.domain.papers.wording import find_start
 from services.redaction.domain.ranges import Covered, merge_ranges
@@ -284,7 +283,6 @@ class CheckedFile:
             changes = _list_changes(copy, *self._list_places(marks)[0])
             offers[" ".join(change.text for change in changes)].append(str(reader))
         typed = [self._typed[m.start, m.end][0] for m in marks if self._find_answer(m) == OWN]
-        words = self.text[first.start : first.end]
         is_day = first.category in DATES
         handed_in = local_date(self._review.received_at)
         need = self._needs[first]
@@ -297,7 +295,7 @@ class CheckedFile:
             fields=list(self._list_fields(line_id, marks)),
             places=[self._describe_place(*place) for place in self._list_places(marks)],
             is_day=is_day,
-            may_be_coming=is_day and need.may_pass and may_be_coming(words, handed_in),
+            may_be_coming=self._file.may_be_deadline(first, handed_in),
             has_detail=any(wording.has_detail for wording in typed),
         )
 

@@ -24,7 +24,6 @@ from services.redaction.domain.records import (
 from services.redaction.domain.spans import BY_HAND, BY_SENDER, Category, Reason, Span
 from services.redaction.handlers.documents.reviews import (
     current_items,
-    current_proposals,
     current_spots,
 )
 from services.redaction.handlers.documents.spots import check_id, set_spot
@@ -81,14 +80,6 @@ def decide_marks(
     lost = {one.id for one in marks if is_overtaken(one, seen, state, person)}
     wanted = (one for one in marks if one.id not in lost)
     return set_state(wanted, state, person, uow, clock), sorted(lost)
-
-
-def accept_rest(document: str, *, person: str, uow: UnitOfWork, clock: Clock) -> int:
-    """Accept every proposal of the document that is still open."""
-    review = open_review(document, uow)
-    rest = current_proposals(review, uow)
-    rest = [proposal for proposal in rest if proposal.state is ProposalState.OPEN]
-    return set_state(rest, ProposalState.ACCEPTED, person, uow, clock)
 
 
 def add_words(
