@@ -1,11 +1,54 @@
-"""Adding people to a register without changing those that it holds."""
+"""Bringing people into a register without losing what it holds."""
 
+import json
 import re
 from dataclasses import replace
 from itertools import chain, count
 from string import ascii_uppercase
+from typing import Any
 
-from services.redaction.domain.register.entries import Entry, Register
+from services.redaction.domain.register.entries import Entry, Register, dump_register, load_register
+from services.redaction.domain.register_changes.former_entries import list_moved_labels
+
+_NEVER_CARRIED = frozenset({"keep_for", "name_for"})
+"""They show something. Whoever leaves one out may mean to take a reader off, so that hides."""
+
+
+def complete_import(untrusted_text: str, known: Register) -> str:
+    """Return an imported register's JSON, with the fields that it lacks taken from ``known``.
+
+    A field that is null is cleared, and an entry that is not listed is removed. Somebody who only
+    takes over a label gets nothing of its former entry. Raises as ``load_register`` does.
+    """
+    text = untrusted_text.removeprefix("\ufeff")
+    try:
+        given = json.loads(text)
+    except ValueError, RecursionError:
+        return text  # Saving says where it is wrong.
+    # Who may read an entry can be checked only once the entry has its role again.
+    offered = load_register(json.dumps(json.loads(text, object_hook=_select_details)))
+    stored = json.loads(dump_register(known))
+
+    moved = list_moved_labels(known, offered)
+    by_label = {entry["label"]: entry for entry in stored["entries"]}
+    former = {new: by_label[old] for old, new in moved.items()}
+    for number, entry in enumerate(offered.entries):
+        fields = given["entries"][number]
+        # Without names, nothing says that the label has gone to somebody else.
+        is_unnamed = "names" not in fields and not moved.get(entry.label)
+        earlier = by_label.get(entry.label) if is_unnamed or entry.label not in moved else None
+        earlier = earlier or former.get(entry.label, {})
+        carried = _select_details(earlier) if earlier.get("kind") == entry.kind else {}
+        given["entries"][number] = _drop_nulls(carried | fields)
+    return json.dumps(_drop_nulls(stored | given), ensure_ascii=False)
+
+
+def _select_details(fields: dict[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in _drop_nulls(fields).items() if key not in _NEVER_CARRIED}
+
+
+def _drop_nulls(fields: dict[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in fields.items() if value is not None}
 
 
 def merge_registers(kept: Register, offered: Register) -> Register:

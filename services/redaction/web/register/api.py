@@ -6,6 +6,7 @@ from typing import Any
 from marshmallow import Schema, fields
 
 from services.redaction.domain.register.entries import dump_register
+from services.redaction.domain.register_changes.merge import complete_import
 from services.redaction.web.desk import Desk
 from shared.domain.access.policy import Action
 from shared.web.access.guard import get_case_target, guarded
@@ -22,7 +23,8 @@ class RegisterSchema(Schema):
             "description": "The JSON of docs/formats/register.md. An entry may have `died`, the "
             "date of death, and `report_name`, the made-up name that the report uses. A new "
             "`report_name` that holds a real name from the case is refused, and so is one that "
-            "two entries share."
+            "two entries share. A field that is absent keeps its value, except `keep_for` and "
+            "`name_for`. Null clears a field."
         },
     )
 
@@ -50,5 +52,6 @@ def add(api: Any, desk: Desk) -> None:
     @api.response(200, VersionSchema)
     def save_register(body: dict[str, Any], case: str) -> dict[str, Any]:
         """Put a new version of the register in force. Report names alone keep the version."""
-        text = json.dumps(body["register"], ensure_ascii=False)
+        _, known = desk.register(case)
+        text = complete_import(json.dumps(body["register"]), known)
         return {"version": desk.save_register(case, text, body["base_version"])}

@@ -24,6 +24,7 @@ from services.redaction.domain.register.entries import (
     dump_register,
 )
 from services.redaction.domain.register_changes import rows as register_rows
+from services.redaction.domain.register_changes.merge import complete_import
 from services.redaction.engine.register import importing as register_import
 from services.redaction.handlers.documents.recipients.record_dates import apply_to_records
 from services.redaction.handlers.reading.register.report_names import list_real_report_names
@@ -303,7 +304,7 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
         if not text.strip():
             form = Form({}, form.typed, {"file": "Choose a file, or paste the rows"})
         if form.ok and (register_import.is_json(text) or str(name).endswith(".json")):
-            form = _save(desk, case, text, form, field=field, sent={"register": text})
+            form = _import_json(desk, case, text, form, field)
         elif form.ok:
             try:
                 rows = register_rows.read_rows(text)
@@ -315,6 +316,16 @@ def _importing(pages: Blueprint, desk: Desk) -> None:
             return _import_form(record, form), 422
         flash("The register was imported.", "success")
         return redirect(url_for("redaction.register_page", case=case), 303)
+
+
+def _import_json(desk: Desk, case: str, text: str, form: Form, field: str) -> Form:
+    """Save a register that was given as JSON. Return the form, with any error at ``field``."""
+    _, known = desk.register(case)
+    try:
+        whole = complete_import(text, known)
+    except Invalid as error:
+        return Form({}, form.typed, {field: error.message})
+    return _save(desk, case, whole, form, field=field, sent={"register": text})
 
 
 def _dating(pages: Blueprint, desk: Desk) -> None:

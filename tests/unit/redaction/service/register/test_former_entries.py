@@ -129,7 +129,7 @@ def test_a_detail_that_leaves_an_entry_is_no_longer_kept_for_its_readers(site: S
     share(site, aunt | {"handles": ["sunflowerpot"]}, text="Amelia wrote sunflowerpot on it.")
     assert "sunflowerpot" in read(site, "note")
 
-    assert change_register(site, aunt)
+    assert change_register(site, aunt | {"handles": []})
 
     assert "wrote [user name] on" in read(site, "note")
 
