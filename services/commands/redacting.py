@@ -76,7 +76,7 @@ def _text_of(data: bytes) -> str:
 
 @click.command()
 @_register_option
-@click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL, PUBLIC, FAMILY:<label>.")
+@click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL or PUBLIC.")
 @click.option(
     "--out",
     type=click.Path(path_type=Path, file_okay=False),
@@ -115,7 +115,7 @@ def redact(
 
 @click.command()
 @_register_option
-@click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL, PUBLIC, FAMILY:<label>.")
+@click.option("--audience", required=True, help="REVIEWER, PARTNER, PANEL or PUBLIC.")
 @click.option(
     "--out",
     type=click.Path(path_type=Path, dir_okay=False),

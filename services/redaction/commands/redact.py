@@ -41,8 +41,8 @@ from services.redaction.domain.reading.recognised import (
     list_mostly_unread,
     overlaps,
 )
-from services.redaction.domain.recipients.policy import POLICY_VERSION, date_style
-from services.redaction.domain.register.entries import DateStyle, Register, dump_register
+from services.redaction.domain.recipients.policy import POLICY_VERSION
+from services.redaction.domain.register.entries import Register, dump_register
 from services.redaction.domain.spans import BY_NUMBER, Detect, Findings, Replacement, Span
 from services.redaction.editions.pages.drawing.pixels import cover_spot
 from services.redaction.editions.pages.page_edition import Region
@@ -94,9 +94,10 @@ RULES_ALONE = (
     "Names were sought by rules alone, without the model, so more may be missed. To see why, run: "
     "lockgate doctor"
 )
-_WHOLE_RECORD = (
-    "This command chooses no passages for a relative, so the whole record is in the copy. Dates "
-    "are given as {dates}. Read every copy before you share it."
+_NOT_FOR_RELATIVES = (
+    "This command makes no copy for a relative, because two people must choose what a relative "
+    "reads. Add the file to a case on your Lockgate site, open it in the workbench and use Choose "
+    "passages: docs/guides/redaction.md#choose-a-relatives-passages"
 )
 _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
@@ -145,7 +146,7 @@ _NOT_READ = (
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """One run of the command: for whom, by which register, into which folder."""
+    """One run of the command: for whom, by which register, into which folder. Never for a relative."""
 
     sandbox: Sandbox
     register: Register
@@ -159,6 +160,10 @@ class Run:
     key: Ed25519PrivateKey = field(default_factory=new_signing_key, repr=False)
     passwords: tuple[str, ...] = field(default=(), repr=False)
     jobs: int = 1
+
+    def __post_init__(self) -> None:
+        if self.audience.kind is AudienceKind.FAMILY:
+            raise Invalid("audience-relative", _NOT_FOR_RELATIVES)
 
 
 @dataclass(frozen=True, slots=True)
@@ -360,9 +365,6 @@ def redact(
         stack.enter_context(closing(outcomes))
         if names.rules_alone:
             remark(RULES_ALONE)
-        if run.audience.kind is AudienceKind.FAMILY:
-            has_months = date_style(run.audience, run.register) is DateStyle.MONTH
-            remark(_WHOLE_RECORD.format(dates="months" if has_months else "seasons"))
         for number, (row, said, outputs) in enumerate(outcomes, start=1):
             _release(run.out, outputs)
             advance(number, 1.0)

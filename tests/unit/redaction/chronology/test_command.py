@@ -54,9 +54,8 @@ def test_flags_notes_and_the_remaining_columns(run, tmp_path):
 
 @pytest.mark.parametrize(
     ("audience", "dates"),
-    [("PANEL", ["[Day 0 - 19]", "[Day 0 - 11]"]), ("FAMILY:Mother", ["[date: May 2016]"] * 2),
-     ("PUBLIC", ["[date: spring]"] * 2)],
-)  # fmt: skip
+    [("PANEL", ["[Day 0 - 19]", "[Day 0 - 11]"]), ("PUBLIC", ["[date: spring]"] * 2)],
+)
 def test_rows_are_merged_by_true_dates_and_written_by_the_policy(run, tmp_path, audience, dates):
     """Also a date that no detector would know, and one that could not be read."""
     rows = written(run({"a.csv": K1}, audience), tmp_path)
@@ -137,3 +136,11 @@ def test_the_verifier_reads_a_workbooks_real_dates(day, clean):
     made = write_workbook([Sheet("Chronology", [["date"], [day]], 1, dates=(0,), filtered=True)])
     register, audience = load_register(json.dumps(REGISTER)), Audience.parse("REVIEWER")
     assert pipeline.prove("a.xlsx", made, register, audience, ()).clean is clean
+
+
+def test_no_chronology_is_made_for_a_relative(run, tmp_path):
+    """It would have every event, and nobody would have chosen one."""
+    result = run({"a.csv": K1}, "FAMILY:Mother")
+    assert result.exit_code == 2
+    assert "Choose passages" in result.stderr
+    assert not (tmp_path / "out.csv").exists()

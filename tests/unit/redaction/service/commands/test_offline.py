@@ -14,8 +14,10 @@ from services.commands.demo.stories.cast import REGISTER
 from services.redaction.commands import redact
 from services.redaction.domain.register.entries import Register, load_register
 from services.redaction.domain.spans import Span
+from services.redaction.engine.copies import pipeline
 from shared.domain.copies.audience import Audience
 from shared.domain.errors import Invalid
+from shared.ports.source import BytesSource
 from tests.build_once import SANDBOX
 from tests.builders.files import pdf_scanned, pdf_text, picture, picture_file, zip_of
 from tests.builders.marked_files import docx_showing
@@ -129,7 +131,7 @@ def test_words_that_stop_a_pdf_are_given_with_their_page(tmp_path: Path, run: re
     assert "The verifier stopped the copy: “Tilly” on page 2 (name of Child A). " in told[0]
 
 
-def test_a_mother_gets_her_daughters_name_in_the_possessive(tmp_path: Path, run: redact.Run):
+def test_a_mother_gets_her_daughters_name_in_the_possessive(run: redact.Run):
     """It is not the grandmother's "Whitaker, S." in any view of the copy."""
     child = {"label": "Child A", "role": "child", "names": ["Isla Whitaker"]}
     entries = [
@@ -138,28 +140,20 @@ def test_a_mother_gets_her_daughters_name_in_the_possessive(tmp_path: Path, run:
         {"label": "Gran", "kind": "person", "role": "relative", "names": ["Susan Whitaker"]},
     ]
     register = load_register(json.dumps({"entries": entries}))
-    run = replace(run, register=register, audience=Audience.parse("FAMILY:Mother"))
+    run, mother = replace(run, register=register), Audience.parse("FAMILY:Mother")
     note = "Isla Whitaker's weight rose, and so did Isla Whitaker\u2019s height."
-    [row] = redact.redact(run, [given(tmp_path, "a.txt", note.encode())], lambda _line: None)
-    assert row["status"] == "released"
-    copy = pypdfium2.PdfDocument(run.out / row["output"][0])
-    assert note in copy[0].get_textpage().get_text_bounded()
+    [part] = redact.parts_of(run, BytesSource(note.encode()))
+    wanted = pipeline.Wanted(mother, register, part.spans, "Document 1")
+    copy = pipeline.build(part.reading, wanted, run.labeller, lambda: iter(()))
+    assert pipeline.prove("copy.pdf", copy, register, mother).clean
+    assert note in pypdfium2.PdfDocument(copy)[0].get_textpage().get_text_bounded()
 
 
-@pytest.mark.parametrize("audience", ["FAMILY:Mother", "PANEL"])
-def test_for_a_relative_it_keeps_months_and_says_that_it_chooses_no_passages(
-    tmp_path: Path, run: redact.Run, audience: str
-):
-    """Nobody else is told that."""
-    run = replace(run, audience=Audience.parse(audience))
-    note, said = given(tmp_path, "a.txt", b"She was seen on 3 September 2021."), []
-
-    [row] = redact.redact(run, [note], lambda _line: None, remark=said.append)
-
-    copy = pypdfium2.PdfDocument(run.out / row["output"][0])
-    assert "3 September" not in copy[0].get_textpage().get_text_bounded()
-    warning = "so the whole record is in the copy. Dates are given as months."
-    assert any(warning in line for line in said) is (audience != "PANEL")
+def test_no_copy_is_made_for_a_relative(run: redact.Run):
+    """The refusal says where two people can make one."""
+    with pytest.raises(Invalid, match="Choose passages") as refusal:
+        replace(run, audience=Audience.parse("FAMILY:Mother"))
+    assert refusal.value.code == "audience-relative"
 
 
 def test_a_detector_that_fails_leaves_nothing(tmp_path: Path, run: redact.Run):
