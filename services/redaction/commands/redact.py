@@ -20,6 +20,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 from functools import partial
 from hashlib import sha256
+from itertools import groupby
 from pathlib import Path
 from typing import Any, cast
 
@@ -37,7 +38,6 @@ from services.redaction.domain.ranges import Covered
 from services.redaction.domain.reading.model import EditionKind, PageSource, Reading
 from services.redaction.domain.reading.recognised import (
     list_guesses,
-    list_handwritten_pages,
     list_mostly_unread,
     overlaps,
 )
@@ -103,7 +103,6 @@ _MOST_PLACES = 5
 _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
     "blacked-out",
-    "handwriting",
     "portal-notice",
     "short-numbers",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
@@ -125,10 +124,6 @@ _CHANGED = "The file changed after it was read. Run the command again."
 _MOSTLY_UNREAD = (
     "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
     "where two people read it, or ask for a better scan."
-)
-_NOT_CHECKED = (
-    "Handwriting was not checked: no person has read it, and a machine can miss a name in it "
-    "(page {}). Read the copy before you pass it on, or send the file through a review."
 )
 _SHORT_NUMBERS = (
     "A number that is hidden elsewhere as an identifier may be a quantity here, so it was left. "
@@ -462,9 +457,8 @@ def _one(run: Run, names: RunNames, job: _Job, read: _Read) -> _Outcome:
 def _warnings(part: Part) -> Iterator[dict[str, str]]:
     """What an officer would be told of a file, and what was covered for want of one."""
     codes = (*warnings_of(part.reading), *language_warnings(part.reading.text))
-    told = {code: WARNINGS[code] for code in codes}
-    if pages := list_handwritten_pages(part.reading):
-        told["handwriting"] = _NOT_CHECKED.format(", ".join(map(str, pages)))
+    # An officer is told to read the handwriting. Here it is covered instead.
+    told = {code: WARNINGS[code] for code in codes if code != "handwriting"}
     if covered := _covered(part.reading):
         told["regions-covered"] = covered
     numbers = [span for span in part.listed if span.detector in {BY_NUMBER, BY_CASE}]
@@ -475,8 +469,8 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
 
 
 def _covered(reading: Reading) -> str:
-    pages = ", ".join(map(str, sorted({region.page for region in not_seen(reading)})))
-    return pages and f"Pictures, codes or unread writing are covered (page {pages})."
+    pages = ", ".join(map(str, sorted({region.page for region in _list_covers(reading)})))
+    return pages and f"Pictures, codes, unread lines or handwriting are covered (page {pages})."
 
 
 def _release(out: Path, files: Sequence[tuple[str, bytes]]) -> None:
@@ -594,7 +588,7 @@ def _plan_editions(
     wishes = []
     for part in parts:
         title = f"Document {job.number}" + (f", part {part.path[1:]}" if part.path else "")
-        unseen = not_seen(part.reading)
+        unseen = _list_covers(part.reading)
         wishes.append(
             pipeline.Wanted(run.audience, run.register, part.spans, title, unseen, held_back=gone)
         )
@@ -657,6 +651,29 @@ def not_seen(reading: Reading) -> list[Region]:
     """Boxes over what no machine can read on the pages that are shown: there is nobody to look."""
     shown = reading.spots if reading.edition is not EditionKind.TEXT else ()
     return list(map(cover_spot, shown))
+
+
+def _list_covers(reading: Reading) -> list[Region]:
+    """Return ``not_seen``, and a box over each run of handwritten words on a line.
+
+    A machine misses names in handwriting, which is why a site has two people read it.
+    """
+    covers = not_seen(reading)
+    if not reading.handwritten:
+        return covers
+    handwritten, unread = Covered(reading.handwritten), list(covers)
+    for page in reading.pages:
+        runs = groupby(page.words, lambda w: (w.line, handwritten.touches(w.start, w.end)))
+        for (_, is_by_hand), run in runs:
+            if not is_by_hand:
+                continue
+            words = list(run)
+            left, top = min(word.x0 for word in words), min(word.y0 for word in words)
+            right, bottom = max(word.x1 for word in words), max(word.y1 for word in words)
+            box = Region(page.number, left, top, right, bottom, "Handwriting")
+            if not any(other.page == page.number and box.is_inside(other) for other in unread):
+                covers.append(box)
+    return covers
 
 
 def _explain_stop(

@@ -131,7 +131,7 @@ def test_a_number_that_is_not_asked_for_as_a_date_is_not_made_one(label):
 
 
 @pytest.mark.slow
-def test_the_command_says_that_handwriting_was_not_checked_and_holds_back_a_scrawl(tmp_path):
+def test_the_command_covers_handwriting_and_holds_back_a_scrawl(tmp_path):
     """It has no person to read either."""
     page = write_by_hand(["She came to school with a bruise on her arm."] * 2, (1240, 420))
     (tmp_path / "neat.png").write_bytes(save_png(page))
@@ -141,6 +141,8 @@ def test_the_command_says_that_handwriting_was_not_checked_and_holds_back_a_scra
     run = redact.Run(SANDBOX, register, Audience.parse("REVIEWER"), tmp_path / "out", ocr=True, now=START)  # fmt: skip
     neat, scrawl = redact.redact(run, [tmp_path / "neat.png", tmp_path / "scrawl.png"], said.append)
     assert neat["status"] == "released"
-    assert "Handwriting was not checked" in said[0]
+    assert "handwriting are covered (page 1)" in said[0]
+    fields = json.loads((run.out / neat["certificate"][0]).read_text())["fields"]
+    assert (fields["lines_covered"], fields["lines_unchecked"]) == (2, 0)
     assert (scrawl["status"], scrawl["reason"]) == ("quarantined", "page-not-read")
     assert "Most of the writing on page 1" in said[1]

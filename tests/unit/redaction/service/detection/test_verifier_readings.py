@@ -248,7 +248,7 @@ def test_a_line_that_nobody_checked_stops_the_copy(site):
 
 
 def test_the_command_covers_what_only_the_verifier_reads(tmp_path, monkeypatch):
-    """The file is released, and its certificate says that nobody checked the handwriting."""
+    """The file is released, and its certificate says that the handwriting is covered."""
     data, reading = make_scan(Amelia="them", Becky="")
     told = ReadResult(replace(reading, handwritten=((0, 9),)))
     monkeypatch.setattr(redact, "read_document", lambda *_, **__: told)
@@ -259,5 +259,5 @@ def test_the_command_covers_what_only_the_verifier_reads(tmp_path, monkeypatch):
     assert (row["status"], row["reason"]) == ("released", "")
     assert "verifier" in {span["detector"] for span in row["spans"]}
     fields = json.loads((run.out / row["certificate"][0]).read_text())["fields"]
-    assert (fields["lines_read"], fields["lines_unchecked"]) == (1, 1)
-    assert fields["handwriting"] == "unchecked"
+    assert (fields["lines_read"], fields["lines_covered"], fields["lines_unchecked"]) == (1, 1, 0)
+    assert fields["handwriting"] == "none"
