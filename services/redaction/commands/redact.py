@@ -30,7 +30,6 @@ from services.redaction.commands.spool import Spool
 from services.redaction.commands.stop_message import describe_stop, write_message
 from services.redaction.detectors.registered.name_fit import Person
 from services.redaction.detectors.scoring.language import language_warnings
-from services.redaction.domain.detection.found_names import BY_CASE
 from services.redaction.domain.detection.overlap import resolve
 from services.redaction.domain.detection.sender_marks import find_sender_marks
 from services.redaction.domain.names.labels import Labeller
@@ -43,7 +42,15 @@ from services.redaction.domain.reading.recognised import (
 )
 from services.redaction.domain.recipients.policy import POLICY_VERSION
 from services.redaction.domain.register.entries import Register, dump_register
-from services.redaction.domain.spans import BY_NUMBER, Detect, Findings, Replacement, Span
+from services.redaction.domain.spans import (
+    BY_NUMBER,
+    Category,
+    Detect,
+    Findings,
+    Reason,
+    Replacement,
+    Span,
+)
 from services.redaction.editions.pages.drawing.pixels import cover_spot
 from services.redaction.editions.pages.page_edition import Region
 from services.redaction.editions.typeset.text_edition import remarks
@@ -104,7 +111,6 @@ _READING_SHARE = 0.6  # of the time that a scan takes
 _PRINTED = frozenset(("further-frames", "not-english", "notes-left-out", "regions-covered")) | {
     "blacked-out",
     "portal-notice",
-    "short-numbers",
     *(f"hidden-{what}" for what in ("text", "rows", "columns", "sheet", "slide")),
 }
 """Warnings that are printed beside what the editions say of themselves; the report has all."""
@@ -125,10 +131,6 @@ _MOSTLY_UNREAD = (
     "Most of the writing on page {} cannot be read by machine. Send the file through a review, "
     "where two people read it, or ask for a better scan."
 )
-_SHORT_NUMBERS = (
-    "A number that is hidden elsewhere as an identifier may be a quantity here, so it was left. "
-    'Check the numbers under "listed" in report.json, or send the file through a review.'
-)
 _NO_WORDS = (
     "It is a picture without words that a machine can read, so a person must look at it. Send "
     "the file through a review."
@@ -141,7 +143,10 @@ _NOT_READ = (
 
 @dataclass(frozen=True, slots=True)
 class Run:
-    """One run of the command: for whom, by which register, into which folder. Never for a relative."""
+    """One run of the command: for whom, by which register, into which folder.
+
+    Raises Invalid ``audience-relative``.
+    """
 
     sandbox: Sandbox
     register: Register
@@ -277,13 +282,11 @@ class RunNames:
         text = part.reading.text
         names = self._files.keys() - {one for one in part.names if self._files[one] == 1}
         mentions = drop_proposed(find_case_mentions(part.reading, names), part.spans)
-        doubts = drop_proposed(
-            _list_doubtful_numbers(part.reading, names), [*part.spans, *mentions]
-        )
-        known = {span.start for span in part.listed}
-        doubts = [span for span in doubts if span.start not in known]
-        part = replace(part, listed=sorted([*part.listed, *doubts]))
-        if not (more := join_mentions(text, mentions, part.spans, names.__contains__)):
+        more = join_mentions(text, mentions, part.spans, names.__contains__)
+        doubts = [span for span in part.listed if span.detector == BY_NUMBER]
+        doubts += _list_doubtful_numbers(part.reading, names)
+        more += _hide_numbers(doubts, [*part.spans, *more])
+        if not more:
             return part
         return replace(part, spans=resolve([*part.spans, *more], text, threshold=0.0))
 
@@ -292,6 +295,20 @@ class RunNames:
         text, people = part.reading.text, sorted(self._people)
         found = identify_names(text, part.spans, run.register, people, run.labeller)
         return replace(part, spans=[found[one][0] if one in found else one for one in part.spans])
+
+
+def _hide_numbers(doubts: Sequence[Span], spans: Sequence[Span]) -> list[Span]:
+    """Return spans for figures that equal a hidden identifier, but may be a dose or a sum.
+
+    Nobody is there to ask, so they are hidden under a label that is true either way.
+    """
+    # The year of a date is no collar number, and the policy decides who reads it.
+    dates = Covered((span.start, span.end) for span in spans if span.category is Category.DATE)
+    return [
+        doubt._replace(category=Category.CASE_NUMBER, label="number", reason=Reason.DIRECT_ID)
+        for doubt in drop_proposed(doubts, spans)
+        if not dates.holds(doubt.start, doubt.end)
+    ]
 
 
 def read_file(
@@ -461,9 +478,6 @@ def _warnings(part: Part) -> Iterator[dict[str, str]]:
     told = {code: WARNINGS[code] for code in codes if code != "handwriting"}
     if covered := _covered(part.reading):
         told["regions-covered"] = covered
-    numbers = [span for span in part.listed if span.detector in {BY_NUMBER, BY_CASE}]
-    if drop_proposed(numbers, part.spans):
-        told["short-numbers"] = _SHORT_NUMBERS
     for code, message in told.items():
         yield {"part": part.path[1:], "code": code, "message": message}
 

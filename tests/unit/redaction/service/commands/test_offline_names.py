@@ -110,12 +110,18 @@ def test_what_waits_is_neither_in_memory_nor_readable_on_disk(tmp_path):
 
 
 @pytest.mark.parametrize("step", [1, -1])
-def test_a_number_is_taken_out_of_every_file_and_a_short_one_is_pointed_out(run, tmp_path, step):
+def test_a_number_is_taken_out_of_every_file_also_where_it_may_be_a_dose(run, tmp_path, step):
     """Nobody is there to ask whether the short one is a dose."""
     notes = ["Operator: 730915 and PC 2750", "passed on by 730915 and given 2750 mg"]
-    files, said = write_notes(tmp_path, *notes), []
-    rows = redact.redact(run, files[::step], said.append)[::step]
+    files = write_notes(tmp_path, *notes)
+    rows = redact.redact(run, files[::step], lambda _line: None)[::step]
     copy = (run.out / rows[1]["output"][0]).read_text()
-    assert "passed on by [number] and given 2750 mg" in copy
-    assert [span["label"] for span in rows[1]["listed"]] == ["number"]
-    assert "may be a quantity" in said[::step][1]
+    assert "passed on by [number] and given [number] mg" in copy
+    assert rows[1]["listed"] == []
+
+
+def test_figures_that_may_be_a_dose_are_hidden_in_one_file_and_a_date_keeps_its_year(run, tmp_path):
+    """They are not called a collar number, which they may not be."""
+    files = write_notes(tmp_path, "PC 2750 and PC 2016. She was given 2750 mg on 4 March 2016")
+    [row] = redact.redact(run, files, lambda _line: None)
+    assert "given [number] mg on 4 March 2016" in (run.out / row["output"][0]).read_text()
