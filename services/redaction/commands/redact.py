@@ -668,24 +668,22 @@ def not_seen(reading: Reading) -> list[Region]:
 
 
 def _list_covers(reading: Reading) -> list[Region]:
-    """Return ``not_seen``, and a box over each run of handwritten words on a line.
+    """Return ``not_seen``, and a box over each line that has any handwriting.
 
-    A machine misses names in handwriting, which is why a site has two people read it.
+    A machine misses names in handwriting, and takes some neatly written words for print.
     """
-    covers = not_seen(reading)
-    if not reading.handwritten:
-        return covers
-    handwritten, unread = Covered(reading.handwritten), list(covers)
+    covers, handwritten = not_seen(reading), Covered(reading.handwritten)
     for page in reading.pages:
-        runs = groupby(page.words, lambda w: (w.line, handwritten.touches(w.start, w.end)))
-        for (_, is_by_hand), run in runs:
-            if not is_by_hand:
+        if not handwritten.touches(page.start, page.end):
+            continue
+        for _, line in groupby(page.words, lambda word: word.line):
+            words = list(line)
+            if not any(handwritten.touches(word.start, word.end) for word in words):
                 continue
-            words = list(run)
             left, top = min(word.x0 for word in words), min(word.y0 for word in words)
             right, bottom = max(word.x1 for word in words), max(word.y1 for word in words)
             box = Region(page.number, left, top, right, bottom, "Handwriting")
-            if not any(other.page == page.number and box.is_inside(other) for other in unread):
+            if not any(other.page == page.number and box.is_inside(other) for other in covers):
                 covers.append(box)
     return covers
 

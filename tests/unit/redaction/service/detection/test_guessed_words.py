@@ -3,6 +3,7 @@
 import json
 import re
 
+import pypdfium2
 import pytest
 from PIL import ImageFilter
 
@@ -144,5 +145,8 @@ def test_the_command_covers_handwriting_and_holds_back_a_scrawl(tmp_path):
     assert "handwriting are covered (page 1)" in said[0]
     fields = json.loads((run.out / neat["certificate"][0]).read_text())["fields"]
     assert (fields["lines_covered"], fields["lines_unchecked"]) == (2, 0)
+    # The reader takes each line's "a" for print.
+    copy = pypdfium2.PdfDocument(run.out / neat["output"][0])
+    assert copy[0].get_textpage().get_text_bounded().split() == ["[Handwriting]"] * 2
     assert (scrawl["status"], scrawl["reason"]) == ("quarantined", "page-not-read")
     assert "Most of the writing on page 1" in said[1]
